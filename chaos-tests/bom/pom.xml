@@ -38,4 +38,18 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+  <build>
+    <plugins>
+      <!-- Without it "mvn formatter:format" in the root finds no such plugin for this module, and fails. -->
+      <plugin>
+        <groupId>net.revelc.code.formatter</groupId>
+        <artifactId>formatter-maven-plugin</artifactId>
+        <version>2.29.0</version>
+        <configuration>
+          <encoding>UTF-8</encoding>
+          <skipFormatting>true</skipFormatting>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
