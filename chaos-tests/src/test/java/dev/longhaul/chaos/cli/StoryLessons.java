@@ -26,7 +26,7 @@ final class StoryLessons {
                             + "old leader soon gives up, CheckQuorum. It is off here.",
                     StoryLessons::theOldLeaderStaysAndConfirmsNothing),
             "distance", new Lesson("Why a write from Tokyo takes 220 ms",
-                    "A write has to travel twice: to the leader, and from there to other nodes until a majority has it. The "
+                    "A write makes two round trips: to the leader, and from there to other nodes until a majority has it. The "
                             + "farther apart they are, the longer it takes.",
                     StoryLessons::fartherIsLonger));
 

@@ -127,7 +127,7 @@ final class StorySentences {
                         && trial.last(t, node(s.group(1)), "leader_changed").isEmpty());
         add("First it asks who would vote for it, and needs one to say yes\\.",
                 (s, t) -> !standing(t, "PreCandidate").isEmpty());
-        add("(?:" + N + " says yes: )?(?:" + N
+        add("(?:" + N + " has said yes: )?(?:" + N
                 + " )?stands for election, in term (\\d+)(?: \\(terms number the elections\\))?\\. "
                 + "It votes for itself and needs one more vote\\.", (s, t) -> {
                     List<Integer> stand = standing(t, "Candidate");
@@ -256,11 +256,12 @@ final class StorySentences {
                                 took(write(t, "end"))));
         add("The way there took " + TIME + "\\. " + N + " stores the write, sends it on, and has to wait again\\.",
                 (s, t) -> same(s.group(1), trial.clientsWay("ap-northeast-1", node(s.group(2))) / 2));
-        add(N + " has stored it, " + TIME + " later\\. That is a majority: the answer sets out for Tokyo\\.",
+        add(N + " has stored it, and word of that is back " + TIME
+                + " later\\. That is a majority: the answer sets out for Tokyo\\.",
                 (s, t) -> trial.without(0, node(s.group(1)), 0, ms(s.group(2)))
                         && ms(s.group(2)) >= 2 * trial.way(0, node(s.group(1))));
         add("The client in " + N + " has its answer after " + TIME + ": " + TIME + " on the way to " + N
-                + " and back, " + TIME + " there\\.", (s, t) -> {
+                + " and back, " + TIME + " waiting there\\.", (s, t) -> {
                     JsonNode write = write(t, "end");
                     double way = trial.clientsWay(region(s.group(1)), node(s.group(4)));
                     return write.path("client").asText().equals(region(s.group(1))) && same(s.group(2), took(write))

@@ -88,9 +88,9 @@ final class NodeMoments {
                     ? List.of()
                     : scene.certain.willing(step.node(), asked.getAsLong(), step.t());
             before = (yes.isEmpty()
-                    ? "Enough others say yes"
+                    ? "Enough others have said yes"
                     : Names.capital(names.all(yes))
-                            + (yes.size() == 1 ? " says yes" : " say yes"))
+                            + (yes.size() == 1 ? " has said yes" : " have said yes"))
                     + ": ";
         } else {
             before = scene.protects("prevote")

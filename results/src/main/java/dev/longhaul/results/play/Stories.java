@@ -33,7 +33,7 @@ public enum Stories {
                     + "the majority: only one side of a cut can have it."),
     /** Where the time of a write goes. */
     DISTANCE("Why a write from %s takes %s",
-            "A write has to travel twice: to the leader, and from there to other nodes until a majority has it. The farther "
+            "A write makes two round trips: to the leader, and from there to other nodes until a majority has it. The farther "
                     + "apart they are, the longer it takes.");
 
     private final String title;

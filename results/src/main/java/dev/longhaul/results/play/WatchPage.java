@@ -158,7 +158,7 @@ final class WatchPage {
                     .append(text("a node that stands for election. A majority of all nodes has to vote for it"))
                     .append("</dd><dt><i class=\"follower\"></i>follower</dt><dd>")
                     .append(text(
-                            "copies what the leader writes, and stands for election when it is silent for too long"))
+                            "copies what the leader writes, and stands for election when the leader is silent for too long"))
                     .append("</dd><dt>term</dt><dd>")
                     .append(text("the number of an election. Each has one winner at most, and the highest term counts"))
                     .append("</dd></dl>\n");

@@ -145,14 +145,14 @@ final class WriteWords {
                             + ". " + Names.capital(at) + " stores the write, sends it on, and has to wait again.",
                     line, true));
             told.add(new FilmMoment(answered(write), Names.capital(scene.names.all(stored))
-                    + (stored.size() == 1 ? " has" : " have") + " stored it, "
+                    + (stored.size() == 1 ? " has" : " have") + " stored it, and word of that is back "
                     + TimeWords.text(answered(write) - arrived(write))
                     + " later. That is a majority: the answer sets out for " + place + ".", line, true));
         }
         long way = scene.ways.there(write.client(), write.node()) + scene.ways.back(write.client(), write.node());
         told.add(new FilmMoment(write.end(), "The client in " + place + " has its answer after "
                 + TimeWords.text(took(write)) + ": " + TimeWords.text(way) + " on the way to " + at + " and back, "
-                + TimeWords.text(took(write) - way) + " there.", line, true));
+                + TimeWords.text(took(write) - way) + " waiting there.", line, true));
         return told;
     }
 }
