@@ -18,6 +18,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class WorldThreads {
     /** Products, which take longer to begin, hold nobody up for more than this. */
     private static final long HEAD_START = 3_000_000_000L;
+    /** Longhaul's own nodes are up by then, in containers too; the starts of others would only have delayed them. */
+    private static final long OWN_HEAD_START = 9_000_000_000L;
 
     private final Selection selection;
     private final Plan plan;
@@ -73,13 +75,15 @@ final class WorldThreads {
 
     private void sideBySide(List<List<WorldPlan>> worlds, RunTime time) throws InterruptedException {
         worlds.set(0, worlds.get(0).stream().map(WorldThreads::longestFirst).toList());
+        worlds.replaceAll(together -> together.stream().map(this::slowFirst).toList());
         WaitingCells waiting = new WaitingCells();
         worlds.forEach(together -> waiting.add(together, new Streams(selection.seed())));
         for (int world = 0; world < worlds.size(); world++) {
             start(worlds.get(world), new WorldRunner(backend, systems, waiting, world, time, writer, header, log));
             if (world == 0 && worlds.size() > 1) {
                 // somebody may sit before it, and one world alone gets to its first trial soonest
-                log.awaitFirst(HEAD_START);
+                boolean own = plan.cells().stream().allMatch(cell -> cell.cell().own());
+                log.awaitFirst(own ? OWN_HEAD_START : HEAD_START);
             }
         }
         for (Thread thread : threads) {
@@ -121,6 +125,17 @@ final class WorldThreads {
                 .max(Comparator.comparing(cell -> cell.cell().timeouts().least()))
                 .filter(first -> cells.stream().allMatch(cell -> cell.cell().own()))
                 .ifPresent(first -> Collections.rotate(cells, -cells.indexOf(first)));
+        return new WorldPlan(world.world(), cells);
+    }
+
+    /** A cell that needs more than half of the time has it only if it begins at once. */
+    private WorldPlan slowFirst(WorldPlan world) {
+        List<CellPlan> cells = new ArrayList<>(world.cells());
+        cells.stream().max(Comparator.comparingLong(cell -> cell.whole(world.world())))
+                .filter(slow -> slow.whole(world.world()) > selection.budget() / 2)
+                .filter(slow -> slow.whole(world.world()) < selection.budget())
+                .filter(slow -> cells.stream().allMatch(cell -> cell.cell().own()))
+                .ifPresent(slow -> Collections.rotate(cells, -cells.indexOf(slow)));
         return new WorldPlan(world.world(), cells);
     }
 

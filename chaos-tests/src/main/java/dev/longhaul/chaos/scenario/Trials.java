@@ -210,7 +210,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
             case WITHDRAWAL -> FRAME + WITHDRAWAL_LENGTH;
             case KILL, CUT_OFF, DEAF, MUTE, PAUSE, POWER_CUT, REGION_LOSS, REFUSE, BRIDGE ->
                 FRAME + TrialLimits.of(timeouts).measures() + phase() + 8 * furthest()
-                        + Math.min(cap(kind), 2 * election())
+                        + (kind == TrialKind.KILL && losesQuorum() ? cap(kind) : Math.min(cap(kind), 2 * election()))
                         + (kind.nature().leader() == FaultNature.Leader.ENDS ? restart() : 0);
         };
     }
@@ -233,6 +233,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** What a trial of {@code schedule} takes when all goes well, in nanoseconds. */
     public long estimate(Schedule schedule) {
         return FRAME + schedule.length();
+    }
+
+    /** Whether the two nodes furthest apart cannot keep a leader between them: after a kill their clients are waited for in vain. */
+    private boolean losesQuorum() {
+        return traits.equals(Traits.OWN) && clients == Clients.WORKING && world.nodes().size() == 3
+                && furthest() > timeouts.min();
     }
 
     private long furthest() {

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.regions.World;
@@ -28,6 +29,15 @@ class TrialsTest {
         assertEquals(List.of(Target.node(0), Target.node(2), Target.node(0), Target.node(2)),
                 targets(equal, TrialKind.REGION_LOSS));
         assertEquals(Clients.WORKING, equal.clients(), "nobody else tells when it serves");
+    }
+
+    @Test
+    void aKillIsExpectedToTakeItsCapWhereTheOthersAreTooFarApartToWrite() {
+        Timeouts timeouts = new Timeouts(150_000_000, 300_000_000, 75_000_000);
+        Trials far = new Trials(timeouts, World.load("us-eu-ap"), true);
+        Trials near = new Trials(timeouts, World.load("three-az"), true);
+        assertTrue(far.estimate(TrialKind.KILL) > far.cap(TrialKind.KILL));
+        assertTrue(near.estimate(TrialKind.KILL) < near.cap(TrialKind.KILL) / 2);
     }
 
     @Test
