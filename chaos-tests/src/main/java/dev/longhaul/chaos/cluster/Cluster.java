@@ -117,6 +117,11 @@ public interface Cluster extends AutoCloseable {
     /** The faults that {@link #apply} can carry out. */
     Set<FaultKind> supports();
 
+    /** The last lines that a node printed, without secrets; empty where nothing is known of them. */
+    default String printed(int node) {
+        return "";
+    }
+
     /** With what a node of another system last ended by itself, and what it printed before; empty if it never did. */
     default String lastWords(int node) {
         return "";

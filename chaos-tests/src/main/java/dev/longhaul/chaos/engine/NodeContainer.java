@@ -63,8 +63,8 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
     }
 
     /** The next life, after the end of this one; waits until whoever starts it knows of that end. */
-    NodeContainer again(String mark, boolean supervised) {
-        Optional<Supervisor> told = supervisor.flatMap(Supervisor::again);
+    NodeContainer again(List<String> arguments, String mark, boolean supervised) {
+        Optional<Supervisor> told = supervisor.flatMap(by -> by.again(arguments));
         if (told.isPresent()) {
             return supervised(told.get());
         }

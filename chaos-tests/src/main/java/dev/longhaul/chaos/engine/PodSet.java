@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -55,6 +56,8 @@ public final class PodSet implements AutoCloseable {
     private final List<GenericContainer<?>> pods = new ArrayList<>();
     private final Map<Integer, GenericContainer<?>> nodes = new ConcurrentHashMap<>();
     private final Map<Integer, NodeContainer> lives = new ConcurrentHashMap<>();
+    /** Nodes whose spare process may still be told to stand still: it must not be the node by then. */
+    private final Set<Integer> watched = ConcurrentHashMap.newKeySet();
     private GenericContainer<?> gateway;
     private boolean processesSeen;
 
@@ -285,21 +288,41 @@ public final class PodSet implements AutoCloseable {
                     boolean supervised = supervised(launch);
                     NodeContainer life = before == null
                             ? first(node, launch, supervised)
-                            : before.again(mark(), supervised);
+                            : before.again(launch.arguments(), mark(), supervised);
                     lives.put(node, life);
                     return life;
                 });
     }
 
-    /** Starts a process that can be the node's next life; empty if there is one, or none can be had, for its container has no supervisor. */
-    public Optional<SpareNode> prepareSpare(int node) throws InterruptedException {
-        Optional<Supervisor> supervisor = Optional.ofNullable(lives.get(node)).flatMap(NodeContainer::supervisor);
-        return supervisor.isPresent() ? supervisor.get().prepare() : Optional.empty();
+    /** Whether a node's container is there, and can have a spare process: it has a supervisor. */
+    public boolean hasSpares(int node) {
+        return supervisor(node).isPresent();
+    }
+
+    private Optional<Supervisor> supervisor(int node) {
+        return Optional.ofNullable(lives.get(node)).flatMap(NodeContainer::supervisor);
+    }
+
+    /** Starts a process that can be the node's next life, unless there is one or none can be had; returns when it has rehearsed. */
+    public void prepareSpare(int node, SpareStart start) throws InterruptedException {
+        Optional<Supervisor> supervisor = supervisor(node);
+        if (supervisor.isEmpty() || supervisor.get().hasSpare()) {
+            return;
+        }
+        watched.add(node);
+        try {
+            Optional<SpareNode> spare = supervisor.get().prepare();
+            while (spare.isPresent() && !spare.get().isReady()) {
+                start.goesOn(spare.get().process().pid());
+            }
+        } finally {
+            watched.remove(node);
+        }
     }
 
     /** Has the process that waits for it be the node again; empty if none does. */
     public Optional<NodeContainer> takeOver(int node, Launch launch) {
-        Optional<NodeContainer> next = Optional.ofNullable(lives.get(node))
+        Optional<NodeContainer> next = Optional.ofNullable(lives.get(node)).filter(life -> !watched.contains(node))
                 .flatMap(life -> life.takeOver(launch.arguments()));
         next.ifPresent(life -> lives.put(node, life));
         return next;
@@ -339,9 +362,8 @@ public final class PodSet implements AutoCloseable {
     }
 
     private GenericContainer<?> made(int node, Launch launch, boolean supervised) {
-        List<String> command = new ArrayList<>(supervised ? images.node().supervisable() : List.of());
-        command.addAll(launch.arguments());
-        List<String> entryPoint = supervised ? Supervisor.entryPoint() : launch.program();
+        List<String> command = supervised ? images.node().supervisable() : launch.arguments();
+        List<String> entryPoint = supervised ? Supervisor.entryPoint(launch.arguments()) : launch.program();
         GenericContainer<?> container = new GenericContainer<>(present(launch.image()))
                 .withLabels(labels()).withEnv(launch.environment()).withEnv(Engine.RUN, label).waitingFor(new NoWait())
                 .withNetworkMode("container:" + pods.get(node).getContainerId())
@@ -379,6 +401,19 @@ public final class PodSet implements AutoCloseable {
         nodes.clear();
         lives.clear();
         return gone;
+    }
+
+    /**
+     * Ends Longhaul's own nodes and removes their data. Their containers stay where all have a supervisor, with the processes that have rehearsed
+     * there: the next cluster of such nodes is up at once.
+     *
+     * @param data the folder in each container
+     * @return whether nothing of the nodes is left
+     */
+    public boolean vacate(String data) {
+        boolean stay = lives.keySet().equals(nodes.keySet()) && lives.values().stream()
+                .allMatch(life -> life.supervisor().filter(by -> by.vacate(data)).isPresent());
+        return stay || removeNodes();
     }
 
     private static List<String> ids(Collection<GenericContainer<?>> containers) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -33,19 +34,23 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
     /** Made by a spare process that has rehearsed. */
     private static final String READY = "ready/waiting";
 
-    /** What a container has to run so that the command line behind it is supervised. */
-    static List<String> entryPoint() {
-        return entryPoint(FOLDER);
+    /** What a container has to run so that the program behind it is supervised, and gets these arguments in its first life. */
+    static List<String> entryPoint(List<String> arguments) {
+        return entryPoint(FOLDER, arguments);
     }
 
     /** With a folder of one's own. */
-    static List<String> entryPoint(String folder) {
+    static List<String> entryPoint(String folder, List<String> arguments) {
         try (InputStream script = Supervisor.class.getResourceAsStream("supervisor.sh")) {
             return List.of("/bin/sh", "-c", new String(script.readAllBytes(), StandardCharsets.UTF_8),
-                    "longhaul-supervisor", folder);
+                    "longhaul-supervisor", folder, lines(arguments));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static String lines(List<String> arguments) {
+        return arguments.stream().map(argument -> argument + "\n").collect(Collectors.joining());
     }
 
     /**
@@ -64,12 +69,34 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
      *
      * @return empty if it is gone, and its container with it
      */
-    Optional<Supervisor> again() {
+    Optional<Supervisor> again(List<String> arguments) {
         try {
+            Files.writeString(folder.resolve("arguments"), lines(arguments), StandardOpenOption.WRITE,
+                    StandardOpenOption.TRUNCATE_EXISTING);
             Files.writeString(folder.resolve("orders"), "start\n", StandardOpenOption.WRITE);
             return Optional.of(new Supervisor(process, folder, life + 1));
         } catch (IOException gone) {
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Ends the node if it runs, and has its data removed before the next life, which may be that of another node. A spare process stays.
+     *
+     * @param data a folder, as the container has it
+     * @return false if it is gone, and its container with it
+     */
+    boolean vacate(String data) {
+        line().filter(words -> words.length == 1).flatMap(words -> child(words[0]))
+                .ifPresent(ProcessHandle::destroyForcibly);
+        try {
+            if (status().isEmpty()) {
+                return false;
+            }
+            Files.writeString(folder.resolve("orders"), "empty " + data + "\n", StandardOpenOption.WRITE);
+            return true;
+        } catch (IOException | EngineException gone) {
+            return false;
         }
     }
 
@@ -79,7 +106,7 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
      * @return empty if there is one
      */
     Optional<SpareNode> prepare() throws InterruptedException {
-        if (Files.exists(folder.resolve("spare"))) {
+        if (hasSpare()) {
             return Optional.empty();
         }
         try {
@@ -89,6 +116,10 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
         }
         return Optional.of(new SpareNode(await("start a spare process", () -> read("spare").flatMap(this::child))
                 .orElseThrow(() -> new EngineException("the container ended")), folder.resolve(READY)));
+    }
+
+    boolean hasSpare() {
+        return Files.exists(folder.resolve("spare"));
     }
 
     /**
@@ -101,7 +132,7 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
             return Optional.empty();
         }
         try {
-            Files.writeString(folder.resolve("word"), String.join("\n", arguments) + "\n\n", StandardOpenOption.WRITE);
+            Files.writeString(folder.resolve("word"), lines(arguments) + "\n", StandardOpenOption.WRITE);
             Files.writeString(folder.resolve("orders"), "spare\n", StandardOpenOption.WRITE);
             return Optional.of(new Supervisor(process, folder, life + 1));
         } catch (IOException gone) {

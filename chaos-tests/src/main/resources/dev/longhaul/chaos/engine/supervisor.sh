@@ -1,13 +1,16 @@
 # The first process of a node's container: with it a node can be killed and started again while its container stays, for a container that
 # ends keeps the engine busy for a while. It waits without looking.
-# $1: a folder; what follows is the node's command line. In the folder: "lives", with a line for each life of the node: its process id, as
-# it is in here, and after its end its exit status; "orders", a pipe: a line that is written there after an end begins the next life.
+# $1: a folder; $2: the node's arguments, a line each; what follows is its program. In the folder: "arguments", those of the next life; "lives", with
+# a line for each life of the node: its process id, as it is in here, and after its end its exit status; "orders", a pipe: a line that is written
+# there after an end begins the next life, but for "empty FOLDER", which removes the data of the last one.
 # USR1 has a spare process started beside the node, which the order "spare" makes the next life: "spare" says which it is, "word" is a pipe from
 # which it reads, and "ready" a folder of its own.
 # TERM ends the node, and then the container with the same status.
 folder=$1
-shift
+arguments=$2
+shift 2
 mkdir -p "$folder" && rm -f "$folder/orders" "$folder/word" && mkfifo -m 666 "$folder/orders" "$folder/word" || exit 125
+printf '%s' "$arguments" >"$folder/arguments"
 exec 3<>"$folder/orders" 4>"$folder/lives" 5<>"$folder/word"
 node=
 spare=
@@ -22,6 +25,11 @@ stop() {
 }
 trap stop TERM
 
+run() {
+    while IFS= read -r argument; do set -- "$@" "$argument"; done <"$folder/arguments"
+    exec "$@"
+}
+
 prepare() {
     mkdir -p "$folder/ready"
     "$@" --spare "$folder/ready" <&5 3<&- 4>&- 5<&- &
@@ -35,7 +43,7 @@ while :; do
         node=$spare
         rm -rf "$folder/spare" "$folder/ready"
     else
-        "$@" 3<&- 4>&- 5<&- &
+        run "$@" 3<&- 4>&- 5<&- &
         node=$!
     fi
     [ -z "$stopping" ] || stop
@@ -50,5 +58,9 @@ while :; do
     node=
     printf '%s\n' "$status" >&4
     [ -z "$stopping" ] || exit "$status"
-    until read -r order <&3; do :; done
+    while :; do
+        until read -r order data <&3; do :; done
+        [ "$order" = empty ] || break
+        find "${data:?}" -mindepth 1 -delete || exit 125
+    done
 done

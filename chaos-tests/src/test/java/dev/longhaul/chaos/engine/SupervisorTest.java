@@ -30,7 +30,7 @@ class SupervisorTest {
     private Process script;
 
     private Supervisor start(String... program) throws IOException {
-        List<String> line = new ArrayList<>(Supervisor.entryPoint(folder.toString()));
+        List<String> line = new ArrayList<>(Supervisor.entryPoint(folder.toString(), List.of()));
         line.addAll(List.of(program));
         script = new ProcessBuilder(line).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
@@ -58,7 +58,7 @@ class SupervisorTest {
         awaitRest();
         assertEquals(0, script.descendants().count());
 
-        Supervisor second = first.again().orElseThrow();
+        Supervisor second = first.again(List.of()).orElseThrow();
         assertNotEquals(OptionalLong.of(node.pid()), second.node());
         kill(second);
         assertEquals(Optional.of(137L), second.status());
@@ -73,7 +73,7 @@ class SupervisorTest {
                 "sh");
         ProcessHandle node = kill(first);
         first.status();
-        first = first.again().orElseThrow();
+        first = first.again(List.of()).orElseThrow();
         SpareNode spare = first.prepare().orElseThrow();
         await().until(spare::isReady);
         assertEquals(Optional.empty(), first.prepare(), "one is enough");
@@ -88,7 +88,23 @@ class SupervisorTest {
         await().until(second.prepare().orElseThrow()::isReady);
         kill(second);
         assertEquals(Optional.of(137L), second.status());
-        assertNotEquals(node.pid(), second.again().orElseThrow().node().orElseThrow());
+        assertNotEquals(node.pid(), second.again(List.of()).orElseThrow().node().orElseThrow());
+    }
+
+    @Test
+    void aVacatedPlaceHasNoDataAndTakesAnotherNode() throws Exception {
+        Path data = Files.createDirectories(folder.resolve("its data/below")).getParent();
+        Files.writeString(data.resolve(".hidden"), "of the first");
+        Supervisor first = start("sh", "-c",
+                "[ $# = 0 ] || echo \"$1|$2|$(ls -A \"$2\")\" >\"$2/../told\"; exec sleep 1000",
+                "sh");
+        ProcessHandle node = ProcessHandle.of(first.node().orElseThrow()).orElseThrow();
+        assertTrue(first.vacate(data.toString()));
+        assertFalse(node.isAlive());
+
+        first.again(List.of("the next", data.toString())).orElseThrow().node().orElseThrow();
+        await().ignoreExceptions().until(() -> Files.readString(folder.resolve("told")),
+                ("the next|" + data + "|\n")::equals);
     }
 
     @Test
@@ -96,7 +112,7 @@ class SupervisorTest {
         Supervisor first = start("sh", "-c", "exit 3");
         assertEquals(Optional.of(3L), first.status());
         assertEquals(OptionalLong.empty(), first.node());
-        Supervisor second = first.again().orElseThrow();
+        Supervisor second = first.again(List.of()).orElseThrow();
         assertEquals(Optional.of(3L), second.status());
     }
 

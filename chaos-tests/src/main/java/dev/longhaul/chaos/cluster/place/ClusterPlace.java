@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cluster.place;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.engine.SpareStart;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.Overhead;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
@@ -71,16 +72,13 @@ public sealed interface ClusterPlace extends AutoCloseable permits ProcessCluste
     Optional<NodeProcess> takeOver(int node, Launch launch);
 
     /** Has a process ready for the next {@link #takeOver}, if one can be had here; returns when it waits. */
-    void prepareSpare(int node, Start start) throws InterruptedException;
+    void prepareSpare(int node, SpareStart start) throws InterruptedException;
+
+    /** Whether one may be had for a node just now. */
+    boolean hasSpares(int node);
 
     /** Whether such a process can be any node, and not just the one that it was prepared for. */
     boolean sparesAreForAll();
-
-    /** Watches the start of a process that nobody waits for. */
-    interface Start {
-        /** Called all the time until it has rehearsed; lets some time go by. */
-        void goesOn(long pid) throws InterruptedException;
-    }
 
     /** See {@link Ground#run}. */
     Ran run(int process, List<String> command, Duration within);

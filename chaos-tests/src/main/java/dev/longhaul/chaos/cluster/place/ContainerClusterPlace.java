@@ -7,7 +7,7 @@ import dev.longhaul.chaos.engine.NodeContainer;
 import dev.longhaul.chaos.engine.PodSet;
 import dev.longhaul.chaos.engine.PodShape;
 import dev.longhaul.chaos.engine.Ran;
-import dev.longhaul.chaos.engine.SpareNode;
+import dev.longhaul.chaos.engine.SpareStart;
 import dev.longhaul.regions.DelaySchedule;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.Overhead;
@@ -25,14 +25,20 @@ public final class ContainerClusterPlace implements ClusterPlace {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
     private static final Duration PROXIES_TOLD_WITHIN = Duration.ofSeconds(5);
 
+    private static final String DATA = "/data";
+
     private final World world;
     private final Layout layout;
     private final PodShape shape;
     private final ContainerRunPlace run;
     private final String cluster;
+    private final boolean sharesContainers;
     private PodSet pods;
 
-    ContainerClusterPlace(Layout layout, PodShape shape, ContainerRunPlace run, String cluster) {
+    /** @param sharesContainers whether its nodes take those that an earlier cluster has left, and leave theirs to a later one */
+    ContainerClusterPlace(Layout layout, PodShape shape, ContainerRunPlace run, String cluster,
+            boolean sharesContainers) {
+        this.sharesContainers = sharesContainers;
         this.world = layout.world();
         this.layout = layout;
         this.shape = shape;
@@ -43,6 +49,9 @@ public final class ContainerClusterPlace implements ClusterPlace {
     @Override
     public void prepare() {
         pods = ClusterFailure.ofEngine(() -> run.pods(shape, cluster));
+        if (!sharesContainers) {
+            clear();
+        }
         try {
             Awaitility.await().atMost(ANSWER_WITHIN).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10))
                     .ignoreExceptions().until(() -> linkServer().version() != null);
@@ -63,7 +72,16 @@ public final class ContainerClusterPlace implements ClusterPlace {
     @Override
     public Optional<Overhead> overhead() {
         // where nodes reach each other directly there is nothing to measure, and no delay to take it off from
-        return shape.direct() ? Optional.of(DelaySchedule.DEFAULT_OVERHEAD) : run.overhead(pods);
+        if (shape.direct()) {
+            return Optional.of(DelaySchedule.DEFAULT_OVERHEAD);
+        }
+        // Longhaul's own nodes time their links at each trial: a gateway that differs from its like is seen there
+        return run.overhead(pods).or(() -> sharesContainers ? run.overhead(shape) : Optional.empty());
+    }
+
+    @Override
+    public Object measuresLinksFor() {
+        return sharesContainers ? run : this;
     }
 
     @Override
@@ -119,7 +137,7 @@ public final class ContainerClusterPlace implements ClusterPlace {
 
     @Override
     public String data(int node) {
-        return "/data";
+        return DATA;
     }
 
     @Override
@@ -139,16 +157,18 @@ public final class ContainerClusterPlace implements ClusterPlace {
     }
 
     @Override
+    public boolean hasSpares(int node) {
+        return pods.hasSpares(node);
+    }
+
+    @Override
     public boolean sparesAreForAll() {
         return false;
     }
 
     @Override
-    public void prepareSpare(int node, Start start) throws InterruptedException {
-        Optional<SpareNode> spare = pods.prepareSpare(node);
-        while (spare.isPresent() && !spare.get().isReady()) {
-            start.goesOn(spare.get().process().pid());
-        }
+    public void prepareSpare(int node, SpareStart start) throws InterruptedException {
+        pods.prepareSpare(node, start);
     }
 
     private Optional<InetSocketAddress> clientPort(int node) {
@@ -162,9 +182,13 @@ public final class ContainerClusterPlace implements ClusterPlace {
 
     @Override
     public void clear() {
-        if (!pods.removeNodes()) {
+        if (!endNodes()) {
             throw new ClusterFailure("the engine does not remove containers of " + cluster);
         }
+    }
+
+    private boolean endNodes() {
+        return sharesContainers ? pods.vacate(DATA) : pods.removeNodes();
     }
 
     @Override
@@ -179,7 +203,7 @@ public final class ContainerClusterPlace implements ClusterPlace {
         if (pods == null) {
             return;
         }
-        if (pods.removeNodes() && withoutLinks()) {
+        if (endNodes() && withoutLinks()) {
             run.leave(pods);
         } else {
             ClusterFailure.ofEngine(pods::close);

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 
 /** Nodes as containers, with the real Toxiproxy as the only way between them. */
 public final class ContainerRunPlace implements RunPlace {
+    /** Those of three nodes and three regions: with so many the usual worlds can have each other's pods, which take seconds to make. */
+    private static final int USUAL_CLIENT_LINKS = 9;
+
     private final Containers containers;
     private final String label;
     private final Janitor janitor;
@@ -29,6 +32,7 @@ public final class ContainerRunPlace implements RunPlace {
     private final AtomicInteger making = new AtomicInteger();
     private final Map<PodSet, Overhead> overheads = new LinkedHashMap<>();
     private volatile Seen seen = Seen.OPEN;
+    private volatile boolean spares;
 
     /** @param label all that is made carries it */
     public ContainerRunPlace(Containers containers, String label, Janitor janitor) {
@@ -77,6 +81,14 @@ public final class ContainerRunPlace implements RunPlace {
         }
     }
 
+    /** What any gateway of the same kind was measured to add. */
+    Optional<Overhead> overhead(PodShape shape) {
+        synchronized (overheads) {
+            return overheads.entrySet().stream().filter(measured -> measured.getKey().fits(shape))
+                    .map(Map.Entry::getValue).findFirst();
+        }
+    }
+
     void measured(PodSet pods, Overhead overhead) {
         synchronized (overheads) {
             overheads.put(pods, overhead);
@@ -111,12 +123,14 @@ public final class ContainerRunPlace implements RunPlace {
     /** Each container has its own, as soon as its node runs. */
     @Override
     public void expectKills() {
+        spares = true;
     }
 
     @Override
     public ClusterPlace clusterPlace(World world, SystemUnderTest system, String cluster, LinkSettings links) {
         Layout layout = new Layout(world, system);
-        return new ContainerClusterPlace(layout, shape(layout, system), this, cluster);
+        return new ContainerClusterPlace(layout, shape(layout, system), this, cluster,
+                spares && system.rest().isPresent());
     }
 
     private PodShape shape(Layout layout, SystemUnderTest system) {
@@ -125,7 +139,8 @@ public final class ContainerRunPlace implements RunPlace {
                         .toList())
                 .toList();
         Images.Image gateway = system.answersRideBack() ? containers.between() : containers.betweenOwn();
-        return new PodShape(published, layout.world().clientLinks().size(), gateway.name(), containers.direct());
+        int clientLinks = Math.max(layout.world().clientLinks().size(), spares ? USUAL_CLIENT_LINKS : 0);
+        return new PodShape(published, clientLinks, gateway.name(), containers.direct());
     }
 
     /** Pods without nodes, for a cluster: those that another cluster has left, or new ones. */

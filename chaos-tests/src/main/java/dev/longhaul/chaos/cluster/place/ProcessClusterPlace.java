@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.OutputLimit;
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.engine.SpareStart;
 import dev.longhaul.links.embedded.EmbeddedToxiproxy;
 import dev.longhaul.links.embedded.Settings;
 import dev.longhaul.regions.LinkId;
@@ -146,12 +147,17 @@ public final class ProcessClusterPlace implements ClusterPlace {
     }
 
     @Override
+    public boolean hasSpares(int node) {
+        return true;
+    }
+
+    @Override
     public boolean sparesAreForAll() {
         return true;
     }
 
     @Override
-    public void prepareSpare(int node, Start start) throws InterruptedException {
+    public void prepareSpare(int node, SpareStart start) throws InterruptedException {
         run.spares().prepare(start);
     }
 

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cluster.place;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.SpareStart;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,8 @@ final class SpareProcesses implements AutoCloseable {
     private final Spawner spawner;
     private final RunFolder run;
     private final Deque<Spare> spares = new ArrayDeque<>();
+    /** It may still be told to stand still, and must not be a node by then. */
+    private Optional<Spare> watched = Optional.empty();
     private int made;
     private boolean closed;
 
@@ -89,7 +92,7 @@ final class SpareProcesses implements AutoCloseable {
     /** One that waits; empty if there is none, or if something else than a node as usual is wanted. */
     synchronized Optional<Spare> take(Launch launch) {
         spares.removeIf(spare -> !spare.process().isAlive());
-        Optional<Spare> ready = spares.stream().filter(Spare::isReady).findFirst()
+        Optional<Spare> ready = spares.stream().filter(this::isFree).findFirst()
                 .filter(spare -> launch.with(List.of()).equals(own));
         ready.ifPresent(spares::remove);
         return ready;
@@ -109,19 +112,32 @@ final class SpareProcesses implements AutoCloseable {
     }
 
     private synchronized boolean isAnyStarting() {
-        return spares.stream().anyMatch(spare -> spare.process().isAlive() && !spare.isReady());
+        return spares.stream().anyMatch(spare -> spare.process().isAlive() && !isFree(spare));
     }
 
     /** Makes one more if there are not enough; returns when it waits, or has ended. */
-    void prepare(ClusterPlace.Start start) throws InterruptedException {
-        Optional<Spare> next = isEnough() ? Optional.empty() : make();
-        while (next.isPresent() && next.get().process().isAlive() && !next.get().isReady()) {
-            start.goesOn(next.get().process().pid());
+    void prepare(SpareStart start) throws InterruptedException {
+        Optional<Spare> next = watch();
+        try {
+            while (next.isPresent() && next.get().process().isAlive() && !next.get().isReady()) {
+                start.goesOn(next.get().process().pid());
+            }
+        } finally {
+            release();
         }
     }
 
-    private synchronized boolean isEnough() {
-        return spares.size() >= MOST;
+    private synchronized Optional<Spare> watch() {
+        watched = spares.size() >= MOST ? Optional.empty() : make();
+        return watched;
+    }
+
+    private synchronized void release() {
+        watched = Optional.empty();
+    }
+
+    private boolean isFree(Spare spare) {
+        return spare.isReady() && !watched.equals(Optional.of(spare));
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** One node of a cluster: its addresses and data, which stay, and its present life, if it has one. */
 public final class ClusterNode implements Life.Listener {
@@ -80,13 +81,19 @@ public final class ClusterNode implements Life.Listener {
 
     private void startNow() {
         try {
-            Life spare = born(launch -> place.takeOver(id, launch));
-            if (spare != null) {
-                awaitAnswer(spare, Optional.empty());
+            Supplier<Optional<Life>> takeOver = () -> Optional.ofNullable(born(launch -> place.takeOver(id, launch)));
+            boolean own = system.rest().isPresent();
+            // at the start of a run there is nobody to disturb, and somebody may sit before it
+            boolean atOnce = own && !wasUp && backend.hasOneCluster();
+            Optional<Life> spare = own && !atOnce
+                    ? backend.spares().await(cluster, place, id, takeOver)
+                    : takeOver.get();
+            if (spare.isPresent()) {
+                awaitAnswer(spare.get(), Optional.empty());
             } else {
-                startInTurn();
+                startInTurn(atOnce || system.startsTogether());
             }
-            if (system.rest().isPresent()) {
+            if (own) {
                 backend.spares().prepare(place, id);
             }
         } catch (ClusterFailure e) {
@@ -101,8 +108,8 @@ public final class ClusterNode implements Life.Listener {
     }
 
     /** A spare process may have become ready meanwhile. */
-    private void startInTurn() throws InterruptedException {
-        StartGate.Permit permit = backend.gate().start(cluster, system.startsTogether(), place.sparesAreForAll());
+    private void startInTurn(boolean together) throws InterruptedException {
+        StartGate.Permit permit = backend.gate().start(cluster, together, place.sparesAreForAll());
         try {
             Life born = born(launch -> place.takeOver(id, launch).or(() -> Optional.of(place.start(id, launch))));
             if (born != null) {
@@ -203,7 +210,7 @@ public final class ClusterNode implements Life.Listener {
         journal.publish(new Down(moment - backend.origin(), cluster, journal.trial(), id));
     }
 
-    private String printed() {
+    String printed() {
         return deployment.shown(place.printed(id));
     }
 

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.regions.World;
 import java.util.function.LongSupplier;
 
 /** Keeps other clusters from starting processes while one of them could shake this cluster's election. */
@@ -13,13 +14,18 @@ final class ElectionQuiet {
     /** With longer timeouts, ns, a process that starts makes no difference to be seen. */
     private static final long SHAKEN_UP_TO = 300_000_000L;
 
+    /** From this round trip on, ns, links may be off by more than a process that starts adds to them, and elections take many times that. */
+    private static final long FAR = 50_000_000L;
+
     private final StartGate gate;
     private final String cluster;
     private final NodeOptions options;
+    private final boolean far;
     /** The term in which the leader was lost; negative while there is no need. */
     private volatile long since = -1;
 
-    ElectionQuiet(StartGate gate, String cluster, NodeOptions options) {
+    ElectionQuiet(StartGate gate, String cluster, NodeOptions options, World world) {
+        this.far = world.nodeLinks().stream().allMatch(link -> world.roundTrip(link) >= FAR);
         this.gate = gate;
         this.cluster = cluster;
         this.options = options;
@@ -36,14 +42,20 @@ final class ElectionQuiet {
         if (options.sensitive() && !startsOne) {
             begin(most);
             since = term.getAsLong();
-        } else if (options.timeouts().max() <= SHAKEN_UP_TO && !startsOne) {
+        } else if (options.timeouts().max() <= SHAKEN_UP_TO && !startsOne && !far) {
             begin(() -> gate.election(cluster, most));
             since = term.getAsLong();
         }
     }
 
-    /** At most so many nanoseconds. */
-    void begin(long length) {
+    /** While echoes are timed, which would be late beside a process that starts; at most so many nanoseconds. */
+    void forEchoes(long length) {
+        if (!far) {
+            begin(length);
+        }
+    }
+
+    private void begin(long length) {
         begin(() -> gate.quiet(cluster, length));
     }
 

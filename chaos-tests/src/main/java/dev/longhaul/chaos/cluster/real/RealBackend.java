@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /** Where clusters in real time live: beside origin and names they share the gate through which processes start, a folder and the janitor. */
@@ -41,6 +42,7 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
     private final RunPlace place;
     private final Spares spares = new Spares(gate);
     private final String label = UUID.randomUUID().toString();
+    private final AtomicInteger opened = new AtomicInteger();
     private boolean closed;
     private volatile boolean late;
 
@@ -151,6 +153,11 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
         return gate;
     }
 
+    /** Whether it keeps spare processes, and has opened its first cluster alone. */
+    boolean hasOneCluster() {
+        return spares.areWanted() && opened.get() == 1;
+    }
+
     Spares spares() {
         return spares;
     }
@@ -179,6 +186,7 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
             throw new ClusterFailure("the run is ending");
         }
         super.opened(cluster);
+        opened.incrementAndGet();
     }
 
     @Override

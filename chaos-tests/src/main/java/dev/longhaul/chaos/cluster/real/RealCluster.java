@@ -91,7 +91,7 @@ public final class RealCluster extends RealTimeCluster {
     static RealCluster open(RealBackend backend, World world, SystemUnderTest system, NodeOptions options,
             Streams streams, RunSink sink) {
         String id = backend.nextCluster();
-        ElectionQuiet quiet = new ElectionQuiet(backend.gate(), id, options);
+        ElectionQuiet quiet = new ElectionQuiet(backend.gate(), id, options, world);
         RealCluster cluster = new RealCluster(backend, world, system, options, streams, sink, id, quiet);
         backend.opened(cluster);
         try {
@@ -266,6 +266,11 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
+    public String printed(int node) {
+        return nodes.get(node).printed();
+    }
+
+    @Override
     public String lastWords(int node) {
         return nodes.get(node).lastWords();
     }
@@ -285,8 +290,7 @@ public final class RealCluster extends RealTimeCluster {
 
     private Calibration probe() {
         if (system.rest().isPresent()) {
-            // echoes would be late while another cluster's process takes a core to start
-            quiet.begin(CALIBRATION_AT_MOST);
+            quiet.forEchoes(CALIBRATION_AT_MOST);
         }
         try {
             nodes.forEach(ClusterNode::compareClocks);

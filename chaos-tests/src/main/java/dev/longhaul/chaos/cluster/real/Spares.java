@@ -4,11 +4,14 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.place.Signals;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.SpareStart;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Has processes started and rehearsed before they are needed, beside whatever trials do: a killed node is back at once, and a JVM that is slow
@@ -19,8 +22,9 @@ final class Spares implements AutoCloseable {
 
     private final StartGate gate;
     private final Signals signals = new Signals();
-    private final ExecutorService starter = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(), task -> {
+    private final BlockingDeque<Runnable> queue = new LinkedBlockingDeque<>();
+    private final ThreadPoolExecutor starter = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, queue,
+            task -> {
                 Thread thread = new Thread(task, "longhaul-spares");
                 thread.setDaemon(true);
                 return thread;
@@ -34,36 +38,70 @@ final class Spares implements AutoCloseable {
 
     /** From now on there are some; before, nothing is started that nobody needs. */
     void begin() {
+        starter.prestartCoreThread();
         wanted = true;
+    }
+
+    boolean areWanted() {
+        return wanted;
     }
 
     /** Has a process ready for the next life of a node; returns at once. */
     void prepare(ClusterPlace place, int node) {
-        if (!wanted) {
-            return;
+        if (wanted) {
+            starter.execute(() -> make(place, node));
         }
-        starter.execute(() -> {
-            try {
-                Optional<StartGate.Permit> permit = gate.startSpare();
-                while (permit.isEmpty()) {
-                    Thread.sleep(LOOK_MILLIS);
-                    permit = gate.startSpare();
-                }
-                try (StandingStill start = new StandingStill()) {
-                    place.prepareSpare(node, start);
-                } finally {
-                    permit.get().close();
-                }
-            } catch (InterruptedException closed) {
-                Thread.currentThread().interrupt();
-            } catch (ClusterFailure | EngineException none) {
-                // the node is started when it is needed
+    }
+
+    /**
+     * Begins a life of a node by a spare process; where none is ready one is made before all others. That takes no longer than a start of the node
+     * itself, which could not stand still and would hold up the trials of all other clusters.
+     *
+     * @param takeOver empty while none is ready
+     * @return empty if there are none here
+     */
+    <T> Optional<T> await(String cluster, ClusterPlace place, int node, Supplier<Optional<T>> takeOver)
+            throws InterruptedException {
+        Optional<T> taken = takeOver.get();
+        if (taken.isPresent() || !wanted || !place.hasSpares(node)) {
+            return taken;
+        }
+        FutureTask<Void> made = new FutureTask<>(() -> make(place, node), null);
+        gate.wantsSpare(cluster, true);
+        queue.addFirst(made);
+        try {
+            for (boolean last = false; taken.isEmpty() && !last; taken = takeOver.get()) {
+                Thread.sleep(LOOK_MILLIS);
+                last = made.isDone() || starter.isShutdown();
             }
-        });
+            return taken;
+        } finally {
+            queue.remove(made);
+            gate.wantsSpare(cluster, false);
+        }
+    }
+
+    private void make(ClusterPlace place, int node) {
+        try {
+            Optional<StartGate.Permit> permit = gate.startSpare();
+            while (permit.isEmpty()) {
+                Thread.sleep(LOOK_MILLIS);
+                permit = gate.startSpare();
+            }
+            try (StandingStill start = new StandingStill()) {
+                place.prepareSpare(node, start);
+            } finally {
+                permit.get().close();
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        } catch (ClusterFailure | EngineException none) {
+            // the node is started when it is needed
+        }
     }
 
     /** Lets a process that starts run only when no cluster has to be left in peace. */
-    private final class StandingStill implements ClusterPlace.Start, AutoCloseable {
+    private final class StandingStill implements SpareStart, AutoCloseable {
         private long stopped;
 
         @Override

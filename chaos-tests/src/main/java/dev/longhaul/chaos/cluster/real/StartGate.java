@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.cluster.real;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -14,7 +16,6 @@ import java.util.function.LongSupplier;
  * <p>First come, first served, so that neither side starves; a section loses its protection when its time is over.
  */
 public final class StartGate {
-    private static final String NO_CLUSTER = "";
     /** What a machine is too late for is not waited for. */
     private static final long STILL_WITHIN = 50_000_000;
 
@@ -22,6 +23,8 @@ public final class StartGate {
     private final Map<String, Long> sections = new HashMap<>();
     /** Elections that only what can wait has to leave in peace, and when that ends at the latest. */
     private final Map<String, Long> elections = new HashMap<>();
+    /** Clusters with a node that waits for a spare process, once for each: their own sections do not hold it up. */
+    private final List<String> wanting = new ArrayList<>();
     private final LongSupplier clock;
     private String starting;
     /** Whether a process starts that nobody waits for yet. */
@@ -94,9 +97,21 @@ public final class StartGate {
 
     /** Whether a process that nobody waits for has to stand still. */
     synchronized boolean isQuiet() {
+        return starting != null || holdsSpares(sections) || holdsSpares(elections);
+    }
+
+    private boolean holdsSpares(Map<String, Long> ends) {
         long now = clock.getAsLong();
-        return starting != null || othersQuiet(NO_CLUSTER) > 0
-                || elections.values().stream().anyMatch(end -> end > now);
+        return ends.entrySet().stream().anyMatch(end -> end.getValue() > now && !wanting.contains(end.getKey()));
+    }
+
+    /** A node of a cluster waits for a spare process from now on, or no longer. */
+    synchronized void wantsSpare(String cluster, boolean now) {
+        if (now) {
+            wanting.add(cluster);
+        } else {
+            wanting.remove(cluster);
+        }
     }
 
     /** Begins a section that holds back only processes that nobody waits for; {@link #loud} ends it. */

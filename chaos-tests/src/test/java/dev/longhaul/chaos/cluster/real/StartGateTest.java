@@ -70,6 +70,18 @@ class StartGateTest {
     }
 
     @Test
+    void aClusterThatWaitsForASpareProcessDoesNotHoldItUp() throws Exception {
+        gate.quiet("a", LONG);
+        gate.wantsSpare("a", true);
+        assertFalse(gate.isQuiet());
+        gate.election("b", LONG);
+        assertTrue(gate.isQuiet(), "the election of another is left in peace");
+        gate.loud("b");
+        gate.wantsSpare("a", false);
+        assertTrue(gate.isQuiet());
+    }
+
+    @Test
     void aSpareProcessStartsWhenNobodyElseDoesAndHoldsBackNoQuiet() throws Exception {
         StartGate.Permit first = gate.start("c1");
         assertTrue(gate.startSpare().isEmpty());

@@ -1,0 +1,63 @@
+package dev.longhaul.chaos.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.longhaul.chaos.cluster.place.ContainerClusterPlace;
+import dev.longhaul.chaos.cluster.real.RealCluster;
+import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Timeouts;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Clusters of a run that keeps spare processes, one after the other in the same containers. */
+class SharedContainersIT {
+    private static final long MILLI = 1_000_000;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @Test
+    void theNextClusterHasTheContainersOfTheLastAndNoneOfItsData() {
+        try (Backend backend = Containers.open()) {
+            backend.expectKills();
+            List<String> containers;
+            try (RealCluster first = open(backend, "three-az")) {
+                containers = containers(first);
+                assertEquals(200, ask(first, "PUT"));
+                // sooner than spare processes are made: each is taken the moment it is ready
+                for (int round = 0; round < 4; round++) {
+                    Effect killed = first.apply(new Fault.Kill(Target.node(0)));
+                    assertTrue(first.heal(killed).healed() > 0);
+                    assertEquals("", first.calibrate().silent(), "no node stands still as a spare one does");
+                }
+                assertEquals(200, ask(first, "GET"));
+            }
+            try (RealCluster second = open(backend, "single-zone")) {
+                assertEquals(containers, containers(second));
+                assertEquals(404, ask(second, "GET"));
+            }
+        }
+    }
+
+    private static RealCluster open(Backend backend, String world) {
+        return (RealCluster) Cluster.open(backend, World.load(world),
+                new NodeOptions(new Timeouts(800 * MILLI, 1200 * MILLI, 400 * MILLI), "all"), new Streams(1),
+                line -> {});
+    }
+
+    private static List<String> containers(RealCluster cluster) {
+        return IntStream.range(0, 3).mapToObj(node -> ((ContainerClusterPlace) cluster.place()).pods().life(node).id())
+                .toList();
+    }
+
+    private static int ask(RealCluster cluster, String method) {
+        assertTrue(cluster.await(cluster.now() + PATIENCE.toNanos(), Service.of(cluster)::isWhole));
+        return cluster.backend().rest().ask(cluster.nodes().get(cluster.view().leader()).rest(), method, "/kv/left",
+                method.equals("PUT") ? "behind" : "", PATIENCE).orElseThrow().statusCode();
+    }
+}
