@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.junit.service.ServiceSystem;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Trials;
@@ -172,6 +173,7 @@ final class TestSession implements AutoCloseable {
      */
     Optional<Path> end(String test, Optional<Throwable> failure) throws IOException {
         boolean harness = failure.filter(ClusterFailure.class::isInstance).isPresent();
+        List<String> printed = failure.isPresent() ? printed() : List.of();
         try {
             if (!harness) {
                 faults.healAtTheEnd();
@@ -187,9 +189,19 @@ final class TestSession implements AutoCloseable {
         if (failure.isEmpty()) {
             return Optional.empty();
         }
-        new FailedTest(test, Stream.concat(Stream.of(failure.get().toString()), lastWords().stream())
+        new FailedTest(test, Stream.of(List.of(failure.get().toString()), lastWords(), printed).flatMap(List::stream)
                 .collect(Collectors.joining(System.lineSeparator()))).write(recording.directory());
         return Optional.of(Report.write(recording.directory()));
+    }
+
+    /** Of a service's programs that have not ended by themselves; their output goes with the cluster. */
+    private List<String> printed() {
+        if (choice.service().filter(ServiceSystem::isOfProcesses).isEmpty()) {
+            return List.of();
+        }
+        return IntStream.range(0, choice.world().nodes().size())
+                .filter(node -> cluster.lastWords(node).isEmpty() && !cluster.printed(node).isBlank())
+                .mapToObj(node -> "node " + node + " printed last: " + cluster.printed(node)).toList();
     }
 
     /** Of the nodes that ended by themselves where that is no failure of the harness: with what, and what they had printed. */

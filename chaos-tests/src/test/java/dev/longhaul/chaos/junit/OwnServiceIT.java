@@ -2,6 +2,7 @@ package dev.longhaul.chaos.junit;
 
 import static dev.longhaul.chaos.junit.LonghaulAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -56,6 +57,12 @@ class OwnServiceIT {
         Path directory = runs.resolve(EXAMPLES + name).resolve("noWriteIsLostWhenARegionIsCutOff");
         assertTrue(Files.readString(directory.resolve("report.html")).contains("pen"),
                 "what clients did stands in the report");
+        for (String file : List.of("report.html", "report.md")) {
+            String report = Files.readString(directory.resolve(file));
+            assertTrue(report.contains("cut off of node 0 (us-east-1) is over") && report.contains("Lost write"), file);
+            assertFalse(report.contains("to choose") || report.contains("Nobody led"), file);
+        }
+        assertFalse(Files.exists(directory.resolve("decision.html")));
         assertEquals(0, children());
     }
 
@@ -93,6 +100,7 @@ class OwnServiceIT {
             Path starts = Path.of(arguments[1]);
             int before = Files.exists(starts) ? Files.readAllBytes(starts).length : 0;
             Files.write(starts, new byte[before + 1]);
+            System.out.println("at your service");
             try (ServerSocket server = new ServerSocket(Integer.parseInt(arguments[0]))) {
                 while (true) {
                     try (Socket guest = server.accept()) {
@@ -236,7 +244,8 @@ class OwnServiceIT {
     void aProgramThatEndsByItselfStandsInTheReport() throws IOException {
         assertEquals("as planned", new Kit(Crash.class, runs).failure().orElseThrow().getMessage());
         String report = Files.readString(runs.resolve(Crash.class.getName()).resolve("ofANode/report.html"));
-        assertTrue(report.contains("node 1 ended by itself with status 7; it printed: had enough"));
+        assertTrue(report.contains("node 1 ended by itself with status 7; it printed: at your service | had enough"));
+        assertTrue(report.contains("node 2 printed last: at your service"));
     }
 
     static final class Ends implements NodeProgram {

@@ -86,25 +86,29 @@ final class DecisionPage {
         return facts.worlds().stream().filter(one -> (one + "/").startsWith(world + "/")).anyMatch(facts::stretched);
     }
 
+    private static String known(String what, String text) {
+        return text.isEmpty() ? "" : what + " " + text + ", ";
+    }
+
     private void settings() {
         RunHeader run = facts.header();
         html.open("section", "id", "in-force").add("h2", "What was measured").open("dl");
         for (SystemRecord system : run.systems().stream()
                 .sorted(Comparator.comparing(system -> Cell.isYardstick(system.name()))).toList()) {
-            item(Backends.installation(run) ? system.title() : ChoiceNames.of(system), "version " + system.version()
-                    + ", licence " + system.licence()
-                    + (system.image().isEmpty() ? "" : ", image " + system.image()) + ", "
-                    + (Backends.installation(run)
-                            ? "with the settings that it has"
-                            : system.leaderless()
-                                    ? Words.NO_LEADER + ", so each of its nodes is hit in turn"
-                                    : "shipped with timeouts of "
-                                            + system.shipped().label().replaceFirst("/.*", "")
-                                                    .replaceFirst("^(\\d+)-\\1$", "$1")
-                                            + " ms"
-                                            + (system.timer() == FollowerTimer.RESET
-                                                    ? ""
-                                                    : ", by which " + system.timer().text(system.shipped()))));
+            item(Backends.installation(run) ? system.title() : ChoiceNames.of(system),
+                    known("version", system.version())
+                            + known("licence", system.licence()) + known("image", system.image())
+                            + (Backends.installation(run)
+                                    ? "with the settings that it has"
+                                    : system.leaderless()
+                                            ? Words.NO_LEADER + ", so each of its nodes is hit in turn"
+                                            : "shipped with timeouts of "
+                                                    + system.shipped().label().replaceFirst("/.*", "")
+                                                            .replaceFirst("^(\\d+)-\\1$", "$1")
+                                                    + " ms"
+                                                    + (system.timer() == FollowerTimer.RESET
+                                                            ? ""
+                                                            : ", by which " + system.timer().text(system.shipped()))));
         }
         if (!Backends.installation(run)) {
             links(run);

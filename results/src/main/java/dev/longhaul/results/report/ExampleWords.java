@@ -2,6 +2,7 @@ package dev.longhaul.results.report;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.DualLeader.NodeTerm;
 import dev.longhaul.results.measure.Example;
 import dev.longhaul.results.record.Cell;
@@ -35,7 +36,8 @@ final class ExampleWords {
             prose.text(i == 0 ? told ? "A client in " : "a client in " : " Then a client in ")
                     .text(clause(shown.get(i), regions) + ".");
         }
-        return prose.text(closing(violation)).text(leader(example, regions));
+        boolean leaderless = facts.analysis.cell(cell).filter(CellResult::leaderless).isPresent();
+        return prose.text(closing(violation)).text(leaderless ? "" : leader(example, regions));
     }
 
     /** What is wrong with it, where what was done does not say it; empty where the detail has to. */
@@ -51,7 +53,7 @@ final class ExampleWords {
         };
     }
 
-    private static String name(Violation.Kind kind) {
+    static String name(Violation.Kind kind) {
         return switch (kind) {
             case SAME_TERM_LEADERS -> "‼ Two leaders in one term";
             case BROKEN_INVARIANT -> "‼ An invariant broken, simulated";

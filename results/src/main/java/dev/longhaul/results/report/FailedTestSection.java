@@ -14,10 +14,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Of a test that failed: what it was told, and who led and what was broken when. */
+/** Of a test that failed: what it was told, and when who led, what was broken and what went wrong. */
 final class FailedTestSection {
     static final String ID = "test";
     private static final int MOST = 500;
+    private static final int VIOLATIONS = 20;
 
     /** Something that happened, at a time since the run's origin. */
     private record Happened(long t, String what) {}
@@ -29,13 +30,11 @@ final class FailedTestSection {
         return test.test() + " failed";
     }
 
-    static void write(Html html, FailedTest test, Run run) {
+    static void write(Html html, FailedTest test, Facts facts) {
         html.open("section", "id", ID).add("h2", "The test");
         html.add("pre", test.failure(), "class", "alert");
-        List<Happened> all = happened(run);
-        Table table = new Table("after, s", "what happened");
-        all.stream().limit(MOST).forEach(one -> table
-                .row(Table.Cell.of(String.format(Locale.ROOT, "%.3f", one.t() / 1e9), one.t()), one.what()));
+        List<Happened> all = happened(facts);
+        Table table = table(all);
         if (!table.rows().isEmpty()) {
             Figures.table(html, "Faults and leaders of the test", table);
         }
@@ -45,7 +44,19 @@ final class FailedTestSection {
         html.close("section");
     }
 
-    private static List<Happened> happened(Run run) {
+    static Table table(Facts facts) {
+        return table(happened(facts));
+    }
+
+    private static Table table(List<Happened> all) {
+        Table table = new Table("after, s", "what happened");
+        all.stream().limit(MOST).forEach(one -> table
+                .row(Table.Cell.of(String.format(Locale.ROOT, "%.3f", one.t() / 1e9), one.t()), one.what()));
+        return table;
+    }
+
+    private static List<Happened> happened(Facts facts) {
+        Run run = facts.analysis.run();
         WorldRecord world = run.header().worlds().get(0);
         List<Happened> all = new ArrayList<>();
         for (FaultRecord fault : run.faults()) {
@@ -56,6 +67,8 @@ final class FailedTestSection {
                 all.add(new Happened(fault.healed(), name + " is over"));
             }
         }
+        facts.analysis.safety().violations().stream().limit(VIOLATIONS)
+                .forEach(violation -> all.add(new Happened(violation.t(), ExampleWords.name(violation.kind()))));
         Set<Integer> leaders = new HashSet<>();
         for (RunEvent event : run.events()) {
             if (event instanceof RunEvent.RoleChanged change) {

@@ -42,10 +42,13 @@ final class HtmlReport {
         html.add("p", "Longhaul, run " + run.id() + ", " + started(run), "class", "meta");
         String title = failed.map(FailedTestSection::title).orElseGet(() -> Headline.of(facts));
         html.add("h1", title);
+        if (failed.isPresent() && facts.nobodyLeads()) {
+            return ofService(html, facts, failed.get());
+        }
         html.prose("p", status(facts), "class", interrupted(run) ? "alert" : "meta");
         Busy.seen(facts).ifPresent(busy -> html.prose("p", busy, "class", "alert"));
         html.raw("<!--contents-->").close("header");
-        failed.ifPresent(test -> FailedTestSection.write(html, test, facts.analysis.run()));
+        failed.ifPresent(test -> FailedTestSection.write(html, test, facts));
         answers(html, facts);
         VerdictTable.write(html, facts);
         Trade.write(html, facts);
@@ -58,6 +61,22 @@ final class HtmlReport {
         ScheduleSection.write(html, facts);
         Method.write(html, facts);
         return Page.of("Longhaul: " + title, status(facts).plain(), contents(facts, failed.isPresent()),
+                html.toString());
+    }
+
+    /** The rest of the page of a test without leaders: it chooses nothing, and its pieces are no sample of trials. */
+    private static String ofService(Html html, Facts facts, FailedTest test) {
+        Busy.seen(facts).ifPresent(busy -> html.prose("p", busy, "class", "alert"));
+        html.raw("<!--contents-->").close("header");
+        FailedTestSection.write(html, test, facts);
+        html.open("section", "id", "clients");
+        Page.heading(html, "h2", "clients", "What clients saw");
+        ClientChecks.write(html, facts);
+        html.close("section");
+        Method.write(html, facts);
+        return Page.of("Longhaul: " + FailedTestSection.title(test), status(facts).plain(),
+                List.of(new String[]{FailedTestSection.ID, "The test"}, new String[]{"clients", "Clients"},
+                        new String[]{"method", "Method"}),
                 html.toString());
     }
 

@@ -4,6 +4,7 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.FailedTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,6 +37,23 @@ final class MarkdownReport {
         }
         out.append(
                 "\n★ the setting to take in that world. The pictures, the intervals and how it was measured are in `report.html`.\n\n");
+        return repeat(out, facts);
+    }
+
+    /** Of a test, which chooses nothing. */
+    static String of(Facts facts, FailedTest test) {
+        StringBuilder out = new StringBuilder();
+        out.append("# Longhaul: ").append(Markdown.escape(FailedTestSection.title(test))).append("\n\n");
+        test.failure().lines().forEach(line -> out.append("    ").append(line).append('\n'));
+        Table happened = FailedTestSection.table(facts);
+        if (!happened.rows().isEmpty()) {
+            out.append('\n').append(Markdown.table(happened));
+        }
+        clients(out, facts);
+        return repeat(out.append('\n'), facts);
+    }
+
+    private static String repeat(StringBuilder out, Facts facts) {
         return out.append("Repeat it with:\n\n    ").append(facts.header().command().replace('\n', ' ')).append('\n')
                 .toString();
     }

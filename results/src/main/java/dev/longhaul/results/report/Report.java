@@ -70,13 +70,14 @@ public final class Report {
         Map<String, String> files = new LinkedHashMap<>();
         List<Picture> pictures = new ArrayList<>();
         files.put(PAGE, HtmlReport.of(facts, failed, pictures));
-        if (facts.products()) {
+        if (facts.products() && failed.isEmpty()) {
             files.put(DECISION, DecisionPage.of(facts, documented, pictures));
         }
         pictures.forEach(picture -> files.put("pictures/" + picture.id() + ".svg", picture.file()));
         pictures.stream().map(Picture::trial).filter(trial -> !trial.isEmpty()).distinct()
                 .forEach(trial -> files.put(FilmPages.file(trial), FilmPages.page(analysis.run(), trial)));
-        files.put("report.md", MarkdownReport.of(facts));
+        files.put("report.md",
+                failed.map(test -> MarkdownReport.of(facts, test)).orElseGet(() -> MarkdownReport.of(facts)));
         files.put("summary.csv", SummaryCsv.of(facts));
         files.put("metrics.json", MetricsJson.of(facts));
         files.put("junit.xml", JunitXml.of(facts));

@@ -56,7 +56,7 @@ final class VerdictTable {
         }
         if (facts.leaderless().isPresent()) {
             told.add(
-                    "The numbers of a system without a leader set nothing: the run went by them for how long it waited.");
+                    "A system without a leader has no such timeouts: the numbers beside its name only set how long the run waited for it.");
         }
         if (!facts.products()) {
             told.add("★ marks the setting to take in that world, by its real trials"

@@ -46,7 +46,7 @@ class LeaderlessReportTest {
         assertTrue(report.contains("At most one leader per term: there are no leaders."), report);
         assertFalse(report.contains("isolated leader") || report.contains("spurious elections an hour"), report);
         String page = FILES.get("report.html");
-        assertTrue(page.contains("The numbers of a system without a leader set nothing"), page);
+        assertTrue(page.contains("A system without a leader has no such timeouts"), page);
         assertFalse(page.contains("Settings are election timeouts"), page);
     }
 
