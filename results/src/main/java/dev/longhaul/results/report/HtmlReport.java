@@ -42,7 +42,7 @@ final class HtmlReport {
         html.add("p", "Longhaul, run " + run.id() + ", " + started(run), "class", "meta");
         String title = failed.map(FailedTestSection::title).orElseGet(() -> Headline.of(facts));
         html.add("h1", title);
-        if (failed.isPresent() && facts.nobodyLeads()) {
+        if (failed.isPresent() && facts.nobodyLeads() && Unserved.table(facts).rows().isEmpty()) {
             return ofService(html, facts, failed.get());
         }
         html.prose("p", status(facts), "class", interrupted(run) ? "alert" : "meta");
@@ -64,7 +64,7 @@ final class HtmlReport {
                 html.toString());
     }
 
-    /** The rest of the page of a test without leaders: it chooses nothing, and its pieces are no sample of trials. */
+    /** The rest of the page of a test without leaders or times: it chooses nothing, and its pieces are no sample of trials. */
     private static String ofService(Html html, Facts facts, FailedTest test) {
         Busy.seen(facts).ifPresent(busy -> html.prose("p", busy, "class", "alert"));
         html.raw("<!--contents-->").close("header");
