@@ -69,6 +69,8 @@ roles: none
 clients:
   connect: jdbc:mariadb://${address}/kv?user=bench&password=${secret.password}&connectTimeout=2000
   stay: 10 s
+  # A write holds its row for a round trip: over distance 4 rows take fewer writes than clients ask for, and all would time out in the queue.
+  keys: many
   operations:
     status:
       ask: SQL select variable_value as ready from information_schema.global_status where variable_name = 'wsrep_ready'
