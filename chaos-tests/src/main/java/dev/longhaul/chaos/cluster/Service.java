@@ -11,7 +11,12 @@ import java.util.Optional;
 public interface Service {
     /** That of the system whose cluster it is. */
     static Service of(Cluster cluster) {
-        return cluster.view().isLeaderless() ? new ServedRegions(cluster.world()) : new RecognisedLeader();
+        return cluster.view().isLeaderless() ? ofClients(cluster) : new RecognisedLeader();
+    }
+
+    /** What the clients of each region say, whether anybody leads or not. */
+    static Service ofClients(Cluster cluster) {
+        return new ServedRegions(cluster.world());
     }
 
     /**

@@ -144,6 +144,9 @@ final class FaultTrial implements Trial {
             cluster.await(deadline, view -> kind.nature().onLinks()
                     ? load.acknowledgedSince(since)
                     : load.everyClientAcknowledgedSince(begun));
+            if (kind.nature().onLinks() && traits.mayAnswerCutOff()) {
+                course.othersServed(before);
+            }
         }
         course.settle(before);
     }

@@ -183,6 +183,13 @@ final class TrialSteps {
         return there;
     }
 
+    /** After {@link #servesAgain}: for a while until the furthest region is served, too, or its wait would have no end on record. */
+    void othersServed(ClusterView before) {
+        Effect fault = effects.get(effects.size() - 1);
+        Service regions = Service.ofClients(cluster);
+        cluster.await(cluster.now() + limits.settle(), view -> regions.isBack(view, before, clients, fault));
+    }
+
     /** After {@link #servesAgain}: for a while until nobody goes by what was before the fault. */
     void settle(ClusterView before) {
         Effect fault = effects.get(effects.size() - 1);

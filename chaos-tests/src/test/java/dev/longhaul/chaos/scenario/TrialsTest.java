@@ -3,11 +3,21 @@ package dev.longhaul.chaos.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +48,29 @@ class TrialsTest {
         Trials near = new Trials(timeouts, World.load("three-az"), true);
         assertTrue(far.estimate(TrialKind.KILL) > far.cap(TrialKind.KILL));
         assertTrue(near.estimate(TrialKind.KILL) < near.cap(TrialKind.KILL) / 2);
+    }
+
+    @Test
+    void theLeaderOfAProductStaysCutOffUntilEachOtherRegionHasWritten() {
+        World world = World.load("us-eu-ap");
+        Trials product = new Trials(LED.timeouts(), world, true).of(new Traits(true, false, false, false, true));
+        List<RunLine> lines = new ArrayList<>();
+        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+                Cluster cluster = Cluster.open(backend, world, new NodeOptions(LED.timeouts(), "all"), new Streams(1),
+                        lines::add)) {
+            for (int trial = 0; trial < 10; trial++) {
+                TrialResult result = product.fault(TrialKind.CUT_OFF, "t" + trial).run(cluster, new Streams(trial));
+                Set<String> waiting = new HashSet<>(world.clients());
+                waiting.remove(world.nodes().get(result.leader()));
+                for (RunLine line : lines) {
+                    if (line instanceof Operation done && done.writes() && done.outcome() == Operation.Outcome.OK
+                            && done.t() >= result.phases().from() && done.end() <= result.phases().to()) {
+                        waiting.remove(done.client());
+                    }
+                }
+                assertEquals(Set.of(), waiting, "trial " + trial);
+            }
+        }
     }
 
     @Test
