@@ -26,6 +26,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What one cluster has reported so far: everything goes on to the run directory. Of it is kept what a trial's line is told from, by the code that
@@ -164,7 +165,7 @@ final class ClusterRecorder implements RunSink {
                 case SCHEDULE -> faults + " faults, " + result.elections().size() + " elections";
                 case COLD_START, KILL, CUT_OFF, DEAF, MUTE, PAUSE, POWER_CUT, REGION_LOSS, REFUSE ->
                     isLeaderless(trial)
-                            ? served(trial, own)
+                            ? served(trial, result.fault(), own)
                             : result.takeover().map(ClusterRecorder::takeover).orElse("no takeover") + error(result);
             });
         }
@@ -200,21 +201,25 @@ final class ClusterRecorder implements RunSink {
         return header.system(trial.cell()).filter(SystemRecord::leaderless).isPresent();
     }
 
-    /** Where nobody leads: when the clients of the last region had a write acknowledged that began after the fault. */
-    private String served(TrialRecord trial, List<Write> own) {
+    /** Where nobody leads: when the clients of the last region had a write acknowledged that began after the fault; nobody can serve those it cuts off. */
+    private String served(TrialRecord trial, Optional<FaultRecord> hit, List<Write> own) {
         if (own.size() == MOST_WRITES) {
             return "more than " + MOST_WRITES + " writes, which the report measures";
         }
         long fault = trial.phases().from();
         Map<String, Long> first = new LinkedHashMap<>();
-        header.worlds().stream().filter(world -> world.name().equals(trial.cell().world()))
-                .forEach(world -> world.clients().forEach(client -> first.put(client, Long.MAX_VALUE)));
+        WorldRecord world = header.worlds().stream().filter(one -> one.name().equals(trial.cell().world())).findFirst()
+                .orElseThrow();
+        world.clients().stream().filter(client -> hit.filter(one -> one.cutsOff(client, world.nodes())).isEmpty())
+                .forEach(client -> first.put(client, Long.MAX_VALUE));
+        String all = first.size() == world.clients().size() ? "all regions" : "all other regions";
         own.stream().filter(write -> write.t() >= fault && write.t() + write.latency() <= trial.phases().to())
-                .forEach(write -> first.merge(write.client(), write.t() + write.latency() - fault, Math::min));
+                .forEach(write -> first.computeIfPresent(write.client(),
+                        (client, before) -> Math.min(before, write.t() + write.latency() - fault)));
         return first.entrySet().stream().max(Map.Entry.comparingByValue())
                 .map(last -> last.getValue() == Long.MAX_VALUE
                         ? last.getKey() + " not served in " + Console.time(trial.phases().to() - fault)
-                        : "all regions served after " + Console.time(last.getValue()))
+                        : all + " served after " + Console.time(last.getValue()))
                 .orElse("no clients");
     }
 

@@ -82,7 +82,8 @@ class LeaderlessRunTest {
             assertEquals(List.of(List.of(0), List.of(1), List.of(2)), run.faults().stream()
                     .filter(fault -> trials.contains(fault.trial())).map(FaultRecord::nodes).toList());
         }
-        assertEquals(6, lines("all regions served after "), this::told);
+        assertEquals(3, lines("all regions served after "), this::told);
+        assertEquals(3, lines("all other regions served after "), this::told);
         assertTrue(told().lines().anyMatch(line -> line.matches(".* 800-1600/80 ( *\\d.* n=3){2} +-")), this::told);
         assertEquals(1, of(run, TrialKind.WRITES).size(), "one window: nobody else could lead in another");
         for (TrialRecord trial : run.trials()) {
