@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 
 /** What to take in a world, in one line: which products keep the limits, and how these differ. */
 final class DecisionTitle {
+    private static final int MUCH_SLOWER = 2;
+
     private final RunHeader run;
     private final Decision decision;
     private final ChoiceNames names;
@@ -47,7 +49,8 @@ final class DecisionTitle {
                         ? ""
                         : ", as far as they were measured" + (good.size() == 1 ? "," : ""))
                 + times(good)
-                + others(measured.stream().filter(choice -> !good.contains(choice)).toList(), "does not", "do not")
+                + others(measured.stream().filter(choice -> !good.contains(choice)).toList(), "does not keep them",
+                        "do not keep them")
                 + others(offered.stream().filter(choice -> !measured.contains(choice)).toList(), "was not measured",
                         "were not measured");
     }
@@ -84,10 +87,24 @@ final class DecisionTitle {
 
     private static String after(Choice choice) {
         return choice.worst(TrialKind.KILL, true).map(gap -> "after " + DecisionWords.typical(gap.writes()))
-                .orElse("after a time that was not measured");
+                .orElse("after a time that was not measured") + slower(choice);
     }
 
-    /** "; NATS does not", "; NATS and Vault do not". */
+    /** One that is quick after a kill may need its whole timeout to notice silence; the title must not rank it by its best case alone. */
+    private static String slower(Choice choice) {
+        TrialKind slowest = slowest(choice);
+        if (back(choice, slowest) <= MUCH_SLOWER * back(choice, TrialKind.KILL)) {
+            return "";
+        }
+        return " but " + DecisionWords.typical(choice.worst(slowest, true).orElseThrow().writes())
+                + (slowest == TrialKind.CUT_OFF ? " if cut off" : " if a region is lost");
+    }
+
+    private static TrialKind slowest(Choice choice) {
+        return DecisionWords.LOSSES.stream().max(Comparator.comparingLong(fault -> back(choice, fault))).orElseThrow();
+    }
+
+    /** "; NATS was not measured", "; NATS and Vault were not measured". */
     private String others(List<Choice> others, String one, String several) {
         return others.isEmpty()
                 ? ""
@@ -107,7 +124,13 @@ final class DecisionTitle {
     }
 
     private static long back(Choice choice) {
-        return choice.worst(TrialKind.KILL, true).flatMap(gap -> gap.writes().median()).map(q -> q.value())
-                .orElse(Long.MAX_VALUE);
+        long killed = back(choice, TrialKind.KILL);
+        return killed == 0 ? Long.MAX_VALUE : slower(choice).isEmpty() ? killed : back(choice, slowest(choice));
+    }
+
+    /** The median time without writes; 0 where none was seen to end. */
+    private static long back(Choice choice, TrialKind fault) {
+        return choice.worst(fault, true).flatMap(gap -> gap.writes().median())
+                .filter(median -> fault == TrialKind.KILL || !median.beyond()).map(median -> median.value()).orElse(0L);
     }
 }

@@ -46,6 +46,14 @@ class DecisionTitleTest {
                 title(three()));
     }
 
+    @Test
+    void aProductThatIsQuickAfterAKillAloneIsNotRankedByThat() {
+        Drill drill = tried(new Drill(), "zookeeper", "ZooKeeper, a coordination service", 2000)
+                .trial(TrialKind.CUT_OFF).write("eu", 1100, 9000, Outcome.OK);
+        assertEquals("All keep your limits: etcd writes again after 2.2 s, ZooKeeper after 1 s but 8 s if cut off"
+                + " (1 trial each)", title(tried(drill, "etcd", "etcd, a key-value store", 3200)));
+    }
+
     /** A region's loss in which nobody was served as long as anybody looked is no limit that was kept. */
     @Test
     void whatWasNotWatchedForLongEnoughIsNotCalledKept() {
@@ -57,7 +65,7 @@ class DecisionTitleTest {
 
     @Test
     void itSaysWhichDoNotKeepThem() {
-        assertEquals("etcd keeps your limits and writes again after 2.2 s (1 trial); OpenBao does not",
+        assertEquals("etcd keeps your limits and writes again after 2.2 s (1 trial); OpenBao does not keep them",
                 title(three().objective(Goals.RTO, 5000 * Drill.MS)));
         assertEquals(
                 "etcd and OpenBao keep your limits: etcd writes again after 2.2 s, OpenBao after 8 s (1 trial each);"
