@@ -220,7 +220,7 @@ final class ClusterRecorder implements RunSink {
                 .map(last -> last.getValue() == Long.MAX_VALUE
                         ? last.getKey() + " not served in " + Console.time(trial.phases().to() - fault)
                         : all + " served after " + Console.time(last.getValue()))
-                .orElse("no clients");
+                .orElse(world.clients().isEmpty() ? "no clients" : "all clients were cut off with it");
     }
 
     private static String takeover(Takeover takeover) {
