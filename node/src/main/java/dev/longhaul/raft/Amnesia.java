@@ -1,5 +1,7 @@
 package dev.longhaul.raft;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,6 +32,8 @@ final class Amnesia {
      * for ever.
      */
     private static final int MOST_ASKED_BACK = 8;
+    /** The answer to an older question to the leader is not waited for any more. */
+    private static final int MOST_OPEN = 64;
 
     private final ServerState state;
     private final Outbox out;
@@ -40,8 +44,11 @@ final class Amnesia {
     /** What the others are asked about: no voter has been seen in it. */
     private long nextTerm = 1;
     private long askLeaderAt;
-    /** Number of the question that the leader has not answered yet: its time, as with {@link ReadRequests}. */
-    private long question = NEVER;
+    /**
+     * Numbers of the questions that the leader has not answered yet: their times, as with {@link ReadRequests}. Any of them may be answered, for from far away
+     * each answer comes after the next question.
+     */
+    private final Deque<Long> questions = new ArrayDeque<>();
 
     Amnesia(ServerState state, Outbox out, Transitions transitions) {
         this.state = state;
@@ -173,14 +180,17 @@ final class Amnesia {
         boolean isDue = state.isUnsure() || state.votesFrom == Recovered.FOLLOWS && state.log.lastIndex() > 0;
         if (isDue && state.now >= askLeaderAt && state.leader.isPresent()) {
             askLeaderAt = state.now + state.options.electionTimeoutMin();
-            question = state.now;
-            out.send(state.leader.get(), new Message.ReadIndex(state.currentTerm, question));
+            questions.addLast(state.now);
+            if (questions.size() > MOST_OPEN) {
+                questions.removeFirst();
+            }
+            out.send(state.leader.get(), new Message.ReadIndex(state.currentTerm, state.now));
         }
     }
 
     void readIndexReply(Message.ReadIndexReply reply) {
-        if (question != NEVER && reply.number() == question && reply.term() == state.currentTerm) {
-            question = NEVER;
+        if (questions.contains(reply.number()) && reply.term() == state.currentTerm) {
+            questions.clear();
             askLeaderAt = state.now;
             state.votesFrom = state.isUnsure() ? Recovered.FOLLOWS : reply.readIndex();
         }

@@ -136,6 +136,23 @@ class AmnesiaTest {
                 script.receive(2, new Message.RequestVote(5, 9, 3)).sendAfterWrite());
     }
 
+    /** As from Tokyo at 150-300 ms. The late answer to the next question is none to the second step. */
+    @Test
+    void anAnswerThatComesAfterTheNextQuestionCounts() {
+        Message heartbeat = append(3, 9, 3, 9);
+        script.now = T_MAX;
+        script.receive(1, heartbeat);
+        script.now += T_MIN;
+        assertEquals(List.of(from0(1, new Message.ReadIndex(3, T_MAX + T_MIN))), script.receive(1, heartbeat).send());
+        script.now += T_MIN / 2;
+        script.receive(1, new Message.ReadIndexReply(3, T_MAX, 9));
+        assertEquals(OptionalLong.of(Recovered.FOLLOWS), script.last.write().orElseThrow().votesFrom());
+
+        script.receive(1, append(3, 0, 0, 9, entry(1, 1)));
+        script.receive(1, new Message.ReadIndexReply(3, T_MAX + T_MIN, 9));
+        assertEquals(OptionalLong.empty(), script.view().abstention().orElseThrow().votesFrom());
+    }
+
     @Test
     void itDoesNotTakeWhatItGotBeforeACrashForAll() {
         Recovered part = new Recovered(new HardState(3, Optional.empty()), Snapshot.NONE, Scripted.log(1),
