@@ -41,6 +41,7 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
         Alarm alarm = new Alarm("longhaul-links-data");
         EventLoop loop = alarm.loop();
         dataGroup = loop.parent();
+        loop.execute(Sockets::reserveBuffers);
         apiGroup = group("longhaul-links-api");
         ChunkMemory budget = new ChunkMemory(Runtime.getRuntime().maxMemory() / BUDGET_SHARE);
         core = new Core(loop, alarm, new Dialer(loop), budget, settings, reporting,

@@ -16,6 +16,9 @@ final class Rehearsal {
 
     static final int CONNECTIONS = 16;
     static final int ROUNDS = 30;
+    /** Single messages, each way, whose delay is so long that the data thread sleeps in its selector meanwhile. */
+    static final int SLOW_ROUNDS = 12;
+    private static final int SLOW_MS = 3;
     private static final int PATIENCE_MS = 5_000;
     private static final byte[] MESSAGE = new byte[64];
     private static Thread thread;
@@ -57,6 +60,15 @@ final class Rehearsal {
             for (int i = 0; i < ROUNDS; i++) {
                 passed += pass(near, far) + pass(far, near);
             }
+            for (Direction direction : Direction.values()) {
+                post(server, "/proxies/rehearsal/toxics/latency_" + direction,
+                        "{'attributes': {'latency': " + SLOW_MS + "}}");
+            }
+            for (int i = 0; i < SLOW_ROUNDS; i++) {
+                passed += pass(near.subList(0, 1), far.subList(0, 1)) + pass(far.subList(0, 1), near.subList(0, 1));
+            }
+            near.get(0).shutdownOutput();
+            far.get(0).getInputStream().readAllBytes();
             return passed;
         } finally {
             for (Socket socket : near) {

@@ -1,6 +1,7 @@
 package dev.longhaul.links.embedded;
 
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelOption;
@@ -28,6 +29,13 @@ final class Sockets {
         config.setOption(ChannelOption.SO_KEEPALIVE, true);
         config.setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         config.setRecvByteBufAllocator(reads());
+    }
+
+    /** On the data thread, before its first link: a thread's first buffer of each size takes as long as a hundred messages. */
+    static void reserveBuffers() {
+        for (int size = SMALLEST_READ; size <= FIRST_READ; size *= 2) {
+            ByteBufAllocator.DEFAULT.ioBuffer(size).release();
+        }
     }
 
     private static RecvByteBufAllocator reads() {

@@ -10,7 +10,7 @@ class RehearsalTest {
 
     @Test
     void everyMessageComesThroughBothWays() throws Exception {
-        assertEquals(2 * Rehearsal.ROUNDS * Rehearsal.CONNECTIONS, Rehearsal.play());
+        assertEquals(2 * (Rehearsal.ROUNDS * Rehearsal.CONNECTIONS + Rehearsal.SLOW_ROUNDS), Rehearsal.play());
     }
 
     @Test
