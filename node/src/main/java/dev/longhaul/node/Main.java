@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** The {@code longhaul-node} command: one node, or with {@code monitor} the table of a cluster. */
 public final class Main {
     private static final int BAD_CONFIG = 2;
+    /** Null while this process is no node. */
+    private static final AtomicReference<StartedNode> RUNNING = new AtomicReference<>();
 
     private Main() {
     }
@@ -23,11 +26,10 @@ public final class Main {
                 Monitor.run(Arrays.copyOfRange(args, 1, args.length));
             } else if (args.length > 1 && args[args.length - 2].equals(Spare.FLAG)) {
                 quietNetty();
-                Optional<String[]> told = Spare.await(Path.of(args[args.length - 1]), System.in);
-                if (told.isPresent()) {
-                    node(told.get(), true);
-                }
+                stopAtTheEnd();
+                new Spare(System.in).serve(Path.of(args[args.length - 1]), told -> node(told, true), Main::stop);
             } else {
+                stopAtTheEnd();
                 node(args, false);
             }
         } catch (BadConfig e) {
@@ -63,7 +65,7 @@ public final class Main {
             Runtime.getRuntime().halt(CannotStart.STORAGE);
         }, new Remarks(text -> System.err.println("longhaul-node " + config.id() + ": " + printable(text)), log()),
                 rehearsed);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "stop"));
+        RUNNING.set(node);
         System.out.println("longhaul-node " + config.id() + " ready: rest " + node.restAddress() + " peers "
                 + node.peerAddress() + " data " + config.dataDir() + " seed " + config.seed()
                 + (config.faultInjection() ? " fault-injection on" : ""));
@@ -74,9 +76,16 @@ public final class Main {
         return "events".equals(System.getenv("LONGHAUL_LOG")) ? Optional.of(System.out::println) : Optional.empty();
     }
 
-    private static void stop(StartedNode node) {
+    private static void stopAtTheEnd() {
+        Runtime.getRuntime().addShutdownHook(new Thread(Main::stop, "stop"));
+    }
+
+    private static synchronized void stop() {
+        StartedNode node = RUNNING.getAndSet(null);
         try {
-            node.close();
+            if (node != null) {
+                node.close();
+            }
         } catch (IOException e) {
             System.err.println("longhaul-node: while stopping: " + e);
         }

@@ -17,18 +17,44 @@ import java.util.Optional;
  */
 final class Spare {
     static final String FLAG = "--spare";
-    /** Appears in the folder when it has rehearsed. */
+    /** Appears in the folder when it has rehearsed, or has stopped being a node. */
     private static final String WAITING = "waiting";
 
-    private Spare() {
+    private final BufferedReader input;
+
+    /** Starts a node. */
+    interface Start {
+        void node(String[] arguments) throws IOException;
+    }
+
+    /** @param in has the arguments of a node, a line each, and an empty one */
+    Spare(InputStream in) {
+        input = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
     }
 
     /**
-     * Rehearses in a folder of its own, and waits for what comes in: the arguments of the node, a line each, and an empty one.
+     * Rehearses in a folder of its own, and then is what it is told to be: a node, and with {@code --spare FOLDER} again one that waits. Returns at the
+     * end of the input; a node goes on then.
      *
-     * @return empty if the input ends before that: nobody needs it any more
+     * @param stop ends the node that was started last, if it runs
      */
-    static Optional<String[]> await(Path folder, InputStream in) throws IOException {
+    void serve(Path folder, Start start, Runnable stop) throws IOException {
+        rehearse(folder);
+        waits(folder);
+        for (Optional<String[]> told = next(); told.isPresent(); told = next()) {
+            String[] arguments = told.get();
+            stop.run();
+            if (arguments.length == 2 && arguments[0].equals(FLAG)) {
+                // now, and not while the next node is timed
+                System.gc();
+                waits(Path.of(arguments[1]));
+            } else {
+                start.node(arguments);
+            }
+        }
+    }
+
+    private static void rehearse(Path folder) {
         NodeConfig config = new ConfigReader(
                 Flags.read(new String[]{"0", "--" + Key.DATA_DIR.text(), folder.toString()})).toConfig();
         try (Rehearsal rehearsal = new Rehearsal(config, () -> {})) {
@@ -36,8 +62,14 @@ final class Spare {
         } catch (InterruptedException nobodyDoes) {
             Thread.currentThread().interrupt();
         }
-        Files.createFile(folder.resolve(WAITING));
-        BufferedReader input = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+    }
+
+    private static void waits(Path folder) throws IOException {
+        Files.write(Files.createDirectories(folder).resolve(WAITING), new byte[0]);
+    }
+
+    /** Empty if the input ends before the empty line. */
+    private Optional<String[]> next() throws IOException {
         List<String> arguments = new ArrayList<>();
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             if (line.isEmpty()) {

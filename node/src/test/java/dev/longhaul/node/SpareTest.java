@@ -1,15 +1,15 @@
 package dev.longhaul.node;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,13 +17,21 @@ class SpareTest {
     @TempDir
     private Path folder;
 
-    private Optional<String[]> told(String input) throws IOException {
-        return Spare.await(folder, new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
+    /** The arguments of each node that was started, and "stop" for each that was stopped. */
+    private List<String> told(String input) throws IOException {
+        List<String> done = new ArrayList<>();
+        new Spare(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8))).serve(folder,
+                arguments -> done.add(String.join("|", arguments)), () -> {
+                    if (done.size() % 2 == 1) {
+                        done.add("stop");
+                    }
+                });
+        return done;
     }
 
     @Test
     void itIsToldItsArgumentsWhenItHasRehearsed() throws IOException {
-        assertArrayEquals(new String[]{"2", "--data-dir", "/a folder/é"}, told("2\n--data-dir\n/a folder/é\n\n").get());
+        assertEquals(List.of("2|--data-dir|/a folder/é"), told("2\n--data-dir\n/a folder/é\n\n"));
         try (var left = Files.list(folder)) {
             assertEquals(List.of(folder.resolve("waiting")), left.toList());
         }
@@ -31,6 +39,13 @@ class SpareTest {
 
     @Test
     void itIsNobodyWhenWhoeverHadItIsGone() throws IOException {
-        assertEquals(Optional.empty(), told("2\n--data-dir\n"));
+        assertEquals(List.of(), told("2\n--data-dir\n"));
+    }
+
+    @Test
+    void aNodeThatIsToldToWaitAgainStopsAndIsTheNext() throws IOException {
+        Path again = folder.resolve("again");
+        assertEquals(List.of("1", "stop", "2"), told("1\n\n--spare\n" + again + "\n\n2\n\n"));
+        assertTrue(Files.exists(again.resolve("waiting")));
     }
 }

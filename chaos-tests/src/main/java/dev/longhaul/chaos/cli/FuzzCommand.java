@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.experiment.Optimiser;
 import dev.longhaul.chaos.simulation.fuzz.Finding;
 import dev.longhaul.chaos.simulation.fuzz.Fuzzer;
 import dev.longhaul.chaos.simulation.fuzz.Swarm;

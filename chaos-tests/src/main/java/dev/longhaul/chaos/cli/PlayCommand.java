@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.experiment.Optimiser;
 import dev.longhaul.results.play.Stories;
 import dev.longhaul.results.play.FilmPages;
 import dev.longhaul.results.record.Run;

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.experiment.Optimiser;
 import dev.longhaul.chaos.experiment.Summary;
 import dev.longhaul.chaos.experiment.Unmeasured;
 import dev.longhaul.chaos.scenario.DocumentedFile;

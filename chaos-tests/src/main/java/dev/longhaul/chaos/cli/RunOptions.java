@@ -37,7 +37,7 @@ final class RunOptions {
         Selection run = selection.apply(chosen);
         Plan.tooShort(run).ifPresent(remark -> System.err.println("longhaul: " + remark));
         try {
-            return new Experiment(run, System.out, operator(run)).run(runs).exit().code();
+            return new Experiment(run, System.out, operator(run)).aloneInTheJvm().run(runs).exit().code();
         } catch (IOException full) {
             throw FileFailure.at(runs, full);
         }

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.experiment.Optimiser;
 import dev.longhaul.chaos.spark.SparkCells;
 import dev.longhaul.chaos.spark.SparkDriver;
 import dev.longhaul.chaos.spark.SparkTasks;

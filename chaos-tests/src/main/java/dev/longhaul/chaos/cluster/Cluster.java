@@ -82,6 +82,11 @@ public interface Cluster extends AutoCloseable {
     default void compareLeaders() {
     }
 
+    /** The nodes that run and do not vote yet, for they began without data. Where one of them is needed for a majority there is none. */
+    default List<Integer> notVotingYet() {
+        return List.of();
+    }
+
     /** Whether a fault costs nobody anything: trials may then repeat one whose moment was not exact, and cut nodes off so that another leads. */
     default boolean faultsAreCheap() {
         return true;

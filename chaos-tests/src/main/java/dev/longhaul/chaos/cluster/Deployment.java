@@ -81,6 +81,11 @@ public interface Deployment {
     /** Whether a node answers within that time, whatever it says. */
     boolean answers(int node, Duration patience);
 
+    /** Whether a node says that it began without data and does not vote yet. */
+    default boolean waitsToVote(int node) {
+        return false;
+    }
+
     /** What a node says of who leads; empty if it does not answer. Needed of systems that already run, which have no {@link #watch}. */
     default Optional<Answer> status(int node, Duration patience) throws InterruptedException {
         return Optional.empty();

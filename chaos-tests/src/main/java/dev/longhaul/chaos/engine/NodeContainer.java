@@ -73,6 +73,16 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
         return hostPid.isPresent() ? of(client, id, mark, supervised) : elsewhere(client, id);
     }
 
+    /** Has the node stop and its process wait to be another; returns at once, false if it cannot. */
+    public boolean retire() {
+        return supervisor.filter(Supervisor::retire).isPresent();
+    }
+
+    /** Whether that is done. */
+    public boolean rests() {
+        return supervisor.filter(Supervisor::rests).isPresent();
+    }
+
     /** The next life by a process that waits for that; empty if none does. */
     Optional<NodeContainer> takeOver(List<String> arguments) {
         return supervisor.flatMap(by -> by.takeOver(arguments)).map(this::supervised);

@@ -3,6 +3,9 @@ package dev.longhaul.chaos.engine;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Network.Ipam;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -42,6 +45,17 @@ record PodNetwork(String id, String gateway, String pod) {
         }
         throw new EngineException("no network could be made: " + refusal
                 + "; 'docker network prune' removes networks that nothing uses");
+    }
+
+    /** Whether this machine is in it, as the engine's bridge: it can then dial the containers there. */
+    boolean isHere() {
+        try {
+            byte[] bridge = InetAddress.getByName(gateway).getAddress();
+            bridge[bridge.length - 1]--;
+            return NetworkInterface.getByInetAddress(InetAddress.getByAddress(bridge)) != null;
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     /** Whether somebody has drawn the same addresses, which another draw mends: in the words of Docker and of Podman. */

@@ -39,7 +39,8 @@ public final class PodSet implements AutoCloseable {
     /** @deprecated each node has ports of its own, see {@link #port} */
     @Deprecated
     public static final int REST = 8080;
-    private static final int CONTROL = 8474;
+    /** The port of the link server's API in the gateway. */
+    public static final int CONTROL = 8474;
     private static final int FIRST_PORT = 7000;
     /** Nodes that could be told apart by their port numbers. */
     private static final int MOST_NODES = 100;
@@ -60,6 +61,7 @@ public final class PodSet implements AutoCloseable {
     private final Set<Integer> watched = ConcurrentHashMap.newKeySet();
     private GenericContainer<?> gateway;
     private boolean processesSeen;
+    private boolean networksHere;
 
     /**
      * @param label the run's
@@ -98,6 +100,7 @@ public final class PodSet implements AutoCloseable {
             }
             processesSeen = !engine.elsewhere() && EngineException.translating("looking for a pod of " + name,
                     () -> NodeContainer.seen(engine.client(), pods.get(0).getContainerId(), mark()).isPresent());
+            networksHere = processesSeen && networks.stream().allMatch(PodNetwork::isHere);
         } catch (EngineException failed) {
             gate.exceptionally(alsoFailed -> null).join();
             try {
@@ -143,6 +146,10 @@ public final class PodSet implements AutoCloseable {
         Gateway(String image) {
             super(present(image));
             withCommand("-host=0.0.0.0");
+            // nobody reads them, and while a node is dead Toxiproxy logs hundreds of lines a second
+            withEnv("LOG_LEVEL", "fatal");
+            // with its small heap it would collect after every few connections
+            withEnv("GOGC", "400");
         }
 
         @Override
@@ -212,6 +219,11 @@ public final class PodSet implements AutoCloseable {
     /** Where the harness reaches a published port of a node. */
     public InetSocketAddress reached(int node, int port) {
         return published(pods.get(node), port);
+    }
+
+    /** Whether the harness can dial {@link #gatewayAddress} and {@link #nodeAddress}, and needs no published port. */
+    public boolean networksAreHere() {
+        return networksHere;
     }
 
     /** @deprecated {@link #reached} with {@link #REST} */
@@ -322,7 +334,8 @@ public final class PodSet implements AutoCloseable {
 
     /** Has the process that waits for it be the node again; empty if none does. */
     public Optional<NodeContainer> takeOver(int node, Launch launch) {
-        Optional<NodeContainer> next = Optional.ofNullable(lives.get(node)).filter(life -> !watched.contains(node))
+        Optional<NodeContainer> next = Optional.ofNullable(lives.get(node))
+                .filter(life -> life.rests() || !watched.contains(node))
                 .flatMap(life -> life.takeOver(launch.arguments()));
         next.ifPresent(life -> lives.put(node, life));
         return next;

@@ -31,8 +31,13 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
     private static final String FOLDER = "/dev/shm/longhaul";
     private static final Duration WITHIN = Duration.ofSeconds(20);
     private static final Duration LOOK = Duration.ofMillis(1);
+    private static final String SPARE = "--spare";
     /** Made by a spare process that has rehearsed. */
     private static final String READY = "ready/waiting";
+
+    /** Has the same of the node's own process, when that has stopped being one. */
+    private static final String RESTING = "resting";
+    private static final String RESTS = RESTING + "/waiting";
 
     /** What a container has to run so that the program behind it is supervised, and gets these arguments in its first life. */
     static List<String> entryPoint(List<String> arguments) {
@@ -71,6 +76,9 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
      */
     Optional<Supervisor> again(List<String> arguments) {
         try {
+            if (Files.deleteIfExists(folder.resolve(RESTS))) {
+                end();
+            }
             Files.writeString(folder.resolve("arguments"), lines(arguments), StandardOpenOption.WRITE,
                     StandardOpenOption.TRUNCATE_EXISTING);
             Files.writeString(folder.resolve("orders"), "start\n", StandardOpenOption.WRITE);
@@ -81,21 +89,62 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
     }
 
     /**
-     * Ends the node if it runs, and has its data removed before the next life, which may be that of another node. A spare process stays.
+     * Ends the node if it runs, and has its data removed before the next life, which may be that of another node. A spare process stays, and so
+     * does all where the node's own process {@link #rests()}.
      *
      * @param data a folder, as the container has it
      * @return false if it is gone, and its container with it
      */
     boolean vacate(String data) {
-        line().filter(words -> words.length == 1).flatMap(words -> child(words[0]))
-                .ifPresent(ProcessHandle::destroyForcibly);
+        if (rests()) {
+            return true;
+        }
         try {
-            if (status().isEmpty()) {
+            Files.deleteIfExists(folder.resolve(RESTS));
+            if (!end()) {
                 return false;
             }
             Files.writeString(folder.resolve("orders"), "empty " + data + "\n", StandardOpenOption.WRITE);
             return true;
         } catch (IOException | EngineException gone) {
+            return false;
+        }
+    }
+
+    /** Whether the end is known. */
+    private boolean end() {
+        running().ifPresent(ProcessHandle::destroyForcibly);
+        return status().isPresent();
+    }
+
+    private Optional<ProcessHandle> running() {
+        return line().filter(words -> words.length == 1).flatMap(words -> child(words[0]));
+    }
+
+    /**
+     * Tells the node's process to stop being that node and to wait until it is told another; returns at once.
+     *
+     * @return false if it cannot be told: only one that began as a spare process listens
+     */
+    boolean retire() {
+        String inside = folder.toString().replaceFirst("^/proc/\\d+/root", "");
+        return running()
+                .filter(node -> node.info().arguments().map(List::of).orElse(List.of()).contains(SPARE))
+                .filter(node -> tell(node, List.of(SPARE, inside + "/" + RESTING))).isPresent();
+    }
+
+    /** Whether it has done what {@link #retire()} told it. */
+    boolean rests() {
+        return Files.exists(folder.resolve(RESTS)) && running().isPresent();
+    }
+
+    /** Its pipe has no name any more when the next spare process has got one. */
+    private static boolean tell(ProcessHandle node, List<String> arguments) {
+        try {
+            Files.writeString(Path.of("/proc/" + node.pid() + "/fd/0"), lines(arguments) + "\n",
+                    StandardOpenOption.WRITE);
+            return true;
+        } catch (IOException gone) {
             return false;
         }
     }
@@ -123,15 +172,19 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
     }
 
     /**
-     * Has the process that waits be the node, whose own has to have ended.
+     * Has a process that waits be the node: the one that rests, or else the spare one, for which the node's own has to have ended.
      *
      * @return empty if none waits
      */
     Optional<Supervisor> takeOver(List<String> arguments) {
-        if (!Files.exists(folder.resolve(READY))) {
-            return Optional.empty();
-        }
         try {
+            if (Files.deleteIfExists(folder.resolve(RESTS))
+                    && running().filter(node -> tell(node, arguments)).isPresent()) {
+                return Optional.of(this);
+            }
+            if (!Files.exists(folder.resolve(READY))) {
+                return Optional.empty();
+            }
             Files.writeString(folder.resolve("word"), lines(arguments) + "\n", StandardOpenOption.WRITE);
             Files.writeString(folder.resolve("orders"), "spare\n", StandardOpenOption.WRITE);
             return Optional.of(new Supervisor(process, folder, life + 1));

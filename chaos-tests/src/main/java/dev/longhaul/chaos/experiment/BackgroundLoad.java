@@ -16,8 +16,10 @@ record BackgroundLoad(int cores, double others, Lag lag) {
     static final long LATE = 2_000_000;
     /** An idle desktop uses less of its cores. */
     private static final double SHARE = 0.2;
-    /** What a cluster and its clients keep busy on the average: two cores carry three. */
-    private static final double A_WORLD = 0.6;
+    /** What a cluster and its clients keep busy on the average: one core carries two. */
+    private static final double A_WORLD = 0.45;
+    /** What it is given where links are late even without it. */
+    private static final double A_WORLD_IF_LATE = 0.6;
 
     /** Looks at it for a while. */
     static BackgroundLoad during(long nanos, LagWatch watch) throws InterruptedException {
@@ -46,7 +48,7 @@ record BackgroundLoad(int cores, double others, Lag lag) {
     int carries() {
         return others < 0
                 ? busy() ? 1 : Integer.MAX_VALUE
-                : (int) Math.max(1, (cores - others) / A_WORLD);
+                : (int) Math.max(1, (cores - others) / (lag.often() > LATE ? A_WORLD_IF_LATE : A_WORLD));
     }
 
     /** For people: what other programs take, and what comes of that. */

@@ -48,6 +48,8 @@ final class CellTrials {
     private static final long BEYOND = 2_000_000_000L;
     /** After so many trials in a row that the machine spoilt the rest is left out. */
     private static final int IN_VAIN = 2;
+    /** So many times a median needs for its interval; who asks for fewer wants a look, not a figure. */
+    static final int FOR_AN_INTERVAL = 6;
     private static final long SECOND = 1_000_000_000;
     private static final String NO_LEADER = HOPELESS + " trials in a row had no leader within the cap";
     static final String NO_TIME = "no time left";
@@ -67,6 +69,9 @@ final class CellTrials {
     private final Map<TrialKind, Integer> repeats = new EnumMap<>(TrialKind.class);
     /** Kinds that have a time-to-leader. */
     private final Set<TrialKind> timed = EnumSet.noneOf(TrialKind.class);
+    /** Kinds of Longhaul's own nodes of which enough are asked for, on this cluster and before. */
+    private final Set<TrialKind> forAFigure = EnumSet.noneOf(TrialKind.class);
+    private final InexactTrials inexact = new InexactTrials();
     private int leaderless;
     /** Trials in a row without a leader, by kind. */
     private final Map<TrialKind, Integer> vain = new EnumMap<>(TrialKind.class);
@@ -96,6 +101,10 @@ final class CellTrials {
         this.revocation = revocation;
         this.log = log;
         this.flight = flight;
+        Plan.LOSSES.stream()
+                .filter(kind -> plan.cell().own()
+                        && plan.count(kind) + log.counted(plan.cell(), kind) >= FOR_AN_INTERVAL)
+                .forEach(forAFigure::add);
     }
 
     /** @param opened when the cluster's first node was started, ns since the run's origin */
@@ -112,7 +121,7 @@ final class CellTrials {
         loseLeaders();
         writeUnderPresentLeader();
         for (int i = 0; i < plan.count(TrialKind.QUIET) && !isSpoilt() && isDue(Trials.LEAST_QUIET); i++) {
-            run(TrialKind.QUIET, name -> trials.quietUntil(cluster.now(), time.share().getAsLong()));
+            run(TrialKind.QUIET, name -> trials.quietUntil(cluster.now(), time.spare().getAsLong()));
         }
         withdraw();
         playSchedules();
@@ -138,8 +147,8 @@ final class CellTrials {
         int least = Math.max(AT_LEAST, (int) losses());
         keepsTurn = !faults.isEmpty();
         for (int i = 0; !faults.isEmpty() && !isOver()
-                && (i < least ? ends(faults.peek()) : fits(faults.peek())); i++) {
-            if (i >= least && fits(faults.stream().mapToLong(pace::of).sum() + pace.of(TrialKind.WRITES))) {
+                && (i < least || areTheLast(faults) ? ends(faults.peek()) : fits(faults.peek())); i++) {
+            if (i >= least && fits(length(faults) + pace.of(TrialKind.WRITES)) && sparesWindow(length(faults))) {
                 writeUnderPresentLeader();
             }
             keepsTurn = i + 1 < least;
@@ -149,10 +158,11 @@ final class CellTrials {
             if (result.valid() && !late) {
                 timed.add(kind);
             }
-            // one that is late still counts in all else: it is made up for only where there would be no time-to-leader at all
+            // one that is late still counts in all else: it is made up for where there would be no time-to-leader at all, or where many are asked for
             boolean wanting = !result.valid() && strained == 0
                     || late && strained == 0 && !timed.contains(kind) && !faults.contains(kind)
-                            && cluster.faultsAreCheap();
+                            && cluster.faultsAreCheap()
+                    || strained == 0 && lacksExactOne(kind);
             if (isVain(kind)) {
                 faults.removeIf(kind::equals);
             } else if (wanting && repeats.merge(kind, 1, Integer::sum) <= plan.count(kind)) {
@@ -167,6 +177,30 @@ final class CellTrials {
             }
         }
         keepsTurn = false;
+    }
+
+    private long length(Deque<TrialKind> faults) {
+        return faults.stream().mapToLong(pace::of).sum();
+    }
+
+    /** To go on with them later, on another cluster, would take longer than they do. */
+    private boolean areTheLast(Deque<TrialKind> faults) {
+        return forAFigure.contains(faults.peek()) && length(faults) < trials.opening();
+    }
+
+    /** Whether the latest trial has left one time to a leader fewer than are planned, by the rule of the report. */
+    private boolean lacksExactOne(TrialKind kind) {
+        return forAFigure.contains(kind) && cluster.faultsAreCheap()
+                && flight.latest().filter(inexact::isOneMore).isPresent();
+    }
+
+    /** Whether there is time for a window of writes that may be an extra, after what takes so long. */
+    private boolean sparesWindow(long before) {
+        if (written.isEmpty() || !plan.cell().own()) {
+            return true;
+        }
+        return written.size() < plan.count(TrialKind.WRITES)
+                && (!trials.nodesAreNear() || time.spares(cluster.now(), before + pace.of(TrialKind.WRITES)));
     }
 
     /** One in quiet, one with a region cut off, one with the leader's region lost: what is left of the limit says whether it is kept. */
@@ -275,7 +309,7 @@ final class CellTrials {
         ClusterView view = cluster.view();
         if (!isOver() && plan.count(TrialKind.WRITES) > 0
                 && Service.of(cluster).isThere(view, Optional.empty(), cluster.now())
-                && isDue(pace.of(TrialKind.WRITES)) && written.add(view.leader())) {
+                && isDue(pace.of(TrialKind.WRITES)) && sparesWindow(0) && written.add(view.leader())) {
             write(view.leader());
         }
     }
@@ -284,7 +318,7 @@ final class CellTrials {
         for (int node = 0; node < cluster.world().nodes().size() && canPlaceLeaders(); node++) {
             while (plan.count(TrialKind.WRITES) > 0 && !isOver()
                     && ends(TrialKind.WRITES) && time.fits(cluster.now(), pace.of(TrialKind.WRITES))
-                    && written.add(node)) {
+                    && sparesWindow(0) && written.add(node)) {
                 write(node);
             }
         }

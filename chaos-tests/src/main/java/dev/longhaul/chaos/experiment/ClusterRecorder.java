@@ -51,6 +51,7 @@ final class ClusterRecorder implements RunSink {
     /** Of the trial under way. */
     private final List<Access> accesses = new ArrayList<>();
     private long lastUp;
+    private Optional<TrialResult> latest = Optional.empty();
     /** What the run directory does not have yet; null where it has all. */
     private List<RunLine> withheld;
 
@@ -122,16 +123,20 @@ final class ClusterRecorder implements RunSink {
     synchronized String told(TrialRecord trial, List<FaultRecord> faults) {
         List<Write> own = writes.stream().filter(write -> write.trial().equals(trial.trial())).toList();
         Run run = Run.of(writer.directory(), header).withTrials(List.of(trial)).withEvents(events).withFaults(faults);
+        latest = crowded ? Optional.empty() : Analysis.of(run, Safety.quick(run)).trials().stream().findFirst();
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events, which the report measures"
-                : Analysis.of(run, Safety.quick(run)).trials().stream().findFirst()
-                        .map(result -> told(result, own, faults.size()))
-                        .orElse("nothing measured");
+                : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");
         writes.clear();
         accesses.clear();
         crowded = false;
         events = latest(events, trial.phases().end());
         return told;
+    }
+
+    /** What was measured of the trial that was told last. */
+    synchronized Optional<TrialResult> latest() {
+        return latest;
     }
 
     /** Events from a moment on, and of those before the last of each node and kind that has a lasting effect. */

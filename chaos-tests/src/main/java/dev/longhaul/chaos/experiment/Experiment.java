@@ -42,6 +42,7 @@ public final class Experiment {
     private final Supplier<Backend> backends;
     private final RunWriter.Opener files;
     private final boolean inRealTime;
+    private boolean hasTheJvm;
 
     /** @param out where the run is told line by line */
     public Experiment(Selection selection, PrintStream out) {
@@ -91,6 +92,12 @@ public final class Experiment {
         this.console = new Console(out);
     }
 
+    /** Says that nothing else runs in this JVM, whose optimising compiler may then rest during trials in real time; returns itself. */
+    public Experiment aloneInTheJvm() {
+        hasTheJvm = true;
+        return this;
+    }
+
     /**
      * What came of a run.
      *
@@ -111,7 +118,7 @@ public final class Experiment {
     public Finished run(Path runs) throws IOException {
         Instant started = Instant.now();
         Optional<EarlierTrials> earlier = selection.added().map(EarlierTrials::read);
-        try (SharedMachine machine = new SharedMachine(inRealTime, plan, console);
+        try (SharedMachine machine = new SharedMachine(inRealTime, hasTheJvm, plan, console);
                 Backend backend = backend()) {
             refuseUnsupported(backend);
             if (plan.cells().stream().anyMatch(cell -> cell.cell().own())) {

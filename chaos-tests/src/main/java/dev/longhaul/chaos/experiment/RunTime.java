@@ -35,7 +35,10 @@ record RunTime(long deadline, long rest, Turns turns, Spoilt spoilt) {
     }
 
     /** The same as one cell sees it that has a share of it. */
-    CellTime cell(LongSupplier share) {
-        return new CellTime(deadline == Long.MAX_VALUE ? () -> Long.MAX_VALUE : share, end(), turns, spoilt);
+    CellTime cell(LongSupplier share, LongSupplier spare) {
+        LongSupplier never = () -> Long.MAX_VALUE;
+        return deadline == Long.MAX_VALUE
+                ? new CellTime(never, never, end(), turns, spoilt)
+                : new CellTime(share, spare, end(), turns, spoilt);
     }
 }

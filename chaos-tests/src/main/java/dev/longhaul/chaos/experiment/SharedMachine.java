@@ -18,14 +18,20 @@ final class SharedMachine implements AutoCloseable {
     private final Console console;
     private final Plan plan;
     private final LagWatch watch;
+    /** Lets it work again. */
+    private final Runnable optimiser;
     private final Spoilt spoilt = new Spoilt();
     private final long made = System.nanoTime();
     private int carries;
     private long lookedFor;
     private long begun;
 
-    /** @param matters whether the run's time is that of the machine */
-    SharedMachine(boolean matters, Plan plan, Console console) {
+    /**
+     * @param matters whether the run's time is that of the machine
+     * @param hasTheJvm whether nothing else runs in this process
+     */
+    SharedMachine(boolean matters, boolean hasTheJvm, Plan plan, Console console) {
+        optimiser = matters && hasTheJvm ? Optimiser.pause() : () -> {};
         this.console = console;
         this.plan = plan;
         carries = plan.inTurn().size();
@@ -81,6 +87,7 @@ final class SharedMachine implements AutoCloseable {
             return;
         }
         watch.close();
+        optimiser.run();
         console.line("the trials took " + Console.time(System.nanoTime() - begun) + spoilt.longest()
                 .map(longest -> "; the machine is too busy for real ones at " + longest.text()
                         + ": what is missing is left to virtual time")

@@ -1,6 +1,8 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.regions.World;
@@ -21,10 +23,13 @@ import java.util.stream.Stream;
  */
 final class WaitingCells {
     private final List<List<Due>> worlds = new ArrayList<>();
-    /** Whose share of the time was too short; they go on with what the others leave. */
+    /** Whose share of the time was too short; they go on with what the others leave, the one that lacks most first. */
     private final List<Due> cutShort = new ArrayList<>();
     /** Until when each of those that have begun may go on. */
     private final Map<Due, LongSupplier> begun = new IdentityHashMap<>();
+    /** Those that have been handed out and have not ended. */
+    private final List<Due> running = new ArrayList<>();
+    private boolean crowded;
 
     /**
      * A cell that is to run.
@@ -46,8 +51,31 @@ final class WaitingCells {
             return cell.whole(world);
         }
 
+        private int losses() {
+            return Plan.LOSSES.stream().mapToInt(cell::count).sum();
+        }
+
+        /** Whether its elections are so short that the wait for a core is too much of them. */
+        private boolean isDelicate() {
+            return cell.in(world).nodesAreNear()
+                    && new NodeOptions(cell.cell().timeouts(), cell.cell().protection()).sensitive();
+        }
+
+        private Due withFewerTrials() {
+            Map<TrialKind, Integer> trials = new EnumMap<>(TrialKind.class);
+            trials.putAll(cell.trials());
+            Plan.LOSSES.forEach(kind -> trials.computeIfPresent(kind,
+                    (same, count) -> Math.min(count, CellTrials.FOR_AN_INTERVAL)));
+            trials.computeIfPresent(TrialKind.WRITES, (kind, count) -> 1);
+            return new Due(world, random, cell.with(trials), first, again);
+        }
+
+        private long extras() {
+            return cell.extras(world);
+        }
+
         private long more() {
-            return whole() - least();
+            return whole() - extras() - least();
         }
     }
 
@@ -69,6 +97,37 @@ final class WaitingCells {
     }
 
     /**
+     * For Longhaul's own nodes beside programs that take cores, where the time will not do for all. Each cell first gets the lost leaders that a median
+     * needs and one window of writes, and goes on with what is left after that. The longest begin; the delicate ones come last, and nothing else begins beside them.
+     */
+    synchronized void shareACrowdedMachine() {
+        if (worlds.stream().flatMap(List::stream)
+                .allMatch(due -> due.cell().cell().own() && due.cell().rounds().none())) {
+            crowded = true;
+            worlds.forEach(cells -> cells.replaceAll(Due::withFewerTrials));
+        }
+    }
+
+    synchronized boolean isCrowded() {
+        return crowded;
+    }
+
+    /** What any thread runs next on a crowded machine; waits while that would disturb a delicate cell. */
+    synchronized Optional<Due> awaitNext() throws InterruptedException {
+        while (running.stream().anyMatch(Due::isDelicate)
+                && firstOfCrowded().filter(due -> !due.isDelicate()).isPresent()) {
+            wait();
+        }
+        return handOut(firstOfCrowded());
+    }
+
+    private Optional<Due> firstOfCrowded() {
+        return worlds.stream().flatMap(List::stream)
+                .max(Comparator.comparing((Due due) -> !due.isDelicate()).thenComparingLong(Due::whole))
+                .or(() -> cutShort.stream().findFirst());
+    }
+
+    /**
      * What the thread of a world runs next; empty when nothing waits any more. Its own cells in order, unless another world has more before it: then the
      * longest of that one.
      *
@@ -76,17 +135,28 @@ final class WaitingCells {
      *            risk without protection
      */
     synchronized Optional<Due> next(int world, boolean scarce) {
+        return handOut(inOrder(world, scarce));
+    }
+
+    private Optional<Due> handOut(Optional<Due> next) {
+        next.ifPresent(due -> {
+            worlds.forEach(cells -> cells.removeIf(cell -> cell == due));
+            cutShort.removeIf(cell -> cell == due);
+            running.add(due);
+        });
+        return next;
+    }
+
+    private Optional<Due> inOrder(int world, boolean scarce) {
         if (worlds.stream().allMatch(List::isEmpty)) {
-            return cutShort.isEmpty() ? Optional.empty() : Optional.of(cutShort.remove(0));
+            return cutShort.stream().findFirst();
         }
         List<Due> own = worlds.get(world);
         List<Due> behind = worlds.stream().max(Comparator.comparingLong(WaitingCells::whole)).orElseThrow();
         boolean helps = own.isEmpty() || !scarce && !own.get(0).first() && whole(behind) > whole(own);
-        Optional<Due> next = helps
+        return helps
                 ? behind.stream().max(Comparator.comparingLong(Due::whole))
                 : scarce ? gentlest(own) : Optional.of(own.get(0));
-        next.ifPresent(helps ? behind::remove : own::remove);
-        return next;
     }
 
     private static Optional<Due> gentlest(List<Due> cells) {
@@ -106,12 +176,13 @@ final class WaitingCells {
 
     /**
      * Begins a cell, whose nodes have just started, and says when it has to be done. Each of those that wait gets what it needs for its first kill and
-     * cut-off; what is left after that is shared by what the rest of each would take. All of it takes longer where worlds wait for each other.
+     * cut-off; what is left after that is shared by what the rest of each would take, extras aside. All of it takes longer where worlds wait for each other.
      *
      * @param now ns since the run's origin
      */
     synchronized CellTime begin(Due next, RunTime time, long now) {
-        List<Due> waiting = Stream.concat(worlds.stream().flatMap(List::stream), cutShort.stream()).toList();
+        List<Due> waiting = Stream.concat(worlds.stream().flatMap(List::stream),
+                crowded && !next.again() ? Stream.empty() : cutShort.stream()).toList();
         double least = next.least() - next.opening();
         double needed = least + waiting.stream().mapToDouble(Due::least).sum();
         double all = next.more() + waiting.stream().mapToDouble(Due::more).sum();
@@ -125,8 +196,15 @@ final class WaitingCells {
                     ? room * least / needed
                     : least * stretch + (room - needed * stretch) * part));
         };
+        double extras = next.extras() + waiting.stream().mapToDouble(Due::extras).sum();
+        LongSupplier spare = () -> {
+            double stretch = time.turns().stretch();
+            double over = room - (needed + all) * stretch;
+            double own = (least + next.more()) * stretch + (over < 0 ? over : over * next.extras() / extras);
+            return (long) Math.min(end.getAsLong(), now + own);
+        };
         begun.put(next, end);
-        return time.cell(end);
+        return time.cell(end, next.extras() == 0 ? end : crowded ? () -> now : spare);
     }
 
     /**
@@ -141,17 +219,19 @@ final class WaitingCells {
         trials.putAll(left);
         trials.remove(TrialKind.COLD_START);
         // each further window is one with another leader, and those are not known there
-        trials.computeIfPresent(TrialKind.WRITES, (kind, count) -> count < cell.count(kind) ? null : count);
+        trials.computeIfPresent(TrialKind.WRITES, (kind, count) -> count < due.world().nodes().size() ? null : count);
         if (due.again() || trials.isEmpty() || !cell.cell().own() || !cell.rounds().none()) {
             return false;
         }
-        cutShort.add(new Due(due.world(), due.random(), new CellPlan(cell.cell(), cell.system(), trials, cell.rounds(),
-                cell.underLoad(), cell.workload(), cell.never()), false, true));
+        cutShort.add(new Due(due.world(), due.random(), cell.with(trials), false, true));
+        cutShort.sort(Comparator.comparingInt(Due::losses).reversed());
         return true;
     }
 
     /** It is done, or could not begin. */
     synchronized void ended(Due due) {
         begun.remove(due);
+        running.removeIf(cell -> cell == due);
+        notifyAll();
     }
 }

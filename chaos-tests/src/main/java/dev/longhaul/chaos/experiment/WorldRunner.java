@@ -51,13 +51,7 @@ final class WorldRunner {
         try {
             Optional<Due> next = next();
             while (next.isPresent()) {
-                Optional<String> obstacle = obstacle(next.get());
-                if (obstacle.isPresent()) {
-                    log.ended(next.get().cell().cell(), obstacle.get());
-                } else {
-                    runOrTell(next.get());
-                }
-                waiting.ended(next.get());
+                runOrLeaveOut(next.get());
                 time.turns().pass();
                 next = next();
             }
@@ -66,12 +60,34 @@ final class WorldRunner {
         }
     }
 
+    private void runOrLeaveOut(Due next) {
+        try {
+            time.turns().take();
+            obstacle(next).ifPresentOrElse(why -> log.ended(next.cell().cell(), why), () -> runOrTell(next));
+        } finally {
+            waiting.ended(next);
+        }
+    }
+
     private Optional<Due> next() {
         if (Thread.currentThread().isInterrupted() || waiting.none()) {
             return Optional.empty();
         }
+        if (waiting.isCrowded()) {
+            return awaitNext();
+        }
         time.turns().take();
         return waiting.next(world, time.turns().scarce());
+    }
+
+    /** Without a turn, which the cell that is waited for may need. */
+    private Optional<Due> awaitNext() {
+        try {
+            return waiting.awaitNext();
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     /** Why a cell is not begun. */

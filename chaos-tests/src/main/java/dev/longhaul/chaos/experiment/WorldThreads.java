@@ -78,6 +78,10 @@ final class WorldThreads {
         worlds.replaceAll(together -> together.stream().map(this::slowFirst).toList());
         WaitingCells waiting = new WaitingCells();
         worlds.forEach(together -> waiting.add(together, new Streams(selection.seed())));
+        // with one world at a time the machine is late, and what minds that least has to come first
+        if (time.turns().scarce() && time.turns().stretch() < worlds.size() && time.deadline() != Long.MAX_VALUE) {
+            waiting.shareACrowdedMachine();
+        }
         for (int world = 0; world < worlds.size(); world++) {
             start(worlds.get(world), new WorldRunner(backend, systems, waiting, world, time, writer, header, log));
             if (world == 0 && worlds.size() > 1) {

@@ -71,6 +71,9 @@ final class FaultTrial implements Trial {
     }
 
     private void loseTheLeader(Cluster cluster, Streams random, TrialSteps course, Optional<Load> running) {
+        if (!course.allVote()) {
+            return;
+        }
         if (limits.measures() > 0) {
             cluster.advanceTo(cluster.now() + limits.measures());
         }

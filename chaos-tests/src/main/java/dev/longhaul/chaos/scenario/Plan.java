@@ -59,6 +59,11 @@ public record Plan(List<WorldPlan> worlds) {
             return trials.getOrDefault(kind, 0);
         }
 
+        /** The same with other numbers of trials. */
+        public CellPlan with(Map<TrialKind, Integer> others) {
+            return new CellPlan(cell, system, others, rounds, underLoad, workload, never);
+        }
+
         /** Makes its trials in its world. */
         public Trials in(World world) {
             return new Trials(cell.timeouts(), world, underLoad).withWorkload(workload).of(system.traits());
@@ -71,6 +76,20 @@ public record Plan(List<WorldPlan> worlds) {
                     .mapToLong(lengths::estimate).sum();
             return lengths.opening() + count(TrialKind.COLD_START) * lengths.estimate(TrialKind.COLD_START) + faults
                     + (count(TrialKind.QUIET) > 0 ? Trials.LEAST_QUIET : 0);
+        }
+
+        /**
+         * Nanoseconds of what Longhaul's own nodes do only where all cells have the time for their lost leaders: quiet beyond the least, and more than one
+         * window of writes where it does not matter who leads.
+         */
+        public long extras(World world) {
+            Trials lengths = in(world);
+            if (!cell.own() || LOSSES.stream().allMatch(kind -> count(kind) == 0)) {
+                return 0;
+            }
+            int windows = lengths.nodesAreNear() ? Math.max(0, count(TrialKind.WRITES) - 1) : 0;
+            return count(TrialKind.QUIET) * (lengths.estimate(TrialKind.QUIET) - Trials.LEAST_QUIET)
+                    + windows * lengths.estimate(TrialKind.WRITES);
         }
 
         /** Nanoseconds of all that is planned. */

@@ -127,6 +127,24 @@ final class TrialSteps {
     }
 
     /**
+     * A node that has missed the founding of its cluster votes only when a leader has lasted for a while. A fault before that would find a cluster of
+     * fewer nodes, which is not the setting's doing.
+     *
+     * @return whether all vote in time; else the trial does not count
+     */
+    boolean allVote() {
+        long deadline = cluster.now() + limits.cap();
+        List<Integer> waiting = cluster.notVotingYet();
+        while (!waiting.isEmpty() && cluster.now() < deadline) {
+            cluster.advanceTo(cluster.now() + limits.heartbeat());
+            waiting = cluster.notVotingYet();
+        }
+        waiting.forEach(node -> invalid("node " + node + " had begun without data, and did not vote within "
+                + seconds(limits.cap())));
+        return waiting.isEmpty();
+    }
+
+    /**
      * A nervous cluster may lose its leader between warm-up and fault: waits until it serves again.
      *
      * @return whether it does

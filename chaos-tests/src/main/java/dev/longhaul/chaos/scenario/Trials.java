@@ -45,6 +45,8 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     private static final double LOCAL_READS = 0.5;
     /** Calibration, warm-up, restart of a JVM and liveness, without the election itself. */
     private static final long FRAME = 3 * SECOND / 2;
+    /** A round trip between the zones of a region takes less. */
+    private static final long NEAR = 5_000_000;
     /** Start of a cell's nodes. */
     private static final long OPENING = 5 * SECOND;
 
@@ -239,6 +241,11 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     private boolean losesQuorum() {
         return traits.equals(Traits.OWN) && clients == Clients.WORKING && world.nodes().size() == 3
                 && furthest() > timeouts.min();
+    }
+
+    /** Whether writes take much the same time whoever leads. */
+    public boolean nodesAreNear() {
+        return furthest() < NEAR;
     }
 
     private long furthest() {

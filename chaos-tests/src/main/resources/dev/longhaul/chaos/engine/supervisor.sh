@@ -4,14 +4,14 @@
 # a line for each life of the node: its process id, as it is in here, and after its end its exit status; "orders", a pipe: a line that is written
 # there after an end begins the next life, but for "empty FOLDER", which removes the data of the last one.
 # USR1 has a spare process started beside the node, which the order "spare" makes the next life: "spare" says which it is, "word" is a pipe from
-# which it reads, and "ready" a folder of its own.
+# which it alone reads, and "ready" a folder of its own.
 # TERM ends the node, and then the container with the same status.
 folder=$1
 arguments=$2
 shift 2
-mkdir -p "$folder" && rm -f "$folder/orders" "$folder/word" && mkfifo -m 666 "$folder/orders" "$folder/word" || exit 125
+mkdir -p "$folder" && rm -f "$folder/orders" && mkfifo -m 666 "$folder/orders" || exit 125
 printf '%s' "$arguments" >"$folder/arguments"
-exec 3<>"$folder/orders" 4>"$folder/lives" 5<>"$folder/word"
+exec 3<>"$folder/orders" 4>"$folder/lives"
 node=
 spare=
 order=
@@ -32,7 +32,9 @@ run() {
 
 prepare() {
     mkdir -p "$folder/ready"
-    "$@" --spare "$folder/ready" <&5 3<&- 4>&- 5<&- &
+    rm -f "$folder/word"
+    mkfifo -m 666 "$folder/word"
+    "$@" --spare "$folder/ready" <>"$folder/word" 3<&- 4>&- &
     spare=$!
     printf '%s\n' "$spare" >"$folder/spare"
 }
@@ -43,7 +45,7 @@ while :; do
         node=$spare
         rm -rf "$folder/spare" "$folder/ready"
     else
-        run "$@" 3<&- 4>&- 5<&- &
+        run "$@" 3<&- 4>&- &
         node=$!
     fi
     [ -z "$stopping" ] || stop

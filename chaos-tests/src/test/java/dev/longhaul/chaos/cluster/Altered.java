@@ -4,6 +4,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.List;
 
 /** A cluster on which faults come about otherwise than they do in virtual time, where each is punctual and certain. */
 public interface Altered {
@@ -20,6 +21,11 @@ public interface Altered {
     /** Instead of {@link Cluster#handOver}. */
     default boolean handOver(Cluster cluster, int node) {
         return cluster.handOver(node);
+    }
+
+    /** Instead of {@link Cluster#notVotingYet}. */
+    default List<Integer> notVotingYet(Cluster cluster) {
+        return cluster.notVotingYet();
     }
 
     /** Instead of {@link Cluster#lastWords}. */
@@ -44,6 +50,7 @@ public interface Altered {
                             case "apply" -> apply(cluster, (Fault) arguments[0]);
                             case "heal" -> heal(cluster, (Effect) arguments[0]);
                             case "handOver" -> handOver(cluster, (int) arguments[0]);
+                            case "notVotingYet" -> notVotingYet(cluster);
                             case "lastWords" -> lastWords((int) arguments[0]);
                             default -> method.invoke(cluster, arguments);
                         };

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.place.ContainerClusterPlace;
@@ -13,6 +14,7 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +28,7 @@ class SharedContainersIT {
         try (Backend backend = Containers.open()) {
             backend.expectKills();
             List<String> containers;
+            OptionalLong process;
             try (RealCluster first = open(backend, "three-az")) {
                 containers = containers(first);
                 assertEquals(200, ask(first, "PUT"));
@@ -36,10 +39,14 @@ class SharedContainersIT {
                     assertEquals("", first.calibrate().silent(), "no node stands still as a spare one does");
                 }
                 assertEquals(200, ask(first, "GET"));
+                process = process(first);
             }
             try (RealCluster second = open(backend, "single-zone")) {
                 assertEquals(containers, containers(second));
+                assertEquals(process, process(second), "one that began as a spare process goes on");
                 assertEquals(404, ask(second, "GET"));
+                assertTrue(second.heal(second.apply(new Fault.Kill(Target.node(0)))).healed() > 0);
+                assertNotEquals(process, process(second), "a kill is one all the same");
             }
         }
     }
@@ -53,6 +60,10 @@ class SharedContainersIT {
     private static List<String> containers(RealCluster cluster) {
         return IntStream.range(0, 3).mapToObj(node -> ((ContainerClusterPlace) cluster.place()).pods().life(node).id())
                 .toList();
+    }
+
+    private static OptionalLong process(RealCluster cluster) {
+        return ((ContainerClusterPlace) cluster.place()).pods().life(0).hostPid();
     }
 
     private static int ask(RealCluster cluster, String method) {

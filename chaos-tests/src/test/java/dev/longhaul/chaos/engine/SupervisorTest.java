@@ -92,6 +92,36 @@ class SupervisorTest {
     }
 
     @Test
+    void aProcessThatBeganAsASpareOneRestsAndIsTheNextNodeBesideAnotherSpareOne() throws Exception {
+        Supervisor first = start("sh", "-c", """
+                [ $# = 2 ] || exec sleep 1000
+                touch "$2/waiting"
+                while read -r word; do case $word in
+                    /*) mkdir -p "$word"; touch "$word/waiting" ;;
+                    next) echo $$ >"${2%/*}/told" ;;
+                esac; done""", "sh");
+        first.node();
+        assertFalse(first.retire(), "the first one does not listen");
+        await().until(first.prepare().orElseThrow()::isReady);
+        kill(first);
+        first.status();
+        Supervisor second = first.takeOver(List.of("7")).orElseThrow();
+        long process = second.node().orElseThrow();
+        await().until(second.prepare().orElseThrow()::isReady);
+
+        assertTrue(second.retire());
+        await().until(second::rests);
+        assertTrue(second.vacate(folder.resolve("none").toString()));
+        assertEquals(Optional.of(second), second.takeOver(List.of("next")));
+        await().ignoreExceptions().until(() -> Files.readString(folder.resolve("told")), (process + "\n")::equals);
+        assertTrue(second.hasSpare() && !second.rests());
+
+        assertTrue(second.retire());
+        await().until(second::rests);
+        assertNotEquals(process, second.again(List.of()).orElseThrow().node().orElseThrow(), "a plain start ends it");
+    }
+
+    @Test
     void aVacatedPlaceHasNoDataAndTakesAnotherNode() throws Exception {
         Path data = Files.createDirectories(folder.resolve("its data/below")).getParent();
         Files.writeString(data.resolve(".hidden"), "of the first");

@@ -150,7 +150,7 @@ class CellTrialsTest {
     void whatALateMachineSpoilsIsNotRepeatedAndTheRestIsLeftOutForThat() throws IOException {
         Spoilt spoilt = new Spoilt();
         Turns late = new Turns(1, 1, since -> new Lag(40_000_000, 40_000_000), () -> 0, line -> {});
-        time = new CellTime(() -> Long.MAX_VALUE, Long.MAX_VALUE, late, spoilt);
+        time = new CellTime(() -> Long.MAX_VALUE, () -> Long.MAX_VALUE, Long.MAX_VALUE, late, spoilt);
         Run run = run(Map.of("faults", "kill,cut-off", "trials", "3"), Long.MAX_VALUE, NOTHING_TAKES_EFFECT);
         assertEquals(List.of(1L, 1L, 0L, 0L), List.of(count(run, TrialKind.KILL), count(run, TrialKind.CUT_OFF),
                 count(run, TrialKind.WRITES), count(run, TrialKind.QUIET)));
@@ -162,7 +162,7 @@ class CellTrialsTest {
 
     @Test
     void noTrialBeginsThatWouldBeUnderWayWhenTheRunHasToEnd() throws IOException {
-        time = new CellTime(() -> Long.MAX_VALUE, 1, Turns.always(), new Spoilt());
+        time = new CellTime(() -> Long.MAX_VALUE, () -> Long.MAX_VALUE, 1, Turns.always(), new Spoilt());
         Run run = run(Map.of("faults", "kill,cut-off", "trials", "3"), Long.MAX_VALUE, AS_IT_IS);
         assertEquals(List.of(), run.trials());
         assertTrue(leftOut(run).stream().allMatch(left -> left.why().equals("no time left")), leftOut(run)::toString);
@@ -204,6 +204,41 @@ class CellTrialsTest {
         Run run = run(LOSSES, Long.MAX_VALUE, late(1));
         assertEquals(2, count(run, TrialKind.CUT_OFF));
         assertTrue(run.trials().stream().allMatch(trial -> trial.valid()));
+    }
+
+    @Test
+    void whereAFigureIsAskedForEachInexactTrialIsMadeUpFor() throws IOException {
+        Run run = run(Map.of("suites", "TimeToLeader", "faults", "kill,cut-off", "trials", "6"), Long.MAX_VALUE,
+                late(2));
+        assertEquals(List.of(6L, 8L), List.of(count(run, TrialKind.KILL), count(run, TrialKind.CUT_OFF)));
+    }
+
+    private static Altered votingFrom(long time) {
+        return new Altered() {
+            @Override
+            public List<Integer> notVotingYet(Cluster cluster) {
+                return cluster.now() < time ? List.of(2) : List.of();
+            }
+        };
+    }
+
+    @Test
+    void noFaultBeginsWhileANodeDoesNotVoteAndATrialThatWaitsInVainDoesNotCount() throws IOException {
+        long voting = 20_000_000_000L;
+        Run run = run(LOSSES, Long.MAX_VALUE, votingFrom(voting));
+        assertEquals(List.of("node 2 had begun without data, and did not vote within 10.0 s"),
+                run.trials().stream().filter(trial -> !trial.valid()).map(trial -> trial.reason()).toList());
+        assertEquals(4, run.faults().size());
+        assertTrue(run.faults().stream().allMatch(fault -> fault.t() >= voting));
+    }
+
+    @Test
+    void withoutTimeToSpareNearNodesGetOneWindowAndTheLeastQuietButAllLosses() throws IOException {
+        time = new CellTime(() -> Long.MAX_VALUE, () -> 0, Long.MAX_VALUE, Turns.always(), new Spoilt());
+        Run run = run(Map.of("faults", "kill,cut-off", "trials", "6"), Long.MAX_VALUE, AS_IT_IS);
+        assertEquals(List.of(new LeftOut(TrialKind.WRITES, 2, "no time left")), leftOut(run));
+        assertEquals(List.of(5_000_000_000L), run.trials().stream().filter(trial -> trial.kind() == TrialKind.QUIET)
+                .map(trial -> trial.phases().to() - trial.phases().from()).toList());
     }
 
     @Test

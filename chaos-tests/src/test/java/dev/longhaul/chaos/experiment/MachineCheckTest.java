@@ -46,6 +46,11 @@ class MachineCheckTest {
     }
 
     @Test
+    void oneFreeCoreCarriesTwoWorldsWhileLinksArePunctual() throws InterruptedException {
+        assertEquals(2, carries(new BackgroundLoad(2, 1.04, new Lag(MILLI / 5, MILLI / 2))));
+    }
+
+    @Test
     void whereTheSystemDoesNotTellOnlyTheLinksDecide() throws InterruptedException {
         assertEquals(1, carries(new BackgroundLoad(2, -1, new Lag(MILLI, 4 * MILLI))));
         assertEquals(3, carries(new BackgroundLoad(2, -1, new Lag(MILLI, MILLI))));

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Who runs which cell next, and until when. */
@@ -62,6 +65,41 @@ class WaitingCellsTest {
         assertEquals(Map.of(TrialKind.KILL, 4), again.cell().trials());
         assertFalse(waiting.goesOn(again, Map.of(TrialKind.KILL, 2)));
         assertTrue(waiting.none());
+    }
+
+    @Test
+    void onACrowdedMachineEachCellFirstGetsSixAndTheDelicateOneIsLeftInPeace() throws Exception {
+        add("three-az", "50-100");
+        waiting.shareACrowdedMachine();
+        Due first = waiting.awaitNext().orElseThrow();
+        assertEquals(List.of("us-eu-ap", 6), List.of(first.world().name(), first.cell().count(TrialKind.KILL)));
+        assertTrue(waiting.goesOn(first, Map.of(TrialKind.KILL, 4)));
+        for (int others = 0; others < 3; others++) {
+            waiting.awaitNext();
+        }
+        Due delicate = waiting.awaitNext().orElseThrow();
+        assertEquals("three-az 50-100", told(delicate));
+
+        FutureTask<Due> again = new FutureTask<>(() -> waiting.awaitNext().orElseThrow());
+        Thread other = new Thread(again);
+        other.start();
+        await().until(other::getState, Thread.State.WAITING::equals);
+        waiting.ended(delicate);
+        assertEquals(told(first), told(again.get(30, TimeUnit.SECONDS)));
+    }
+
+    @Test
+    void extrasHaveTimeOnlyWhereAllLossesHave() {
+        assertEquals(List.of(false, true), List.of(sparesAll(100 * SECOND), sparesAll(400 * SECOND)));
+    }
+
+    /** Whether the first of two cells may do all its extras after its losses. */
+    private static boolean sparesAll(long deadline) {
+        WaitingCells own = new WaitingCells();
+        int world = own.add(Plan.of(new Properties(Map.of("regions", "single-zone", "timeouts", "150-300,800-1200",
+                "protection", "none")).selection(1)).worlds(), new Streams(1));
+        Due first = own.next(world, false).orElseThrow();
+        return own.begin(first, RunTime.until(deadline), 0).spares(0, first.cell().whole(first.world()));
     }
 
     @Test

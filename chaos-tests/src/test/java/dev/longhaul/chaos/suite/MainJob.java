@@ -153,7 +153,7 @@ final class MainJob {
 
     private static Experiment experiment(Selection selection) {
         Plan.tooShort(selection).ifPresent(System.out::println);
-        return new Experiment(selection, System.out);
+        return new Experiment(selection, System.out).aloneInTheJvm();
     }
 
     /** What a person can mend is told without a stack trace. */

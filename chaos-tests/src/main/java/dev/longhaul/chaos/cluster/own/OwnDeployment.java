@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 record OwnDeployment(OwnSystem system, Ground ground, NodeOptions options, Streams random) implements Deployment {
     private static final long REHEARSED_WITHIN = 10_000_000_000L;
     private static final long REHEARSED_ASKED_MILLIS = 20;
+    private static final Duration STATUS_WITHIN = Duration.ofSeconds(1);
     private static final Duration HANDED_OVER_WITHIN = Duration.ofSeconds(10);
 
     @Override
@@ -78,6 +79,11 @@ record OwnDeployment(OwnSystem system, Ground ground, NodeOptions options, Strea
     @Override
     public boolean answers(int node, Duration patience) {
         return system.nodes().status(rest(node), patience).isPresent();
+    }
+
+    @Override
+    public boolean waitsToVote(int node) {
+        return system.nodes().status(rest(node), STATUS_WITHIN).filter(status -> status.has("waits_for")).isPresent();
     }
 
     @Override

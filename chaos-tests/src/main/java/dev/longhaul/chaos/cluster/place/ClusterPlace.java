@@ -77,6 +77,11 @@ public sealed interface ClusterPlace extends AutoCloseable permits ProcessCluste
     /** Whether one may be had for a node just now. */
     boolean hasSpares(int node);
 
+    /** Whether a process that has been a node here can be one of the next cluster. */
+    default boolean keepsProcesses() {
+        return false;
+    }
+
     /** Whether such a process can be any node, and not just the one that it was prepared for. */
     boolean sparesAreForAll();
 

@@ -32,12 +32,17 @@ public final class ContainerClusterPlace implements ClusterPlace {
     private final PodShape shape;
     private final ContainerRunPlace run;
     private final String cluster;
+    private final boolean own;
     private final boolean sharesContainers;
     private PodSet pods;
 
-    /** @param sharesContainers whether its nodes take those that an earlier cluster has left, and leave theirs to a later one */
+    /**
+     * @param own whether its nodes are Longhaul's own
+     * @param sharesContainers whether they take those that an earlier cluster has left, and leave theirs to a later one
+     */
     ContainerClusterPlace(Layout layout, PodShape shape, ContainerRunPlace run, String cluster,
-            boolean sharesContainers) {
+            boolean own, boolean sharesContainers) {
+        this.own = own;
         this.sharesContainers = sharesContainers;
         this.world = layout.world();
         this.layout = layout;
@@ -56,7 +61,7 @@ public final class ContainerClusterPlace implements ClusterPlace {
             Awaitility.await().atMost(ANSWER_WITHIN).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10))
                     .ignoreExceptions().until(() -> linkServer().version() != null);
         } catch (ConditionTimeoutException silent) {
-            throw new ClusterFailure("Toxiproxy does not answer at " + pods.control(), silent);
+            throw new ClusterFailure("Toxiproxy does not answer at " + control(), silent);
         }
     }
 
@@ -66,7 +71,15 @@ public final class ContainerClusterPlace implements ClusterPlace {
 
     @Override
     public InetSocketAddress control() {
-        return pods.control();
+        return goesStraight() ? new InetSocketAddress(pods.gatewayAddress(0), PodSet.CONTROL) : pods.control();
+    }
+
+    /**
+     * Behind each published port of the loopback a process of the engine copies the bytes, which takes time and processor. Other systems are reached by
+     * those all the same: their certificates and clients may know no other address.
+     */
+    private boolean goesStraight() {
+        return own && pods.networksAreHere();
     }
 
     @Override
@@ -95,7 +108,8 @@ public final class ContainerClusterPlace implements ClusterPlace {
         String listen = link.betweenNodes()
                 ? pods.gatewayAddress(link.from().index()) + ":" + number(to, port)
                 : "0.0.0.0:" + PodSet.clientPort(number(link));
-        return new Route(listen, PodSet.realName(to) + ":" + number(to, port));
+        // for a name Toxiproxy asks the engine at each connection, and a dead node is dialled a hundred times a second
+        return new Route(listen, (own ? pods.nodeAddress(to) : PodSet.realName(to)) + ":" + number(to, port));
     }
 
     private int number(int node, String name) {
@@ -115,13 +129,17 @@ public final class ContainerClusterPlace implements ClusterPlace {
         if (link.betweenNodes()) {
             return self(link.to().index(), port);
         }
-        InetSocketAddress address = ClusterFailure.ofEngine(() -> pods.client(number(link)));
+        InetSocketAddress address = goesStraight()
+                ? new InetSocketAddress(pods.gatewayAddress(0), PodSet.clientPort(number(link)))
+                : ClusterFailure.ofEngine(() -> pods.client(number(link)));
         return address.getHostString() + ":" + address.getPort();
     }
 
     @Override
     public InetSocketAddress reached(int node, String port) {
-        return ClusterFailure.ofEngine(() -> pods.reached(node, number(node, port)));
+        return goesStraight()
+                ? new InetSocketAddress(pods.nodeAddress(node), number(node, port))
+                : ClusterFailure.ofEngine(() -> pods.reached(node, number(node, port)));
     }
 
     /** The same name for all. */
@@ -135,9 +153,10 @@ public final class ContainerClusterPlace implements ClusterPlace {
         return "0.0.0.0:" + number(node, port);
     }
 
+    /** A process that goes on to the next cluster finds none of the data of the last. */
     @Override
     public String data(int node) {
-        return DATA;
+        return sharesContainers ? DATA + "/" + cluster : DATA;
     }
 
     @Override
@@ -154,6 +173,11 @@ public final class ContainerClusterPlace implements ClusterPlace {
     @Override
     public Optional<NodeProcess> takeOver(int node, Launch launch) {
         return ClusterFailure.ofEngine(() -> pods.takeOver(node, launch)).map(life -> process(node, life));
+    }
+
+    @Override
+    public boolean keepsProcesses() {
+        return sharesContainers && pods.processesSeen();
     }
 
     @Override

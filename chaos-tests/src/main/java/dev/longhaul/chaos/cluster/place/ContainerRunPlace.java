@@ -129,8 +129,8 @@ public final class ContainerRunPlace implements RunPlace {
     @Override
     public ClusterPlace clusterPlace(World world, SystemUnderTest system, String cluster, LinkSettings links) {
         Layout layout = new Layout(world, system);
-        return new ContainerClusterPlace(layout, shape(layout, system), this, cluster,
-                spares && system.rest().isPresent());
+        boolean own = system.rest().isPresent();
+        return new ContainerClusterPlace(layout, shape(layout, system), this, cluster, own, spares && own);
     }
 
     private PodShape shape(Layout layout, SystemUnderTest system) {

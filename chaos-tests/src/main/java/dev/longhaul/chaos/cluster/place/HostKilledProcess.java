@@ -73,6 +73,16 @@ public final class HostKilledProcess implements NodeProcess {
         return new Death(killed, killed, System.nanoTime());
     }
 
+    @Override
+    public boolean retire() {
+        return container.retire();
+    }
+
+    @Override
+    public boolean rests() {
+        return container.rests();
+    }
+
     /** With all processes that it has started, such as those that a database has for its clients. */
     @Override
     public boolean pause() {

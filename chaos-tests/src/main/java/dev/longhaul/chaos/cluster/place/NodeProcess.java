@@ -33,6 +33,16 @@ public interface NodeProcess {
      */
     Death awaitDeath() throws InterruptedException;
 
+    /** At the end of its cluster: has the node stop, and the process wait to be one of the next cluster; returns at once, false if it cannot. */
+    default boolean retire() {
+        return false;
+    }
+
+    /** Whether that is done. */
+    default boolean rests() {
+        return false;
+    }
+
     /** Stops it so that it runs no more until {@link #resume()}; whether that is proven. */
     boolean pause();
 

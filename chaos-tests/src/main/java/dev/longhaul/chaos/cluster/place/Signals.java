@@ -3,10 +3,13 @@ package dev.longhaul.chaos.cluster.place;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import java.io.IOException;
 import java.io.Writer;
+import java.util.concurrent.locks.LockSupport;
 
 /** Stops processes and lets them go on without starting a program for each signal: one shell does that, and ends with the harness. */
 public final class Signals implements AutoCloseable {
     private static final long STOPPED_WITHIN = 100_000_000;
+    /** Whoever spins takes the core that the shell needs. */
+    private static final long LOOK = 200_000;
 
     private final Process shell;
     private final Writer orders;
@@ -26,7 +29,7 @@ public final class Signals implements AutoCloseable {
         send("STOP", pid);
         long begun = System.nanoTime();
         while ("RSD".indexOf(Programs.state(pid)) >= 0 && System.nanoTime() - begun < STOPPED_WITHIN) {
-            Thread.onSpinWait();
+            LockSupport.parkNanos(LOOK);
         }
     }
 

@@ -44,6 +44,8 @@ public final class Life implements Watch.Running, Watch.Told {
     private final AtomicBoolean spoken = new AtomicBoolean();
     private final CountDownLatch over = new CountDownLatch(1);
     private volatile boolean killing;
+    /** Whether it is over though its process may go on. */
+    private volatile boolean left;
     private volatile long lastWord = Long.MAX_VALUE;
     private boolean sealed;
 
@@ -67,7 +69,7 @@ public final class Life implements Watch.Running, Watch.Told {
 
     @Override
     public boolean alive() {
-        return body.alive();
+        return !left && body.alive();
     }
 
     @Override
@@ -140,6 +142,13 @@ public final class Life implements Watch.Running, Watch.Told {
         }
         seal();
         return Optional.of(new NodeProcess.Death(lastAlive, dead, System.nanoTime()));
+    }
+
+    /** It is over for its cluster, whatever becomes of its process. */
+    void leave() {
+        killing = true;
+        left = true;
+        seal();
     }
 
     /** Waits for the end of its process and its last events; false if it does not come in time. */

@@ -38,11 +38,16 @@ final class LinkFaults {
     private final Journal journal;
     private final ClusterLinks links;
     private final Streams streams;
+    private final boolean byMajority;
     private final Map<Key, Playing> playing = new HashMap<>();
     private int begun;
 
-    /** @param streams each fault's moves are drawn from one of its own */
-    LinkFaults(Layout layout, long origin, Journal journal, ClusterLinks links, Streams streams) {
+    /**
+     * @param streams each fault's moves are drawn from one of its own
+     * @param byMajority whether it is known that no minority of the nodes can acknowledge a write
+     */
+    LinkFaults(Layout layout, long origin, Journal journal, ClusterLinks links, Streams streams, boolean byMajority) {
+        this.byMajority = byMajority;
         this.layout = layout;
         this.origin = origin;
         this.journal = journal;
@@ -66,7 +71,7 @@ final class LinkFaults {
             ClusterLinks.Moment moment = play.begin();
             String proof = plain ? cut(which, moment) : proof(trouble, which);
             Effect effect = new Effect(fault, aim.nodes(), planned, moment.firstCall() - origin,
-                    moment.lastReturn() - origin, 0, 0, proof);
+                    inEffect(fault, aim, moment) - origin, 0, 0, proof);
             playing.put(new Key(fault, effect.firstCall()), new Playing(play, which));
             play.goOn();
             return effect;
@@ -74,6 +79,16 @@ final class LinkFaults {
             takeBack(play, e);
             return Effect.none(fault, aim.nodes(), planned, e.getMessage());
         }
+    }
+
+    /**
+     * A minority is cut off as soon as it is from the other nodes: whatever clients still reach it with comes to nothing, and the others' timers run. Counted
+     * from when the clients' links are cut, too, every election would seem shorter by that.
+     */
+    private long inEffect(Fault fault, Aim aim, ClusterLinks.Moment moment) {
+        boolean minority = byMajority && fault instanceof Fault.CutOff
+                && 2 * aim.nodes().size() < layout.world().nodes().size();
+        return minority && moment.betweenNodes() > moment.firstCall() ? moment.betweenNodes() : moment.lastReturn();
     }
 
     /** Where one side of a cut is a part of the world, those to what stands beside its nodes are among them. */
@@ -89,7 +104,6 @@ final class LinkFaults {
                 .filter(links::isOpen).toList();
     }
 
-    /** In effect when the links of clients are cut, too. */
     static String cut(List<LinkId> which, ClusterLinks.Moment moment) {
         List<LinkId> ofNodes = which.stream().filter(LinkId::betweenNodes).toList();
         List<LinkId> ofClients = which.stream().filter(link -> !link.betweenNodes()).toList();

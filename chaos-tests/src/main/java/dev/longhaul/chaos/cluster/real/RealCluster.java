@@ -79,7 +79,8 @@ public final class RealCluster extends RealTimeCluster {
         links = new ClusterLinks(world, system, id, backend.origin(), journal, streams, place);
         traffic = new TrafficCount(world, system.rest());
         calibrator = new Calibrator(links, system.rest(), nodes);
-        LinkFaults linkFaults = new LinkFaults(layout, backend.origin(), journal, links, streams.named("moves"));
+        LinkFaults linkFaults = new LinkFaults(layout, backend.origin(), journal, links, streams.named("moves"),
+                system.rest().isPresent());
         nodeFaults = new NodeFaults(world.nodes().size(), backend.origin(), journal, nodes, backend.rest(),
                 streams.named("tails").generator());
         injector = new Injector(id, backend.origin(), journal, nodes, traffic,
@@ -220,6 +221,14 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
+    public List<Integer> notVotingYet() {
+        journal().check();
+        return IntStream.range(0, nodes.size())
+                .filter(node -> view().node(node).up() && !view().node(node).paused() && deployment.waitsToVote(node))
+                .boxed().toList();
+    }
+
+    @Override
     public boolean handOver(int node) {
         journal().check();
         int leader = view().leader();
@@ -342,6 +351,9 @@ public final class RealCluster extends RealTimeCluster {
             companions.closing();
         }
         try {
+            if (!nodes.isEmpty() && place.keepsProcesses()) {
+                Retirement.of(nodes, journal().view());
+            }
             injector.killRest();
         } finally {
             links.close();

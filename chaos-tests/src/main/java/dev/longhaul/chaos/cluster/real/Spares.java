@@ -18,7 +18,8 @@ import java.util.function.Supplier;
  * at first is no part of a trial. One at a time, when nothing else starts; in quiet sections of {@link StartGate} it stands still.
  */
 final class Spares implements AutoCloseable {
-    private static final long LOOK_MILLIS = 2;
+    private static final long LOOK_MILLIS = 15;
+    private static final long LOOK = LOOK_MILLIS * 1_000_000;
 
     private final StartGate gate;
     private final Signals signals = new Signals();
@@ -85,7 +86,7 @@ final class Spares implements AutoCloseable {
         try {
             Optional<StartGate.Permit> permit = gate.startSpare();
             while (permit.isEmpty()) {
-                Thread.sleep(LOOK_MILLIS);
+                gate.awaitChange(gate.isQuiet(), LOOK);
                 permit = gate.startSpare();
             }
             try (StandingStill start = new StandingStill()) {
@@ -114,7 +115,7 @@ final class Spares implements AutoCloseable {
             } else if (!quiet) {
                 close();
             }
-            Thread.sleep(LOOK_MILLIS);
+            gate.awaitChange(quiet, LOOK);
         }
 
         @Override

@@ -100,6 +100,13 @@ public final class StartGate {
         return starting != null || holdsSpares(sections) || holdsSpares(elections);
     }
 
+    /** Waits until {@link #isQuiet()} is no longer what it was, or something else happens here, or so many nanoseconds have passed. */
+    synchronized void awaitChange(boolean wasQuiet, long nanos) throws InterruptedException {
+        if (isQuiet() == wasQuiet) {
+            pause(nanos);
+        }
+    }
+
     private boolean holdsSpares(Map<String, Long> ends) {
         long now = clock.getAsLong();
         return ends.entrySet().stream().anyMatch(end -> end.getValue() > now && !wanting.contains(end.getKey()));
@@ -112,6 +119,7 @@ public final class StartGate {
         } else {
             wanting.remove(cluster);
         }
+        notifyAll();
     }
 
     /** Begins a section that holds back only processes that nobody waits for; {@link #loud} ends it. */
@@ -127,6 +135,7 @@ public final class StartGate {
     }
 
     private void awaitStill() throws InterruptedException {
+        notifyAll();
         long begun = System.nanoTime();
         while (spare && !still && System.nanoTime() - begun < STILL_WITHIN) {
             pause(STILL_WITHIN);
@@ -154,9 +163,8 @@ public final class StartGate {
     /** Ends a cluster's quiet section; nothing if it has none. */
     synchronized void loud(String cluster) {
         elections.remove(cluster);
-        if (sections.remove(cluster) != null) {
-            notifyAll();
-        }
+        sections.remove(cluster);
+        notifyAll();
     }
 
     private Object enqueue() {

@@ -1,9 +1,10 @@
-package dev.longhaul.chaos.cli;
+package dev.longhaul.chaos.experiment;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
@@ -12,7 +13,7 @@ import javax.management.ObjectName;
  * off after two; much earlier where it is told at the start to inline short methods alone, as {@code bin/longhaul} does. No archive can bring an option
  * for it, so the machine is asked to leave it out while it runs.
  */
-final class Optimiser {
+public final class Optimiser {
     private static final String DIRECTIVES = "[{match: \"*.*\", c2: {Exclude: true}}]";
 
     /** A property of the start script: {@code thrifty} where the compiler has got its options. */
@@ -28,17 +29,45 @@ final class Optimiser {
      * @param few up to here it does not
      * @param fewThrifty the same where it inlines short methods alone
      */
-    static void leaveOutOf(long size, long few, long fewThrifty) {
+    public static void leaveOutOf(long size, long few, long fewThrifty) {
         if (size <= ("thrifty".equals(System.getProperty(PROPERTY)) ? fewThrifty : few)) {
             leaveOut();
         }
     }
 
     /** From now on nothing more is compiled by it; returns at once. Another kind of virtual machine does as it did. */
-    static void leaveOut() {
-        Thread asking = new Thread(Optimiser::ask, "longhaul-optimiser");
-        asking.setDaemon(true);
-        asking.start();
+    public static void leaveOut() {
+        beginToAsk();
+    }
+
+    /**
+     * Leaves it out for a while: beside trials in real time it takes a core from links and nodes, for up to a second at a time.
+     *
+     * @return lets it in again, for what has not been compiled meanwhile
+     */
+    static Runnable pause() {
+        CompletableFuture<Void> asked = beginToAsk();
+        return () -> {
+            asked.join();
+            try {
+                command("compilerDirectivesRemove", new Object[0], new String[0]);
+            } catch (JMException | RuntimeException stays) {
+                // the rest takes longer, and gives the same
+            }
+        };
+    }
+
+    private static CompletableFuture<Void> beginToAsk() {
+        return CompletableFuture.runAsync(Optimiser::ask, work -> {
+            Thread asking = new Thread(work, "longhaul-optimiser");
+            asking.setDaemon(true);
+            asking.start();
+        });
+    }
+
+    private static void command(String name, Object[] arguments, String[] types) throws JMException {
+        ManagementFactory.getPlatformMBeanServer().invoke(new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                name, arguments, types);
     }
 
     private static void ask() {
@@ -46,8 +75,7 @@ final class Optimiser {
             Path file = Files.createTempFile("longhaul-directives", ".json");
             try {
                 Files.writeString(file, DIRECTIVES);
-                ManagementFactory.getPlatformMBeanServer().invoke(
-                        new ObjectName("com.sun.management:type=DiagnosticCommand"), "compilerDirectivesAdd",
+                command("compilerDirectivesAdd",
                         new Object[]{new String[]{file.toString()}}, new String[]{String[].class.getName()});
             } finally {
                 Files.delete(file);
