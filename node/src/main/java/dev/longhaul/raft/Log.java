@@ -1,11 +1,10 @@
 package dev.longhaul.raft;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
- * The log in memory (Figure 2, "log[]"), durable or not yet. It also keeps where each term begins, so that a conflict is backed up by
+ * The log in memory (Figure 2, "log[]"), durable or not yet. Its terms ascend, so that a conflict is backed up by
  * whole terms (paper, end of section 5.3) with one binary search.
  */
 final class Log {
@@ -14,18 +13,21 @@ final class Log {
 
     /** Those after {@link #baseIndex}. */
     private final List<Entry> entries = new ArrayList<>();
-    /** The terms that occur, ascending, and the index at which each begins. */
-    private final List<Long> terms = new ArrayList<>();
-    private final List<Long> firstIndexes = new ArrayList<>();
     /** The last entry that was compacted away, 0 for none: all up to it is in a snapshot. */
     private long baseIndex;
     private long baseTerm;
+    /** Where {@link #baseTerm} begins, as far as that is known. */
+    private long baseTermBegins;
 
     Log(Snapshot snapshot, List<Entry> recovered) {
         restart(snapshot);
+        long index = baseIndex;
+        long term = baseTerm;
         for (Entry entry : recovered) {
-            append(entry);
+            mustFollow(entry, index++, term);
+            term = entry.term();
         }
+        entries.addAll(recovered);
     }
 
     /** Index of the last entry; 0 when there is none. */
@@ -57,49 +59,36 @@ final class Log {
 
     /** Adds an entry at the end; its index and term must follow from the last one's. */
     void append(Entry entry) {
-        long lastTerm = lastTerm();
-        if (entry.index() != lastIndex() + 1 || entry.term() < Math.max(1, lastTerm)) {
-            throw new IllegalArgumentException("entry " + entry.index() + " of term " + entry.term()
-                    + " cannot follow entry " + lastIndex() + " of term " + lastTerm);
-        }
-        if (entry.term() != lastTerm) {
-            terms.add(entry.term());
-            firstIndexes.add(entry.index());
-        }
+        mustFollow(entry, lastIndex(), lastTerm());
         entries.add(entry);
+    }
+
+    private static void mustFollow(Entry entry, long lastIndex, long lastTerm) {
+        if (entry.index() != lastIndex + 1 || entry.term() < Math.max(1, lastTerm)) {
+            throw new IllegalArgumentException("entry " + entry.index() + " of term " + entry.term()
+                    + " cannot follow entry " + lastIndex + " of term " + lastTerm);
+        }
     }
 
     /** Removes the entry at {@code index} and all after it. */
     void truncateFrom(long index) {
         entries.subList(at(index), entries.size()).clear();
-        for (int last = terms.size() - 1; last >= 0 && firstIndexes.get(last) >= index; last--) {
-            terms.remove(last);
-            firstIndexes.remove(last);
-        }
     }
 
     /** Thesis 5.1: forgets the entries up to {@code index}, which is one of them. */
     void compactTo(long index) {
+        baseTermBegins = firstIndexOf(term(index));
         baseTerm = term(index);
         entries.subList(0, at(index) + 1).clear();
         baseIndex = index;
-        while (terms.size() > 1 && firstIndexes.get(1) <= index) {
-            terms.remove(0);
-            firstIndexes.remove(0);
-        }
     }
 
     /** Nothing is left but what {@code snapshot} stands for. */
     void restart(Snapshot snapshot) {
         entries.clear();
-        terms.clear();
-        firstIndexes.clear();
         baseIndex = snapshot.lastIncludedIndex();
         baseTerm = snapshot.lastIncludedTerm();
-        if (baseIndex > 0) {
-            terms.add(baseTerm);
-            firstIndexes.add(baseIndex);
-        }
+        baseTermBegins = baseIndex;
     }
 
     /** Whether the entry at {@code index} is here and of this term. */
@@ -118,17 +107,32 @@ final class Log {
 
     /** Index of the first entry of {@code term}; 0 when there is none. */
     long firstIndexOf(long term) {
-        int at = Collections.binarySearch(terms, term);
-        return at < 0 ? 0 : firstIndexes.get(at);
+        if (term == baseTerm) {
+            return baseTermBegins;
+        }
+        long first = lastUpTo(term - 1) + 1;
+        return has(first, term) ? first : 0;
     }
 
     /** Index of the last entry of {@code term}; 0 when there is none. */
     long lastIndexOf(long term) {
-        int at = Collections.binarySearch(terms, term);
-        if (at < 0) {
-            return 0;
+        long last = lastUpTo(term);
+        return has(last, term) ? last : 0;
+    }
+
+    /** Index of the last entry of {@code term} or an earlier one; {@link #baseIndex} when there is none. */
+    private long lastUpTo(long term) {
+        int low = 0;
+        int high = entries.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (entries.get(middle).term() <= term) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
         }
-        return at + 1 < terms.size() ? firstIndexes.get(at + 1) - 1 : lastIndex();
+        return baseIndex + low;
     }
 
     /** Section 5.4.1: whether a log that ends with this term and index is at least as up-to-date as this one. */

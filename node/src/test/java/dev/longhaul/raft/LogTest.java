@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -44,6 +45,27 @@ class LogTest {
             assertEquals(plain.stream().filter(e -> e.term() == term).mapToLong(Entry::index).max().orElse(0),
                     log.lastIndexOf(term));
         }
+    }
+
+    @Test
+    void aTermThatWasCompactedInPartKeepsItsBeginning() {
+        Log log = new Log(Snapshot.NONE, Scripted.log(1, 3, 3, 3, 3, 5));
+        log.compactTo(3);
+        log.compactTo(4);
+        assertEquals(List.of(0L, 0L, 2L, 0L, 6L), LongStream.rangeClosed(1, 5).mapToObj(log::firstIndexOf).toList());
+        assertEquals(List.of(0L, 0L, 5L, 0L, 6L), LongStream.rangeClosed(1, 5).mapToObj(log::lastIndexOf).toList());
+        log.truncateFrom(5);
+        assertEquals(4, log.lastIndexOf(3));
+        assertEquals(0, log.firstIndexOf(5));
+    }
+
+    @Test
+    void theTermOfASnapshotBeginsWithItsLastEntry() {
+        Log log = new Log(new Snapshot(5, 2, 0), List.of(Scripted.entry(6, 2), Scripted.entry(7, 4)));
+        assertEquals(List.of(0L, 5L, 0L, 7L), LongStream.rangeClosed(1, 4).mapToObj(log::firstIndexOf).toList());
+        assertEquals(List.of(0L, 6L, 0L, 7L), LongStream.rangeClosed(1, 4).mapToObj(log::lastIndexOf).toList());
+        assertThrows(IllegalArgumentException.class,
+                () -> new Log(new Snapshot(5, 2, 0), List.of(Scripted.entry(6, 1))));
     }
 
     @Test
