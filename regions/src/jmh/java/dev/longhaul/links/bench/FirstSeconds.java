@@ -34,6 +34,8 @@ final class FirstSeconds {
     /** Bytes. */
     private static final int MESSAGE = 64;
     private static final double NANOS_PER_MS = 1e6;
+    /** Asked more often, a server that takes a second to start has this JVM compile its client while the first messages are under way. */
+    private static final int ASK_EVERY_MS = 20;
     private static final long PATIENCE_MS = 30_000;
 
     private final Map<String, List<String>> servers;
@@ -141,7 +143,7 @@ final class FirstSeconds {
                 if (!server.isAlive()) {
                     throw new IOException("the server has ended with " + server.exitValue(), notYet);
                 }
-                Thread.sleep(1);
+                Thread.sleep(ASK_EVERY_MS);
             }
         }
     }

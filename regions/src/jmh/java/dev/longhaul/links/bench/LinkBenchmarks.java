@@ -17,7 +17,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
  */
 public final class LinkBenchmarks {
 
-    private static final int TURNS = 5;
+    private static final int TURNS = 9;
 
     private LinkBenchmarks() {
     }
@@ -54,7 +54,7 @@ public final class LinkBenchmarks {
 
     private static void firstSeconds(String directory) throws IOException, InterruptedException {
         Map<String, List<String>> servers = new LinkedHashMap<>();
-        servers.put("longhaul-links", List.of("java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar",
+        servers.put("longhaul-links", List.of("java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-jar",
                 Path.of(directory, "longhaul-links.jar").toString()));
         String toxiproxy = System.getProperty("links.toxiproxy", "");
         if (!toxiproxy.isEmpty()) {

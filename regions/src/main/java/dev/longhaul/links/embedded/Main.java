@@ -1,6 +1,7 @@
 package dev.longhaul.links.embedded;
 
 import dev.longhaul.text.Durations;
+import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -65,6 +66,8 @@ public final class Main implements Callable<Integer> {
     public static void main(String[] arguments) {
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
+        // its samples take a stack trace in the midst of passing a message on
+        ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
         Rehearsal.begin();
         System.exit(new CommandLine(new Main()).execute(arguments));
     }

@@ -1,5 +1,6 @@
 package dev.longhaul.links.embedded;
 
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -7,6 +8,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Some hundred messages through delayed links of a server that nobody else uses. The JVM loads and compiles on first use: without this the
@@ -14,11 +17,15 @@ import java.util.List;
  */
 final class Rehearsal {
 
-    static final int CONNECTIONS = 16;
+    static final int CONNECTIONS = 48;
     static final int ROUNDS = 30;
     /** Single messages, each way, whose delay is so long that the data thread sleeps in its selector meanwhile. */
     static final int SLOW_ROUNDS = 12;
+    /** The JVM compiles a method at about its 256th call, and later while it has much else to compile. */
+    static final int WAKE_UPS = 600;
     private static final int SLOW_MS = 3;
+    /** Nanoseconds. */
+    private static final long SOON = 10_000;
     private static final int PATIENCE_MS = 5_000;
     private static final byte[] MESSAGE = new byte[64];
     private static Thread thread;
@@ -39,7 +46,8 @@ final class Rehearsal {
     private static void run() {
         try {
             play();
-        } catch (IOException | RuntimeException failed) {
+            wake();
+        } catch (IOException | InterruptedException | RuntimeException failed) {
             // this has cost nothing but speed
         }
     }
@@ -77,6 +85,32 @@ final class Rehearsal {
             for (Socket socket : far) {
                 socket.close();
             }
+        }
+    }
+
+    /**
+     * What a data thread does once for each long delay, as often as it takes to be compiled, and without the delay. A compiler that is woken later takes
+     * the only free processor of a busy machine for some milliseconds, just when a message is under way.
+     *
+     * @return how many timers have rung
+     */
+    static int wake() throws InterruptedException {
+        Alarm alarm = new Alarm("longhaul-links-rehearsal");
+        EventLoop loop = alarm.loop();
+        Semaphore rung = new Semaphore(0);
+        try {
+            // with this ahead it sleeps in its selector
+            loop.execute(() -> alarm.after(TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS), () -> {}));
+            int count = 0;
+            for (; count < WAKE_UPS; count++) {
+                loop.execute(() -> loop.schedule(() -> alarm.after(SOON, rung::release), 1, TimeUnit.NANOSECONDS));
+                if (!rung.tryAcquire(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
+                    break;
+                }
+            }
+            return count;
+        } finally {
+            loop.parent().shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
         }
     }
 

@@ -14,6 +14,11 @@ class RehearsalTest {
     }
 
     @Test
+    void everyTimerRings() throws Exception {
+        assertEquals(Rehearsal.WAKE_UPS, Rehearsal.wake());
+    }
+
+    @Test
     void itIsOverWhenAServerHasStartedAndIsNotRepeated() {
         EmbeddedToxiproxy.start(Settings.defaults()).close();
         Thread first = Rehearsal.begin();
