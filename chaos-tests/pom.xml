@@ -329,6 +329,12 @@
                 <argument>check</argument>
                 <argument>${project.basedir}/../results/src/test/resources/histories/jepsen-etcd/etcd_000.log</argument>
                 <argument>;</argument>
+                <argument>sweep</argument>
+                <argument>${project.basedir}/src/assembly/rehearsed-sweep.yaml</argument>
+                <argument>--out</argument>
+                <!-- in that of an earlier build it would find all done -->
+                <argument>${project.build.directory}/rehearsal/sweep-${maven.build.timestamp}</argument>
+                <argument>;</argument>
                 <argument>run</argument>
                 <argument>-Dcluster=simulated</argument>
                 <argument>-Dregions=single-zone</argument>
