@@ -2,6 +2,8 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.results.record.Role;
+import dev.longhaul.results.record.RunEvent;
 import java.util.Optional;
 
 /** A system serves if somebody leads, for whom clients look. */
@@ -20,7 +22,8 @@ final class RecognisedLeader implements Service {
     /** The old leader has stepped down. */
     @Override
     public boolean isSettled(ClusterView view, ClusterView before, Optional<Load> load, Effect fault) {
-        return !view.leaders().contains(before.leader());
+        int old = before.leader();
+        return old == RunEvent.NO_LEADER || !view.node(old).up() || view.node(old).role() != Role.Leader;
     }
 
     /** Where one leads by its own word, others may never say whom they follow. */

@@ -111,7 +111,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
      * @param before how many trials of this kind have counted
      */
     public Trial fault(TrialKind kind, String name, int before) {
-        Workload load = workload.withKeyPrefix(name + "-");
+        Workload load = clients == Clients.NONE ? workload : workload.withKeyPrefix(name + "-");
         return new FaultTrial(kind, target(kind, before), TrialLimits.of(timeouts),
                 kind == TrialKind.KILL ? load : withLocalReads(load), clients, traits);
     }

@@ -288,6 +288,6 @@ public final class SimDisk extends HostDisk {
     /** What a process finds when it starts. */
     Recovered recovered() {
         int from = (int) snapshot.snapshot().lastIncludedIndex();
-        return new Recovered(hardState, snapshot.snapshot(), List.copyOf(log.subList(from, log.size())), lost);
+        return new Recovered(hardState, snapshot.snapshot(), new ArrayList<>(log.subList(from, log.size())), lost);
     }
 }

@@ -63,6 +63,7 @@ public final class SweepRun {
      */
     public Finished run(Path directory) throws IOException, InterruptedException {
         int measured;
+        SweepRecord sweep;
         try (SweepDirectory kept = SweepDirectory.open(directory, header())) {
             Set<Cell> there = new HashSet<>();
             kept.finished().forEach(cell -> there.add(cell.cell()));
@@ -79,8 +80,8 @@ public final class SweepRun {
                 kept.accept(cell);
                 progress.finished(cell);
             });
+            sweep = kept.record();
         }
-        SweepRecord sweep = SweepDirectory.read(directory);
         boolean safe = sweep.cells().stream().allMatch(cell -> cell.violations().isEmpty());
         return new Finished(SweepReport.write(sweep), measured, safe);
     }

@@ -20,15 +20,12 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** One cluster of a cell, and its lines since its last trial: those of a trial are measured when it has ended, and forgotten. */
 final class TwinCluster implements AutoCloseable {
-    private static final Path NOWHERE = Path.of("");
-
     private final Cell cell;
     private final RunHeader header;
     private final CellAnalysis analysis;
@@ -78,8 +75,7 @@ final class TwinCluster implements AutoCloseable {
         var result = trial.run(cluster, random);
         cluster.trial("");
         TrialRecord record = result.record(cluster, name, cell, kind, List.of(), random.seed(), cap).withoutLinks();
-        Run part = Run.of(NOWHERE, header).withTrials(List.of(record)).withEvents(events)
-                .withFaults(result.faults(cluster, name)).withLinks(links).withOperations(operations);
+        Run part = Run.ofTrial(header, record, events, result.faults(cluster, name), links, operations);
         events.clear();
         links.clear();
         operations.clear();

@@ -73,6 +73,10 @@ class SweepRunTest {
         assertEquals(5, run(killed, 2).measured());
         assertEquals(SweepDirectory.read(whole).cells(), SweepDirectory.read(killed).cells());
         assertEquals(0, run(killed, 2).measured());
+        // these were drawn from what was read, the others from what was measured
+        for (String file : List.of("sweep.html", "sweep.md", "sweep.csv")) {
+            assertEquals(Files.readString(whole.resolve(file)), Files.readString(killed.resolve(file)), file);
+        }
     }
 
     @Test

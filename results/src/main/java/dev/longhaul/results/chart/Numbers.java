@@ -67,7 +67,7 @@ public final class Numbers {
 
     /** A whole number, thousands apart: 1,000. */
     public static String count(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
+        return number > -1000 && number < 1000 ? Long.toString(number) : String.format(Locale.ROOT, "%,d", number);
     }
 
     /** Three significant digits, whole above 100: 412, 3.4, 0.94, 0. */

@@ -12,6 +12,7 @@ import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import dev.longhaul.results.record.TwinRecord;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 
 /** Pools the trials of one cell and puts its twin beside them. Only valid ones count, in everything but the number of trials and the violations. */
 final class CellMeasures {
@@ -32,6 +32,7 @@ final class CellMeasures {
     private final QuietTime quiet = new QuietTime();
     private final Writes writes = new Writes();
     private final List<TrialResult> results = new ArrayList<>();
+    private final Map<TrialKind, List<TrialResult>> byKind = new EnumMap<>(TrialKind.class);
     private Optional<TwinRecord> twin = Optional.empty();
     private OptionalLong clockError = OptionalLong.empty();
     private final Map<TrialKind, TreeMap<String, ClientLoad.Windows>> windows = new TreeMap<>();
@@ -49,7 +50,9 @@ final class CellMeasures {
 
     void accept(ClusterRun run, TrialResult result) {
         TrialRecord trial = result.trial();
-        results.add(kept(result));
+        TrialResult kept = kept(result);
+        results.add(kept);
+        byKind.computeIfAbsent(trial.kind(), kind -> new ArrayList<>()).add(kept);
         if (run.clockError.orElse(-1) > clockError.orElse(-1)) {
             clockError = run.clockError;
         }
@@ -63,12 +66,9 @@ final class CellMeasures {
         if (links == 0 || TrialError.small(links, leastWrite(trial))) {
             writes.accept(run, trial);
         }
-        TrialMeasures.afterFault(trial, result.fault())
-                .ifPresent(span -> ClientLoad.windows(run, span).forEach((client, seen) -> {
-                    windows.computeIfAbsent(trial.kind(), k -> new TreeMap<>()).merge(client, seen,
-                            ClientLoad.Windows::plus);
-                    clientTrials.computeIfAbsent(trial.kind(), k -> new TreeMap<>()).merge(client, 1, Integer::sum);
-                }));
+        if (!run.operations.isEmpty()) {
+            TrialMeasures.afterFault(trial, result.fault()).ifPresent(span -> served(run, trial.kind(), span));
+        }
         long length = Math.max(0, trial.phases().to() - trial.phases().from());
         Set<String> timed = new HashSet<>();
         for (Traffic sent : trial.traffic()) {
@@ -76,6 +76,13 @@ final class CellMeasures {
             String pair = trial.kind() + " " + sent.fromRegion() + "\n" + sent.toRegion();
             traffic.merge(pair, rate(trial.kind(), sent, timed.add(pair) ? length : 0), CellMeasures::plus);
         }
+    }
+
+    private void served(ClusterRun run, TrialKind kind, Span span) {
+        ClientLoad.windows(run, span).forEach((client, seen) -> {
+            windows.computeIfAbsent(kind, k -> new TreeMap<>()).merge(client, seen, ClientLoad.Windows::plus);
+            clientTrials.computeIfAbsent(kind, k -> new TreeMap<>()).merge(client, 1, Integer::sum);
+        });
     }
 
     private double leastWrite(TrialRecord trial) {
@@ -95,18 +102,26 @@ final class CellMeasures {
 
     /** Of the valid trials of a kind so far. */
     Sample timeToLeader(TrialKind kind) {
-        return timeToLeader(results.stream().filter(r -> r.trial().kind() == kind && r.trial().valid()).toList());
+        return timeToLeader(ExactTrials.ofLeader(valid(byKind.getOrDefault(kind, List.of()))));
     }
 
-    private static Sample timeToLeader(List<TrialResult> trials) {
-        List<TrialResult> exact = ExactTrials.ofLeader(trials);
-        Map<Boolean, List<TrialResult>> off = exact.stream()
-                .collect(Collectors.partitioningBy(r -> r.error().ofElection() > 0));
-        Sample sample = times(off.get(false).stream().flatMap(r -> r.takeover().stream()).toList());
-        for (TrialResult trial : off.get(true)) {
-            sample = sample.plus(times(List.of(trial.takeover().orElseThrow())).within(trial.error().ofElection()));
+    private static List<TrialResult> valid(List<TrialResult> all) {
+        return all.stream().filter(r -> r.trial().valid()).toList();
+    }
+
+    /** @param timed see {@link ExactTrials#ofLeader} */
+    private static Sample timeToLeader(List<TrialResult> timed) {
+        List<Takeover> exact = new ArrayList<>();
+        Sample inexact = Sample.EMPTY;
+        for (TrialResult trial : timed) {
+            long error = trial.error().ofElection();
+            if (error > 0) {
+                inexact = inexact.plus(times(List.of(trial.takeover().orElseThrow())).within(error));
+            } else {
+                exact.add(trial.takeover().orElseThrow());
+            }
         }
-        return sample;
+        return times(exact).plus(inexact);
     }
 
     private static Sample times(List<Takeover> all) {
@@ -127,8 +142,8 @@ final class CellMeasures {
         List<Recovery> recoveries = new ArrayList<>();
         List<SplitBrain> splits = new ArrayList<>();
         for (TrialKind kind : TrialKind.values()) {
-            List<TrialResult> all = results.stream().filter(r -> r.trial().kind() == kind).toList();
-            List<TrialResult> valid = all.stream().filter(r -> r.trial().valid()).toList();
+            List<TrialResult> all = byKind.getOrDefault(kind, List.of());
+            List<TrialResult> valid = valid(all);
             int planned = planned(kind);
             if (planned > 0 || !all.isEmpty()) {
                 counts.put(kind, count(planned, all, valid));
@@ -169,20 +184,22 @@ final class CellMeasures {
     }
 
     private static TrialCount count(int planned, List<TrialResult> all, List<TrialResult> valid) {
-        long censored = valid.stream().filter(r -> r.takeover().filter(Takeover::censored).isPresent()).count();
-        return new TrialCount(planned, all.size(), valid.size(), (int) censored,
-                outcomes(valid.stream().filter(ExactTrials::waitedInVain).toList(), Outcome.FAILED_TO_START),
-                outcomes(valid, Outcome.NOT_HEALED) + outcomes(valid, Outcome.NOT_RECOVERED));
-    }
-
-    private static int outcomes(List<TrialResult> trials, Outcome outcome) {
-        return (int) trials.stream().filter(r -> r.trial().outcome() == outcome).count();
+        int censored = 0;
+        int failedToStart = 0;
+        int failedToRecover = 0;
+        for (TrialResult trial : valid) {
+            Outcome outcome = trial.trial().outcome();
+            censored += trial.takeover().isPresent() && trial.takeover().get().censored() ? 1 : 0;
+            failedToStart += outcome == Outcome.FAILED_TO_START && ExactTrials.waitedInVain(trial) ? 1 : 0;
+            failedToRecover += outcome == Outcome.NOT_HEALED || outcome == Outcome.NOT_RECOVERED ? 1 : 0;
+        }
+        return new TrialCount(planned, all.size(), valid.size(), censored, failedToStart, failedToRecover);
     }
 
     private Recovery recovery(TrialKind kind, List<TrialResult> valid) {
         List<TrialResult> timed = ExactTrials.ofLeader(valid);
-        List<Takeover> found = timed.stream().flatMap(r -> r.takeover().stream()).filter(t -> !t.censored()).toList();
-        Sample total = timeToLeader(valid);
+        List<Takeover> found = timed.stream().map(r -> r.takeover().orElseThrow()).filter(t -> !t.censored()).toList();
+        Sample total = timeToLeader(timed);
         TreeMap<String, Sample> firstWrite = new TreeMap<>();
         ExactTrials.ofFirstWrite(valid).forEach(r -> r.firstWrite().forEach((client, one) -> firstWrite.merge(client,
                 one.within(r.error().ofFirstWrite()), Sample::plus)));
@@ -206,12 +223,13 @@ final class CellMeasures {
     }
 
     private static SplitBrain split(TrialKind kind, List<TrialResult> valid) {
-        List<DualLeader> all = valid.stream().flatMap(r -> r.dualLeaders().stream()).toList();
+        List<TrialResult> dual = valid.stream().filter(r -> !r.dualLeaders().isEmpty()).toList();
+        List<DualLeader> all = dual.stream().flatMap(r -> r.dualLeaders().stream()).toList();
         Sample stale = Sample.of(all.stream().filter(d -> !d.sameTerm()).mapToLong(DualLeader::length));
-        long affected = valid.stream().filter(r -> r.dualLeaders().stream().anyMatch(d -> !d.sameTerm())).count();
+        long affected = dual.stream().filter(r -> r.dualLeaders().stream().anyMatch(d -> !d.sameTerm())).count();
         return new SplitBrain(kind, valid.size(), Proportion.of(affected, valid.size()), stale, stale.sum(),
                 (int) all.stream().filter(DualLeader::sameTerm).count(),
-                valid.stream().map(TrialResult::seen).reduce(ClientView.NOTHING, ClientView::plus));
+                dual.stream().map(TrialResult::seen).reduce(ClientView.NOTHING, ClientView::plus));
     }
 
     private static TrafficRate rate(TrialKind kind, Traffic t, long nanos) {

@@ -24,9 +24,10 @@ import dev.longhaul.results.record.TrialRecord;
 
 /** One cluster of a recorded run, or a part of it: its lines in order of time, and what the fold over them found. */
 final class ClusterRun {
-    private static final Comparator<RunEvent> BY_EVENT = (a, b) -> a.t() == b.t()
-            ? Integer.compare(a.node(), b.node())
-            : Long.compare(a.t(), b.t());
+    private static final Comparator<RunEvent> BY_EVENT = (a, b) -> {
+        int order = Long.compare(a.t(), b.t());
+        return order == 0 ? Integer.compare(a.node(), b.node()) : order;
+    };
     private static final Comparator<FaultRecord> BY_FAULT = (a, b) -> Long.compare(a.inEffect(), b.inEffect());
     private static final Comparator<DelayChange> BY_CHANGE = (a, b) -> Long.compare(a.t(), b.t());
     private static final Comparator<Operation> BY_OPERATION = (a, b) -> a.t() == b.t()
@@ -40,7 +41,9 @@ final class ClusterRun {
     /** Whether no node ever leads: all that is about leaders says nothing of it. */
     final boolean leaderless;
     final List<TrialRecord> trials;
-    final List<RunEvent> events;
+    /** Of its events. */
+    final List<RunEvent.RoleChanged> roles = new ArrayList<>();
+    final List<RunEvent.Stall> stalled = new ArrayList<>();
     final List<FaultRecord> faults;
     final List<DelayChange> links;
     /** By intended start. */
@@ -61,16 +64,18 @@ final class ClusterRun {
         this.world = world;
         this.leaderless = fold.leaderless;
         this.trials = trials;
-        this.events = sorted(lines.events(), BY_EVENT);
         this.faults = sorted(lines.faults(), BY_FAULT);
         this.faults.removeIf(f -> f.inEffect() <= 0 || f.nature() == FaultNature.RESTART);
         this.faults.forEach(fault -> firstFaults.putIfAbsent(fault.trial(), fault));
         this.links = sorted(lines.links(), BY_CHANGE);
         this.operations = sorted(lines.operations(), BY_OPERATION);
-        this.longest = operations.stream().mapToLong(o -> o.end() - o.t()).max().orElse(0);
+        this.longest = operations.isEmpty()
+                ? 0
+                : operations.stream().mapToLong(o -> o.end() - o.t()).max().orElseThrow();
+        List<RunEvent> events = sorted(lines.events(), BY_EVENT);
         this.clockError = clockError(events);
         this.found = fold.next();
-        fold(fold.observer);
+        fold(events, fold.observer);
     }
 
     /** Largest error of a node's clock in these events, ns; empty where none was estimated. */
@@ -173,7 +178,7 @@ final class ClusterRun {
     /** A change of a link, or the begin or end of a fault, at its time. */
     private record Step(long t, RunLine line, boolean ends) {}
 
-    private void fold(ElectionObserver observer) {
+    private void fold(List<RunEvent> events, ElectionObserver observer) {
         List<Step> steps = new ArrayList<>(links.size() + 2 * faults.size());
         for (DelayChange change : links) {
             steps.add(new Step(change.t(), change, false));
@@ -189,8 +194,13 @@ final class ClusterRun {
         }
         int next = 0;
         for (RunEvent event : events) {
-            next = take(observer, steps, next, event.t());
+            next = next == steps.size() ? next : take(observer, steps, next, event.t());
             observer.accept(event);
+            if (event instanceof RunEvent.RoleChanged change) {
+                roles.add(change);
+            } else if (event instanceof RunEvent.Stall stall) {
+                stalled.add(stall);
+            }
         }
         take(observer, steps, next, end);
         observer.cut(end);

@@ -28,7 +28,9 @@ final class DualWatch {
             leaders += member.leads() ? 1 : 0;
         }
         if (leaders < 2) {
-            finish(t);
+            if (open) {
+                finish(t);
+            }
             return;
         }
         if (!open) {

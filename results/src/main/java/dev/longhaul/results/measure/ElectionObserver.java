@@ -62,7 +62,8 @@ public final class ElectionObserver {
      * @throws IllegalArgumentException if the event is older than the input before it, of another cluster, or of a node that is no member
      */
     public void accept(RunEvent event) {
-        advance(event.t());
+        long t = event.t();
+        advance(t);
         if (!event.cluster().equals(cluster)) {
             throw new IllegalArgumentException("event of cluster " + event.cluster() + " in the fold of " + cluster);
         }
@@ -84,11 +85,11 @@ public final class ElectionObserver {
             member.paused = true;
         } else if (event instanceof RunEvent.Resumed) {
             member.paused = false;
-        } else if (!member.dying(event.t())) {
+        } else if (!member.dying(t)) {
             member.down = false;
             report(member, event);
         }
-        settle(event.t());
+        settle(t);
     }
 
     /** A link's delay changed. */

@@ -10,6 +10,9 @@ final class InOrder {
 
     /** Those from {@code from}, inclusive, to {@code to}, exclusive. */
     static <T> List<T> between(List<T> all, ToLongFunction<T> time, long from, long to) {
+        if (all.isEmpty()) {
+            return List.of();
+        }
         int first = before(all, time, from);
         return all.subList(first, Math.max(first, before(all, time, to)));
     }

@@ -26,7 +26,8 @@ final class LostRegions {
     static List<LostRegion> of(WorldRecord world, List<TrialResult> trials, boolean leaderless) {
         TreeMap<String, LostRegion> regions = new TreeMap<>();
         for (TrialResult trial : trials) {
-            if (trial.trial().valid() && ExactTrials.waitedInVain(trial) && isGone(trial.trial().kind())) {
+            if (!trial.firstWrite().isEmpty() && trial.trial().valid() && ExactTrials.waitedInVain(trial)
+                    && isGone(trial.trial().kind())) {
                 LostRegion one = of(world, trial, leaderless);
                 if (one != null) {
                     regions.merge(one.region(), one, LostRegion::plus);
@@ -41,9 +42,9 @@ final class LostRegions {
         return leader.takesTheLeader() && leader.nature().leader() != FaultNature.Leader.CUT_OFF_ONE_WAY;
     }
 
-    /** Null without writes, and where none was acknowledged in a trial that ended before its cap: there might have been one. */
+    /** Null where none was acknowledged in a trial that ended before its cap: there might have been one. */
     private static LostRegion of(WorldRecord world, TrialResult trial, boolean leaderless) {
-        if (trial.firstWrite().isEmpty() || trial.fault().isEmpty() || trial.fault().get().nodes().isEmpty()) {
+        if (trial.fault().isEmpty() || trial.fault().get().nodes().isEmpty()) {
             return null;
         }
         List<Sample> clients = Stream.of(trial.firstWrite(), trial.lateClients())

@@ -70,7 +70,9 @@ final class QuietTime {
         failedRounds += within(span, run.found.failedRounds, Observation.FailedRound::t).size();
         refusedPreVotes += within(span, run.found.refusedPreVotes, Observation.RefusedPreVote::t).size();
         List<Span> without = run.found.leaderless(span);
-        leaderless += without.stream().mapToLong(Span::length).sum();
+        for (Span none : without) {
+            leaderless += none.length();
+        }
         paused += without.isEmpty() ? 0 : run.stalls().explain(without);
         for (DelayChange change : within(span, run.links, DelayChange::t)) {
             episodes += change.cause().equals("episode_begin") ? 1 : 0;

@@ -29,8 +29,10 @@ public final class Sample {
         this.most = most;
         Arrays.sort(observed);
         Arrays.sort(censored);
-        Arrays.sort(least);
-        Arrays.sort(most);
+        if (!isExact()) {
+            Arrays.sort(least);
+            Arrays.sort(most);
+        }
     }
 
     /** Observed values only. */
@@ -64,7 +66,9 @@ public final class Sample {
     }
 
     private static long[] both(long[] some, long[] others) {
-        return LongStream.concat(Arrays.stream(some), Arrays.stream(others)).toArray();
+        long[] both = Arrays.copyOf(some, some.length + others.length);
+        System.arraycopy(others, 0, both, some.length, others.length);
+        return both;
     }
 
     private boolean isExact() {
@@ -179,7 +183,12 @@ public final class Sample {
 
     /** The censored among others, ascending. */
     private long[] with(long[] others) {
-        return LongStream.concat(Arrays.stream(others), censored()).sorted().toArray();
+        if (censored.length == 0) {
+            return others;
+        }
+        long[] all = both(others, censored);
+        Arrays.sort(all);
+        return all;
     }
 
     private static long between(long[] values, int rank, int next) {

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunEvent.Stall;
 import dev.longhaul.results.record.RunHeader.LinkRecord;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
@@ -27,8 +26,8 @@ final class Stalls {
 
     Stalls(ClusterRun run) {
         List<Stall> all = new ArrayList<>();
-        for (RunEvent event : run.events) {
-            if (event instanceof Stall stall && PROCESSOR.contains(stall.where())) {
+        for (Stall stall : run.stalled) {
+            if (PROCESSOR.contains(stall.where())) {
                 all.add(stall);
             }
         }

@@ -1,10 +1,9 @@
 package dev.longhaul.results.measure;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Role;
@@ -33,7 +32,7 @@ final class Takeovers {
         }
         long inEffect = cold ? trial.phases().from() : fault.get().inEffect();
         long since = cold ? trial.t() : inEffect;
-        Set<Integer> targets = cold ? Set.of() : Set.copyOf(fault.get().nodes());
+        List<Integer> targets = cold ? List.of() : fault.get().nodes();
         long oldTerm = 0;
         for (Observation.Recognised leader : run.found.recognised) {
             oldTerm = leader.t() < since ? Math.max(oldTerm, leader.term()) : oldTerm;
@@ -77,10 +76,10 @@ final class Takeovers {
         return Math.max(inEffect, Math.min(cap, to > 0 ? to : cap));
     }
 
-    private static List<RoleChanged> roles(ClusterRun run, long from, long to, Set<Integer> without) {
+    private static List<RoleChanged> roles(ClusterRun run, long from, long to, List<Integer> without) {
         List<RoleChanged> roles = new ArrayList<>();
-        for (RunEvent event : InOrder.between(run.events, RunEvent::t, from, to + 1)) {
-            if (event instanceof RoleChanged change && !without.contains(event.node())) {
+        for (RoleChanged change : InOrder.between(run.roles, RoleChanged::t, from, to + 1)) {
+            if (!without.contains(change.node())) {
                 roles.add(change);
             }
         }
@@ -92,7 +91,7 @@ final class Takeovers {
      * the fault.
      */
     private static long chain(List<RoleChanged> roles, long since, long firstLeader) {
-        Set<Integer> running = new HashSet<>();
+        BitSet running = new BitSet();
         boolean rose = false;
         long start = firstLeader;
         for (RoleChanged change : roles) {
@@ -101,10 +100,10 @@ final class Takeovers {
             }
             if (change.role() == Role.PreCandidate || change.role() == Role.Candidate) {
                 start = running.isEmpty() && !rose ? Math.max(since, change.t()) : start;
-                running.add(change.node());
+                running.set(change.node());
                 rose |= change.role() == Role.Candidate && change.t() >= since;
             } else if (change.t() < firstLeader) {
-                running.remove(change.node());
+                running.clear(change.node());
             }
         }
         return Math.min(start, firstLeader);

@@ -23,7 +23,8 @@ public record TrialError(long links, long moment, long stalled) {
     private static final int ELECTION = 3;
 
     static TrialError of(TrialRecord trial, Optional<FaultRecord> fault, long stalled) {
-        return of(trial.before(), trial.after(), fault.map(f -> Math.max(0, f.inEffect() - f.t())).orElse(0L), stalled);
+        long moment = fault.isPresent() ? Math.max(0, fault.get().inEffect() - fault.get().t()) : 0;
+        return of(trial.before(), trial.after(), moment, stalled);
     }
 
     /** By the calibrations before and after a trial, the error of its fault's moment, and the machine's stalls. */

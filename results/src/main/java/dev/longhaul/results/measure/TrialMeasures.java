@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,26 +25,59 @@ final class TrialMeasures {
     static TrialResult of(ClusterRun run, TrialRecord trial, List<Violation> violations) {
         Optional<FaultRecord> fault = run.fault(trial);
         Span whole = new Span(trial.t(), Math.max(trial.t(), trial.phases().end()));
-        Optional<Span> affected = afterFault(trial, fault);
         List<DualLeader> duals = begun(run.found.duals, DualLeader::from, whole);
-        SortedMap<String, Sample> lateClients = new TreeMap<>();
-        SortedMap<String, Sample> firstWrite = affected.filter(span -> fault.isPresent())
-                .map(span -> ClientLoad.firstWrite(run, span, lateClients)).orElseGet(TreeMap::new);
-        SortedSet<String> cutOff = new TreeSet<>(firstWrite.keySet());
-        cutOff.addAll(lateClients.keySet());
-        cutOff.removeIf(client -> !fault.orElseThrow().cutsOff(client, run.world.nodes()));
-        firstWrite.keySet().removeAll(cutOff);
-        lateClients.keySet().removeAll(cutOff);
+        FirstWrites writes = fault.isEmpty() || run.operations.isEmpty()
+                ? FirstWrites.NONE
+                : afterFault(trial, fault).map(span -> FirstWrites.of(run, fault.get(), span)).orElse(FirstWrites.NONE);
         Optional<Takeover> takeover = Takeovers.of(run, trial);
-        return new TrialResult(trial, fault, takeover, firstWrite, lateClients, cutOff, duals,
-                run.found.leaderless(whole), begun(run.found.elections, Election::from, whole),
-                takeover.map(t -> rounds(run, t)).orElse(0), takeover.map(t -> failed(run, t).size()).orElse(0),
-                new SplitViews(run, violations).of(duals), stalled(run, trial, fault, takeover));
+        Rounds rounds = takeover.isPresent() ? Rounds.of(run, takeover.get()) : Rounds.NONE;
+        return new TrialResult(trial, fault, takeover, writes.timed(), writes.late(), writes.cutOff(), duals,
+                run.found.leaderless(whole), begun(run.found.elections, Election::from, whole), rounds.all(),
+                rounds.failed(), new SplitViews(run, violations).of(duals), stalled(run, trial, fault, takeover));
+    }
+
+    /** By client region, as {@link TrialResult} has them. */
+    private record FirstWrites(SortedMap<String, Sample> timed, SortedMap<String, Sample> late,
+            SortedSet<String> cutOff) {
+        static final FirstWrites NONE = new FirstWrites(Collections.emptySortedMap(), Collections.emptySortedMap(),
+                Collections.emptySortedSet());
+
+        static FirstWrites of(ClusterRun run, FaultRecord fault, Span affected) {
+            SortedMap<String, Sample> late = new TreeMap<>();
+            SortedMap<String, Sample> timed = ClientLoad.firstWrite(run, affected, late);
+            SortedSet<String> cutOff = new TreeSet<>(timed.keySet());
+            cutOff.addAll(late.keySet());
+            cutOff.removeIf(client -> !fault.cutsOff(client, run.world.nodes()));
+            timed.keySet().removeAll(cutOff);
+            late.keySet().removeAll(cutOff);
+            return new FirstWrites(timed, late, cutOff);
+        }
+    }
+
+    /** The terms in which somebody stood, and those of them that elected nobody. */
+    private record Rounds(int all, int failed) {
+        static final Rounds NONE = new Rounds(0, 0);
+
+        /** A candidacy in a term that has had its leader is no campaign, but elects nobody either. */
+        static Rounds of(ClusterRun run, Takeover takeover) {
+            Set<Long> terms = new HashSet<>();
+            for (var round : within(takeover, run.found.failedRounds, Observation.FailedRound::t)) {
+                terms.add(round.term());
+            }
+            int failed = terms.size();
+            for (var campaign : within(takeover, run.found.campaigns, Observation.Campaign::t)) {
+                terms.add(campaign.term());
+            }
+            return new Rounds(terms.size(), failed);
+        }
     }
 
     /** Nodes that start have much to do: that is in the time of a cold start. */
     private static long stalled(ClusterRun run, TrialRecord trial, Optional<FaultRecord> fault,
             Optional<Takeover> takeover) {
+        if (run.stalled.isEmpty()) {
+            return 0;
+        }
         if (trial.outcome() == Outcome.FAILED_TO_START) {
             return QuietTime.of(trial, fault).map(run.stalls()::stalled).orElse(0L);
         }
@@ -53,20 +87,6 @@ final class TrialMeasures {
 
     private static <T> List<T> begun(List<T> all, ToLongFunction<T> from, Span whole) {
         return List.copyOf(InOrder.between(all, from, whole.from(), whole.to()));
-    }
-
-    /** A candidacy in a term that has had its leader is no campaign, but elects nobody either. */
-    private static int rounds(ClusterRun run, Takeover takeover) {
-        Set<Long> terms = failed(run, takeover);
-        within(takeover, run.found.campaigns, Observation.Campaign::t).forEach(c -> terms.add(c.term()));
-        return terms.size();
-    }
-
-    /** The terms that elected nobody. */
-    private static Set<Long> failed(ClusterRun run, Takeover takeover) {
-        Set<Long> terms = new HashSet<>();
-        within(takeover, run.found.failedRounds, Observation.FailedRound::t).forEach(r -> terms.add(r.term()));
-        return terms;
     }
 
     private static <T> List<T> within(Takeover takeover, List<T> all, ToLongFunction<T> time) {

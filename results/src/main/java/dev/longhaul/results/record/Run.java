@@ -19,6 +19,8 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
         List<FaultRecord> faults, List<DelayChange> links, List<Operation> operations, List<Integer> operationLines,
         List<TwinRecord> twins, List<Access> accesses, List<ManualStep> steps, List<LateStretch> late,
         List<String> remarks) {
+    private static final Path NOWHERE = Path.of("");
+
     public Run {
         trials = List.copyOf(trials);
         events = List.copyOf(events);
@@ -36,6 +38,13 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
     /** A run with nothing in it; each {@code with...} is the same run with something else in one place. */
     public static Run of(Path directory, RunHeader header) {
         return new Run(directory, header, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+                List.of(), List.of(), List.of(), List.of());
+    }
+
+    /** One trial and its lines, which come from no directory. */
+    public static Run ofTrial(RunHeader header, TrialRecord trial, List<RunEvent> events, List<FaultRecord> faults,
+            List<DelayChange> links, List<Operation> operations) {
+        return new Run(NOWHERE, header, List.of(trial), events, faults, links, operations, List.of(), List.of(),
                 List.of(), List.of(), List.of(), List.of());
     }
 

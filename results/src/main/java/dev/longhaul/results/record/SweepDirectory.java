@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +27,17 @@ public final class SweepDirectory implements AutoCloseable {
     private static final int BLOCK = 1 << 16;
 
     private final Path directory;
+    private final SweepHeader header;
     private final FileChannel file;
     private final List<SimulatedCell> finished;
+    private final Map<Cell, SimulatedCell> all = new HashMap<>();
 
-    private SweepDirectory(Path directory, FileChannel file, List<SimulatedCell> finished) {
+    private SweepDirectory(Path directory, SweepHeader header, FileChannel file, List<SimulatedCell> finished) {
         this.directory = directory;
+        this.header = header;
         this.file = file;
         this.finished = List.copyOf(finished);
+        finished.forEach(cell -> all.put(cell.cell(), cell));
     }
 
     /**
@@ -62,7 +67,7 @@ public final class SweepDirectory implements AutoCloseable {
             file.truncate(wholeLines(file));
             file.position(file.size());
             write(directory, header);
-            return new SweepDirectory(directory, file, cells(directory, header));
+            return new SweepDirectory(directory, header, file, cells(directory, header));
         } catch (IOException | RuntimeException failed) {
             file.close();
             throw failed;
@@ -147,6 +152,12 @@ public final class SweepDirectory implements AutoCloseable {
         } catch (IOException full) {
             throw FileFailure.at(directory.resolve(CELLS), full);
         }
+        all.put(cell.cell(), cell);
+    }
+
+    /** What {@link #read} would find now, without reading it. */
+    public synchronized SweepRecord record() {
+        return new SweepRecord(directory, header, inOrder(header, all));
     }
 
     @Override
@@ -187,6 +198,10 @@ public final class SweepDirectory implements AutoCloseable {
         Map<Cell, SimulatedCell> cells = new LinkedHashMap<>();
         new LineReader<>(directory.resolve(CELLS), SimulatedCell.class)
                 .forEach(cell -> cells.put(cell.cell(), cell));
+        return inOrder(header, cells);
+    }
+
+    private static List<SimulatedCell> inOrder(SweepHeader header, Map<Cell, SimulatedCell> cells) {
         return header.cells().stream().map(cells::get).filter(Objects::nonNull).toList();
     }
 }

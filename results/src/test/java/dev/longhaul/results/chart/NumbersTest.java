@@ -46,6 +46,8 @@ class NumbersTest {
     void localeOfTheMachineChangesNothing() {
         Locale.setDefault(Locale.GERMANY);
         assertEquals("1,234", Numbers.count(1234));
+        assertEquals("999", Numbers.count(999));
+        assertEquals("-1,000", Numbers.count(-1000));
         assertEquals("3.4", Numbers.significant(3.4));
         assertEquals("1.5", Svg.number(1.46));
     }

@@ -68,6 +68,9 @@ final class SimulatedCluster implements Cluster {
     private final SimulatedFaults faults;
     private final List<SimulatedLoad> loads = new ArrayList<>();
     private ClusterView view;
+    /** The latest of all nodes, and after how many changes of links. */
+    private Calibration calibration;
+    private long calibrated;
     private String trial = "";
     private boolean closed;
 
@@ -195,6 +198,18 @@ final class SimulatedCluster implements Cluster {
 
     @Override
     public Calibration calibrate() {
+        if (!view.allUp()) {
+            return probe();
+        }
+        // twice a trial, and mostly as it was
+        if (calibration == null || calibrated != links.delaysSet()) {
+            calibration = probe();
+            calibrated = links.delaysSet();
+        }
+        return calibration;
+    }
+
+    private Calibration probe() {
         List<PairProbe> probes = new ArrayList<>();
         for (LinkId link : pairs) {
             int a = link.from().index();

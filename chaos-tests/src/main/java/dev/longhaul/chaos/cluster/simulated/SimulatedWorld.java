@@ -35,6 +35,7 @@ final class SimulatedWorld {
     private final Strains strains = new Strains();
     private final Map<LinkId, Long> delays = new HashMap<>();
     private Changes changes;
+    private long delaysSet;
 
     /** @param measured one-way delays of links, ns, in place of the world's */
     SimulatedWorld(World world, Map<LinkId, Long> measured, Simulation simulation, long seed, Told told) {
@@ -84,6 +85,12 @@ final class SimulatedWorld {
     private void apply(LinkId link) {
         long jitter = world.model(link).jitterMillis() * MILLI + strains.of(there(link)).jitter();
         simulation.delay(link, delay(link), jitter);
+        delaysSet++;
+    }
+
+    /** How often a delay was set so far. */
+    long delaysSet() {
+        return delaysSet;
     }
 
     /** A client's link is strained both ways at once. */

@@ -16,6 +16,8 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.fault.Trouble;
+import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
@@ -143,6 +145,20 @@ class SimulatedClusterTest {
         Calibration calibration = cluster.calibrate();
         assertEquals(3, calibration.pairs().size());
         assertTrue(calibration.valid());
+    }
+
+    @Test
+    void calibrationFollowsDelaysAndNodes() {
+        awaitLeader();
+        Calibration whole = cluster.calibrate();
+        Effect slowed = cluster.apply(new Fault.OnLinks(Which.AROUND, Target.LEADER, new Trouble.Slow(50 * MILLI)));
+        assertEquals(2, cluster.calibrate().pairs().stream().filter(pair -> !whole.pairs().contains(pair)).count());
+        cluster.heal(slowed);
+        assertEquals(whole, cluster.calibrate());
+        Effect killed = cluster.apply(new Fault.Kill(Target.LEADER));
+        assertEquals(1, cluster.calibrate().pairs().size());
+        cluster.heal(killed);
+        assertEquals(3, cluster.calibrate().pairs().size());
     }
 
     @Test
