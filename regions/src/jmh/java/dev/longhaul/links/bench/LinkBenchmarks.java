@@ -54,8 +54,9 @@ public final class LinkBenchmarks {
 
     private static void firstSeconds(String directory) throws IOException, InterruptedException {
         Map<String, List<String>> servers = new LinkedHashMap<>();
-        servers.put("longhaul-links", List.of("java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-jar",
-                Path.of(directory, "longhaul-links.jar").toString()));
+        servers.put("longhaul-links",
+                List.of("java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-jar",
+                        Path.of(directory, "longhaul-links.jar").toString()));
         String toxiproxy = System.getProperty("links.toxiproxy", "");
         if (!toxiproxy.isEmpty()) {
             servers.put("toxiproxy", List.of(toxiproxy));
