@@ -71,7 +71,7 @@ final class LinkFaults {
             ClusterLinks.Moment moment = play.begin();
             String proof = plain ? cut(which, moment) : proof(trouble, which);
             Effect effect = new Effect(fault, aim.nodes(), planned, moment.firstCall() - origin,
-                    inEffect(fault, aim, moment) - origin, 0, 0, proof);
+                    inEffect(fault, isMinority(aim), moment) - origin, 0, 0, proof);
             playing.put(new Key(fault, effect.firstCall()), new Playing(play, which));
             play.goOn();
             return effect;
@@ -85,10 +85,15 @@ final class LinkFaults {
      * A minority is cut off as soon as it is from the other nodes: whatever clients still reach it with comes to nothing, and the others' timers run. Counted
      * from when the clients' links are cut, too, every election would seem shorter by that.
      */
-    private long inEffect(Fault fault, Aim aim, ClusterLinks.Moment moment) {
-        boolean minority = byMajority && fault instanceof Fault.CutOff
-                && 2 * aim.nodes().size() < layout.world().nodes().size();
-        return minority && moment.betweenNodes() > moment.firstCall() ? moment.betweenNodes() : moment.lastReturn();
+    static long inEffect(Fault fault, boolean minority, ClusterLinks.Moment moment) {
+        return minority && fault instanceof Fault.CutOff && moment.betweenNodes() > moment.firstCall()
+                ? moment.betweenNodes()
+                : moment.lastReturn();
+    }
+
+    /** Whether these nodes are known to be too few to acknowledge a write. */
+    private boolean isMinority(Aim aim) {
+        return byMajority && 2 * aim.nodes().size() < layout.world().nodes().size();
     }
 
     /** Where one side of a cut is a part of the world, those to what stands beside its nodes are among them. */
