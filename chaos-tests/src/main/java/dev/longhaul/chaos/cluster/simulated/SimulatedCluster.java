@@ -47,7 +47,7 @@ final class SimulatedCluster implements Cluster {
     /** From a process's start to its first answer; nanoseconds. */
     private static final long START = 400_000_000;
     /**
-     * Between the starts of the nodes of a new cluster, in turn, as processes and containers were measured to come up there; nanoseconds. The first
+     * Between the starts of the nodes of a new cluster, in turn, as processes come up that have to start a JVM first; nanoseconds. The first
      * two elect a leader before the third is there, which matters where three that begin at once would disturb each other for long.
      */
     private static final long APART = 930_000_000;
