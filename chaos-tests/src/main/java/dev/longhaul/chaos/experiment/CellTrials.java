@@ -133,9 +133,13 @@ final class CellTrials {
         log.ended(plan.cell(), this::whyLeftOut);
     }
 
-    /** Whether nothing but time keeps the rest from running. */
-    boolean canGoOn() {
-        return !isOver() && vain.keySet().stream().noneMatch(this::isVain);
+    /** Says which kinds more time would not help, and why; returns whether it would help the others. */
+    boolean endWhatIsVain() {
+        if (isOver()) {
+            return false;
+        }
+        log.ended(plan.cell(), this::isVain, this::whyLeftOut);
+        return true;
     }
 
     private boolean isSeenToLead() {

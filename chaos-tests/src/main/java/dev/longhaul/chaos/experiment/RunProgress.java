@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Which trials of a run are still to come, and how long they are likely to take. Used by all worlds' threads. */
 final class RunProgress {
@@ -54,10 +55,11 @@ final class RunProgress {
         cells.get(cell).counts.merge(kind, 1, Integer::sum);
     }
 
-    /** Nothing more of a cell will run; the trials that were still to come, without kinds that had none. */
-    synchronized Map<TrialKind, Integer> ended(Cell cell) {
+    /** Nothing more of these kinds of a cell will run; the trials that were still to come, without kinds that had none. */
+    synchronized Map<TrialKind, Integer> ended(Cell cell, Predicate<TrialKind> kinds) {
         Map<TrialKind, Integer> left = toCome(cell);
-        cells.get(cell).counts.clear();
+        left.keySet().removeIf(kinds.negate());
+        cells.get(cell).counts.keySet().removeIf(kinds);
         return left;
     }
 

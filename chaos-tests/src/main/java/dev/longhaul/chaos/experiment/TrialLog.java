@@ -29,6 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Names trials, writes them to the run directory and tells of each in one line. Used by all worlds' threads. */
@@ -143,8 +144,13 @@ final class TrialLog {
 
     /** The same where trials of some kinds have a reason of their own. */
     void ended(Cell cell, Function<TrialKind, String> why) {
+        ended(cell, kind -> true, why);
+    }
+
+    /** The same of some kinds alone. */
+    void ended(Cell cell, Predicate<TrialKind> kinds, Function<TrialKind, String> why) {
         Map<String, Map<TrialKind, Integer>> reasons = new LinkedHashMap<>();
-        progress.ended(cell).forEach((kind, count) -> reasons
+        progress.ended(cell, kinds).forEach((kind, count) -> reasons
                 .computeIfAbsent(why.apply(kind), reason -> new EnumMap<>(TrialKind.class)).put(kind, count));
         reasons.forEach((reason, left) -> {
             leftOut(cell, left, reason);

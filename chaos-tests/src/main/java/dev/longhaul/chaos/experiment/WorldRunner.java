@@ -139,7 +139,7 @@ final class WorldRunner {
                         flight);
                 trials.run(opened);
                 flight.release();
-                boolean cutShort = time.deadline() != Long.MAX_VALUE && trials.canGoOn();
+                boolean cutShort = time.deadline() != Long.MAX_VALUE && trials.endWhatIsVain();
                 if (!cutShort || !waiting.goesOn(next, log.toCome(cell.cell()))) {
                     trials.end();
                 }

@@ -213,6 +213,16 @@ class CellTrialsTest {
         assertEquals(List.of(6L, 8L), List.of(count(run, TrialKind.KILL), count(run, TrialKind.CUT_OFF)));
     }
 
+    @Test
+    void theLastLossOfAFigureRunsBeyondTheShareSinceAnotherClusterWouldTakeLonger() throws IOException {
+        Map<String, String> six = Map.of("suites", "TimeToLeader", "faults", "kill,cut-off", "trials", "6");
+        Run whole = run(six, Long.MAX_VALUE, AS_IT_IS);
+        runs = runs.resolve("shorter");
+        assertEquals(12, run(six, whole.trials().get(11).t(), AS_IT_IS).trials().size());
+        runs = runs.resolve("much shorter");
+        assertTrue(run(six, whole.trials().get(2).t(), AS_IT_IS).trials().size() < 12);
+    }
+
     private static Altered votingFrom(long time) {
         return new Altered() {
             @Override

@@ -16,9 +16,11 @@ import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TrialKind;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -37,11 +39,13 @@ class WorldRunnerTest {
     private Lag lag = Lag.NONE;
     private UnaryOperator<Backend> place = UnaryOperator.identity();
     private boolean failed;
+    private boolean crowded;
+    private Map<String, String> chosen = Map.of("cluster", "simulated", "regions", "single-zone", "suites",
+            "TimeToLeader,SplitBrain", "faults", "cut-off", "trials", "1");
 
     /** @param most worlds at once of two, of which this is one */
     private Run run(int most, long deadline) throws IOException {
-        Selection selection = new Properties(Map.of("cluster", "simulated", "regions", "single-zone", "suites",
-                "TimeToLeader,SplitBrain", "faults", "cut-off", "trials", "1")).selection(1);
+        Selection selection = new Properties(chosen).selection(1);
         Plan plan = Plan.of(selection);
         Turns turns = new Turns(2, most, since -> lag, () -> 0, line -> {});
         try (Backend backend = place.apply(Backend.open("simulated", ImageNames.DEFAULTS))) {
@@ -51,6 +55,9 @@ class WorldRunnerTest {
                     selection.suites(), new RunProgress(plan, Long.MAX_VALUE));
             WaitingCells waiting = new WaitingCells();
             int world = waiting.add(plan.worlds(), new Streams(1));
+            if (crowded) {
+                waiting.shareACrowdedMachine();
+            }
             WorldRunner runner = new WorldRunner(backend, new RunSystems(selection, backend), waiting, world,
                     new RunTime(deadline, 30_000 * MILLI, turns, spoilt), writer, header.running(), log);
             runner.run();
@@ -101,6 +108,25 @@ class WorldRunnerTest {
         place = NoClusters::of;
         run(1, Long.MAX_VALUE);
         assertTrue(failed);
+    }
+
+    @Test
+    void aCellGoesOnWithItsKillsThoughItsLostRegionsLeaveNoLeader() throws IOException {
+        Path world = Files.writeString(runs.resolve("two-regions.yaml"), """
+                title: most nodes in one region
+                nodes: [us-east-1, us-east-1, eu-west-1]
+                clients: [us-east-1]
+                source: assumed
+                roundTrips: {us-east-1: {eu-west-1: 80}}
+                local: {roundTrip: 0.3, source: assumed}
+                """);
+        chosen = Map.of("cluster", "simulated", "regions", world.toString(), "timeouts", "800-1200", "protection",
+                "all", "suites", "TimeToLeader", "faults", "kill,region", "trials", "10");
+        crowded = true;
+        Run run = run(2, 3_600_000 * MILLI);
+        assertEquals(10, run.trials().stream().filter(trial -> trial.kind() == TrialKind.KILL).count());
+        assertEquals(List.of(TrialKind.REGION_LOSS + ": 2 trials in a row had no leader within the cap"),
+                run.header().cells().get(0).leftOut().stream().map(left -> left.kind() + ": " + left.why()).toList());
     }
 
     @Test
