@@ -9,18 +9,7 @@ import java.util.Map;
 
 /** Counts what a check looks at, by trial, and keeps what it finds. */
 final class CheckTally {
-    /** Compared by hand, which Java 17 does many times as fast as for other records; asked at each failover of a simulation. */
-    private record Place(String cluster, String trial) {
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Place that && cluster.equals(that.cluster) && trial.equals(that.trial);
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * cluster.hashCode() + trial.hashCode();
-        }
-    }
+    private record Place(String cluster, String trial) {}
 
     private static final class Count {
         private long examined;

@@ -1,5 +1,7 @@
 package dev.longhaul.results.check;
 
+import dev.longhaul.results.record.Role;
+import dev.longhaul.results.record.RunEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,7 +67,18 @@ public record Safety(List<CheckResult> checks, List<Violation> staleLocalReads, 
         return new Safety(List.of(ElectionSafetyCheck.check(run.events()), SimulatorInvariants.check(run)));
     }
 
-    /** The same without the search for orders: what takes one look at each operation. */
+    /** The violations that {@link #ofEvents} finds, without counting what was examined where there can be none: in most single trials. */
+    public static List<Violation> violationsInEvents(Run run) {
+        int elected = 0;
+        boolean broken = false;
+        for (RunEvent event : run.events()) {
+            elected += event instanceof RunEvent.RoleChanged change && change.role() == Role.Leader ? 1 : 0;
+            broken |= event instanceof RunEvent.InvariantBroken;
+        }
+        return elected > 1 || broken || !run.twins().isEmpty() ? ofEvents(run).violations() : List.of();
+    }
+
+    /** As {@link #of}, without the search for orders: what takes one look at each operation. */
     public static Safety quick(Run run) {
         SafetyChecks checks = new SafetyChecks(run, (check, nanos) -> {});
         return new Safety(checks.run(null), checks.staleLocalReads(), List.of());

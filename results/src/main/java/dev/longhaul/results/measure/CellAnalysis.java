@@ -49,14 +49,24 @@ public final class CellAnalysis {
             cluster = trial.cluster();
             fold = new Fold(part.header(), cluster, ClusterRun.world(part, trial), trial.cell());
         }
-        Safety safety = part.operations().isEmpty() ? Safety.ofEvents(part) : Safety.quick(part);
         ClusterRun run = ClusterRun.part(part, fold);
+        TrialResult result = TrialMeasures.of(run, trial, check(part));
+        measures.accept(run, result);
+        return result;
+    }
+
+    /** Keeps the violations in a part; returns them, and its stale reads of local state. */
+    private List<Violation> check(Run part) {
+        if (part.operations().isEmpty()) {
+            List<Violation> found = Safety.violationsInEvents(part);
+            violations.addAll(found);
+            return found;
+        }
+        Safety safety = Safety.quick(part);
         List<Violation> found = new ArrayList<>(safety.violations());
         violations.addAll(found);
         found.addAll(safety.staleLocalReads());
-        TrialResult result = TrialMeasures.of(run, trial, found);
-        measures.accept(run, result);
-        return result;
+        return found;
     }
 
     /** Times-to-leader of the valid trials of a kind so far. */

@@ -24,10 +24,9 @@ import dev.longhaul.results.record.TrialRecord;
 
 /** One cluster of a recorded run, or a part of it: its lines in order of time, and what the fold over them found. */
 final class ClusterRun {
-    private static final Comparator<RunEvent> BY_EVENT = (a, b) -> {
-        int order = Long.compare(a.t(), b.t());
-        return order == 0 ? Integer.compare(a.node(), b.node()) : order;
-    };
+    private static final Comparator<RunEvent> BY_EVENT = (a, b) -> a.t() == b.t()
+            ? Integer.compare(a.node(), b.node())
+            : Long.compare(a.t(), b.t());
     private static final Comparator<FaultRecord> BY_FAULT = (a, b) -> Long.compare(a.inEffect(), b.inEffect());
     private static final Comparator<DelayChange> BY_CHANGE = (a, b) -> Long.compare(a.t(), b.t());
     private static final Comparator<Operation> BY_OPERATION = (a, b) -> a.t() == b.t()
@@ -72,7 +71,7 @@ final class ClusterRun {
         this.longest = operations.isEmpty()
                 ? 0
                 : operations.stream().mapToLong(o -> o.end() - o.t()).max().orElseThrow();
-        List<RunEvent> events = sorted(lines.events(), BY_EVENT);
+        List<RunEvent> events = inOrder(lines.events()) ? lines.events() : sorted(lines.events(), BY_EVENT);
         this.clockError = clockError(events);
         this.found = fold.next();
         fold(events, fold.observer);
@@ -246,6 +245,21 @@ final class ClusterRun {
         }
         throw new IllegalArgumentException("trial " + trial.trial() + " names the world '" + trial.cell().world()
                 + "', which run.json does not have");
+    }
+
+    /** As those of a simulation mostly are; this asks each for its time once, where a sort does several times. */
+    private static boolean inOrder(List<RunEvent> events) {
+        RunEvent last = null;
+        long before = Long.MIN_VALUE;
+        for (RunEvent event : events) {
+            long t = event.t();
+            if (t < before || t == before && last != null && event.node() < last.node()) {
+                return false;
+            }
+            last = event;
+            before = t;
+        }
+        return true;
     }
 
     private static <T> List<T> sorted(List<T> lines, Comparator<T> order) {

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TwinRecord;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** What is measured trial by trial is what is measured of the whole run. */
@@ -112,6 +116,26 @@ class CellAnalysisTest {
                 List.of(), List.of(), OptionalLong.empty(), Optional.empty(), null);
         return SimulatedCells.record(cell, List.of(), nothing, Outages.NONE, kind -> 10_000_000_000L, 3, 7, 8,
                 List.of());
+    }
+
+    private static List<Violation.Kind> violations(Function<TrialRecord, List<RunEvent>> events) {
+        TrialRecord trial = RUN.trials().get(0);
+        CellAnalysis cell = new CellAnalysis(RUN.header(), trial.cell());
+        cell.accept(Run.ofTrial(RUN.header(), trial, events.apply(trial), List.of(), List.of(), List.of()));
+        return cell.violations().stream().map(Violation::kind).toList();
+    }
+
+    private static RunEvent leads(TrialRecord trial, int node, long term) {
+        return new RunEvent.RoleChanged(trial.t() + node, trial.cluster(), trial.trial(), node, Role.Leader, term);
+    }
+
+    @Test
+    void whatEventsAloneViolateIsFoundAlsoOutOfOrder() {
+        assertEquals(List.of(), violations(trial -> List.of(leads(trial, 0, 7), leads(trial, 1, 8))));
+        assertEquals(List.of(Violation.Kind.SAME_TERM_LEADERS),
+                violations(trial -> List.of(leads(trial, 1, 7), leads(trial, 0, 7))));
+        assertEquals(List.of(Violation.Kind.BROKEN_INVARIANT), violations(trial -> List
+                .of(new RunEvent.InvariantBroken(trial.t(), trial.cluster(), trial.trial(), 0, "one-vote", "twice"))));
     }
 
     @Test
