@@ -31,16 +31,16 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
 
     private static final int BUDGET_SHARE = 4;
 
-    private final EventLoopGroup dataGroup;
+    private final boolean guest;
     private final EventLoopGroup apiGroup;
     private final Core core;
     private final Proxies proxies;
     private ApiServer api;
 
-    private EmbeddedToxiproxy(Settings settings, Reporting reporting) {
-        Alarm alarm = new Alarm("longhaul-links-data");
+    /** @param guest whether the data thread is another server's, and stays when this one is closed */
+    private EmbeddedToxiproxy(Settings settings, Reporting reporting, Alarm alarm, boolean guest) {
         EventLoop loop = alarm.loop();
-        dataGroup = loop.parent();
+        this.guest = guest;
         loop.execute(Sockets::reserveBuffers);
         apiGroup = group("longhaul-links-api");
         ChunkMemory budget = new ChunkMemory(Runtime.getRuntime().maxMemory() / BUDGET_SHARE);
@@ -72,12 +72,18 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
-        return open(settings, reporting);
+        Alarm alarm = new Alarm("longhaul-links-data");
+        Rehearsal.warm(alarm);
+        return open(new EmbeddedToxiproxy(settings, reporting, alarm, false));
     }
 
-    /** The same, unrehearsed. */
-    static EmbeddedToxiproxy open(Settings settings, Reporting reporting) {
-        EmbeddedToxiproxy server = new EmbeddedToxiproxy(settings, reporting);
+    /** One for a rehearsal, on a data thread that outlasts it. */
+    static EmbeddedToxiproxy guestOf(Alarm alarm) {
+        return open(new EmbeddedToxiproxy(Settings.defaults(), Reporting.NONE, alarm, true));
+    }
+
+    private static EmbeddedToxiproxy open(EmbeddedToxiproxy server) {
+        Settings settings = server.core.settings();
         try {
             InetAddress literal = ListenAddress.literal(settings.host());
             InetAddress host = literal != null ? literal : InetAddress.getByName(settings.host());
@@ -136,6 +142,8 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
         }
         core.dialer().close();
         apiGroup.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-        dataGroup.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        if (!guest) {
+            core.loop().parent().shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        }
     }
 }

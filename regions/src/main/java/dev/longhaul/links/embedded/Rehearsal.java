@@ -12,15 +12,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Some hundred messages through delayed links of a server that nobody else uses. The JVM loads and compiles on first use: without this the
+ * Three thousand messages through delayed links of a server that nobody else uses. The JVM loads and compiles on first use: without this the
  * first links would be late by many times what later ones are, and a cluster behind them be measured so.
  */
 final class Rehearsal {
 
-    static final int CONNECTIONS = 48;
-    static final int ROUNDS = 30;
+    private static final int CONNECTIONS = 48;
+    private static final int ROUNDS = 30;
     /** Single messages, each way, whose delay is so long that the data thread sleeps in its selector meanwhile. */
-    static final int SLOW_ROUNDS = 12;
+    private static final int SLOW_ROUNDS = 12;
     /** The JVM compiles a method at about its 256th call, and later while it has much else to compile. */
     static final int WAKE_UPS = 600;
     private static final int SLOW_MS = 3;
@@ -44,35 +44,47 @@ final class Rehearsal {
     }
 
     private static void run() {
+        Alarm alarm = new Alarm("longhaul-links-rehearsal");
         try {
-            play();
-            wake();
+            play(alarm, CONNECTIONS, ROUNDS, SLOW_ROUNDS);
+            wake(alarm);
         } catch (IOException | InterruptedException | RuntimeException failed) {
             // this has cost nothing but speed
+        } finally {
+            alarm.loop().parent().shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        }
+    }
+
+    /** A message each way through a new data thread: each thread makes its own pools and buffers, and its first message would wait for that. */
+    static void warm(Alarm alarm) {
+        try {
+            play(alarm, 1, 0, 1);
+        } catch (IOException | RuntimeException failed) {
+            // likewise
         }
     }
 
     /** Returns how many messages have come through. */
-    static int play() throws IOException {
+    static int play(Alarm alarm, int connections, int rounds, int slowRounds) throws IOException {
         List<Socket> near = new ArrayList<>();
         List<Socket> far = new ArrayList<>();
-        try (EmbeddedToxiproxy server = EmbeddedToxiproxy.open(Settings.defaults(), Reporting.NONE);
-                ServerSocket upstream = new ServerSocket(0, CONNECTIONS, InetAddress.getLoopbackAddress())) {
+        try (EmbeddedToxiproxy server = EmbeddedToxiproxy.guestOf(alarm);
+                ServerSocket upstream = new ServerSocket(0, connections, InetAddress.getLoopbackAddress())) {
             upstream.setSoTimeout(PATIENCE_MS);
             int port = link(server, upstream.getLocalPort());
-            for (int i = 0; i < CONNECTIONS; i++) {
+            for (int i = 0; i < connections; i++) {
                 near.add(new Socket(InetAddress.getLoopbackAddress(), port));
                 far.add(upstream.accept());
             }
             int passed = 0;
-            for (int i = 0; i < ROUNDS; i++) {
+            for (int i = 0; i < rounds; i++) {
                 passed += pass(near, far) + pass(far, near);
             }
             for (Direction direction : Direction.values()) {
                 post(server, "/proxies/rehearsal/toxics/latency_" + direction,
                         "{'attributes': {'latency': " + SLOW_MS + "}}");
             }
-            for (int i = 0; i < SLOW_ROUNDS; i++) {
+            for (int i = 0; i < slowRounds; i++) {
                 passed += pass(near.subList(0, 1), far.subList(0, 1)) + pass(far.subList(0, 1), near.subList(0, 1));
             }
             near.get(0).shutdownOutput();
@@ -94,24 +106,18 @@ final class Rehearsal {
      *
      * @return how many timers have rung
      */
-    static int wake() throws InterruptedException {
-        Alarm alarm = new Alarm("longhaul-links-rehearsal");
+    static int wake(Alarm alarm) throws InterruptedException {
         EventLoop loop = alarm.loop();
         Semaphore rung = new Semaphore(0);
-        try {
-            // with this ahead it sleeps in its selector
-            loop.execute(() -> alarm.after(TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS), () -> {}));
-            int count = 0;
-            for (; count < WAKE_UPS; count++) {
-                loop.execute(() -> loop.schedule(() -> alarm.after(SOON, rung::release), 1, TimeUnit.NANOSECONDS));
-                if (!rung.tryAcquire(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
-                    break;
-                }
+        // with this ahead it sleeps in its selector
+        loop.execute(() -> alarm.after(TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS), () -> {}));
+        for (int count = 0; count < WAKE_UPS; count++) {
+            loop.execute(() -> loop.schedule(() -> alarm.after(SOON, rung::release), 1, TimeUnit.NANOSECONDS));
+            if (!rung.tryAcquire(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
+                return count;
             }
-            return count;
-        } finally {
-            loop.parent().shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
         }
+        return WAKE_UPS;
     }
 
     /** The port of a link to that one, with a delay each way. */
