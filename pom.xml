@@ -46,6 +46,7 @@
     <xchart.version>4.0.3</xchart.version>
     <jfreesvg.version>5.0.7</jfreesvg.version>
     <commons-statistics.version>1.3</commons-statistics.version>
+    <apiguardian.version>1.1.2</apiguardian.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -187,6 +188,13 @@
   </dependencyManagement>
 
   <dependencies>
+    <!-- @API(status = INTERNAL) marks public types that carry no compatibility promise. Nothing needs it at run time. -->
+    <dependency>
+      <groupId>org.apiguardian</groupId>
+      <artifactId>apiguardian-api</artifactId>
+      <version>${apiguardian.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- Every module is tested with JUnit 5; properties with jqwik. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
