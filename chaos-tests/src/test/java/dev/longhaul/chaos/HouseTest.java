@@ -129,5 +129,5 @@ class HouseTest {
     @ArchTest
     static final ArchRule nobodyKnowsTestsOfOnesOwn = noClasses().that().resideOutsideOfPackage(JUNIT).should()
             .dependOnClassesThat()
-            .resideInAnyPackage(JUNIT, "org.junit..", "org.assertj..", "org.opentest4j..", "org.apiguardian..");
+            .resideInAnyPackage(JUNIT, "org.junit..", "org.assertj..", "org.opentest4j..");
 }

@@ -1,10 +1,10 @@
 package dev.longhaul.chaos.cluster.place;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.engine.Host;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
@@ -31,11 +31,7 @@ public final class Programs {
 
     /** The kernel's id of this boot: two processes with the same one share the monotonic clock. Empty where the kernel is not Linux. */
     public static String bootId() {
-        try {
-            return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
-        } catch (IOException notLinux) {
-            return "";
-        }
+        return Host.readProc("sys/kernel/random/boot_id").orElse("").strip();
     }
 
     /** When a process started, in clock ticks since boot; -1 if it is gone. */
@@ -51,15 +47,8 @@ public final class Programs {
     }
 
     private static String[] stat(long pid) {
-        try {
-            String line = Files.readString(Path.of("/proc/" + pid + "/stat"));
-            return line.substring(line.lastIndexOf(')') + 2).split(" ");
-        } catch (NoSuchFileException gone) {
-            return new String[0];
-        } catch (IOException gone) {
-            // "No such process": it ended while its file was read
-            return new String[0];
-        }
+        return Host.readProc(pid + "/stat").map(line -> line.substring(line.lastIndexOf(')') + 2).split(" "))
+                .orElse(new String[0]);
     }
 
     /** Stops a process with SIGSTOP; whether it is seen to be stopped. */

@@ -1,0 +1,48 @@
+package dev.longhaul.chaos.engine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * The operating system of the harness, and the only way to the facilities that Linux alone has. With the system
+ * property {@code longhaul.linux=false}, Longhaul behaves on Linux as it does on macOS.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Host {
+    /** The system property that switches the Linux-only facilities off when it is {@code false}. */
+    public static final String LINUX = "longhaul.linux";
+    /** The message for everything that cannot run on native Windows. */
+    public static final String NEEDS_WSL = "on Windows, real clusters need WSL2: run Longhaul in a WSL2 shell"
+            + " (wsl --install), or simulate with -Dcluster=simulated";
+
+    private Host() {
+    }
+
+    /** Whether {@code /proc} and the tools of Linux may be used. */
+    public static boolean isLinux() {
+        return System.getProperty("os.name").equals("Linux") && !"false".equals(System.getProperty(LINUX));
+    }
+
+    /** Whether this is native Windows, which has no {@code sh}. WSL2 counts as Linux. */
+    public static boolean isWindows() {
+        return System.getProperty("os.name").startsWith("Windows");
+    }
+
+    /** A path below {@code /proc}, such as {@code 12/environ}; empty on other systems than Linux. */
+    public static Optional<Path> proc(String path) {
+        return isLinux() ? Optional.of(Path.of("/proc", path)) : Optional.empty();
+    }
+
+    /** The text of a file below {@code /proc}; empty on other systems, or if the file is gone or unreadable. */
+    public static Optional<String> readProc(String path) {
+        Optional<Path> file = proc(path);
+        try {
+            return file.isEmpty() ? Optional.empty() : Optional.of(Files.readString(file.get()));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+}
