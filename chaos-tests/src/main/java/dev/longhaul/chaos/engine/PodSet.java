@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.engine;
 
+import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.ContainerNetwork.Ipam;
 import com.github.dockerjava.api.model.ExposedPort;
@@ -377,7 +378,7 @@ public final class PodSet implements AutoCloseable {
     private GenericContainer<?> made(int node, Launch launch, boolean supervised) {
         List<String> command = supervised ? images.node().supervisable() : launch.arguments();
         List<String> entryPoint = supervised ? Supervisor.entryPoint(launch.arguments()) : launch.program();
-        GenericContainer<?> container = new GenericContainer<>(present(launch.image()))
+        GenericContainer<?> container = new Node(launch.image())
                 .withLabels(labels()).withEnv(launch.environment()).withEnv(Engine.RUN, label).waitingFor(new NoWait())
                 .withNetworkMode("container:" + pods.get(node).getContainerId())
                 .withCommand(command.toArray(String[]::new));
@@ -389,7 +390,23 @@ public final class PodSet implements AutoCloseable {
             if (!entryPoint.isEmpty()) {
                 create.withEntrypoint(entryPoint);
             }
+            if (!launch.user().isEmpty()) {
+                create.withUser(launch.user());
+            }
+            create.getHostConfig()
+                    .withCapAdd(launch.capabilities().stream().map(Capability::valueOf).toArray(Capability[]::new));
         });
+    }
+
+    private final class Node extends GenericContainer<Node> {
+        Node(String image) {
+            super(present(image));
+        }
+
+        @Override
+        protected void containerIsCreated(String id) {
+            DataDirectory.prepare(engine.client(), id);
+        }
     }
 
     /** The present or latest life of a node. */
