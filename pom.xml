@@ -31,6 +31,7 @@
     <!-- Unit tests run in `mvn verify`; the main job (-Pcross-region) and the benchmarks (-Pbench) leave them out. -->
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
+    <checkstyle.skip>${skipUnitTests}</checkstyle.skip>
     <!-- Tags of tests that are left out; see the profile "short". -->
     <leftOut/>
     <!-- How many JVMs run unit tests at once: one where they measure time. -->
@@ -56,6 +57,8 @@
     <slf4j.version>2.0.20</slf4j.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <archunit.version>1.5.0</archunit.version>
+    <!-- Checkstyle 13 needs Java 21. -->
+    <checkstyle.version>12.3.1</checkstyle.version>
     <jmh.version>1.37</jmh.version>
     <spark.version>4.3.0</spark.version>
     <!-- that Spark's classes were compiled for and with -->
@@ -328,6 +331,35 @@
           <execution>
             <goals><goal>validate</goal></goals>
             <phase>process-sources</phase>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- One pass over the whole tree, before the modules are built. To run it alone: mvn -N checkstyle:check -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-checkstyle-plugin</artifactId>
+        <version>3.6.0</version>
+        <inherited>false</inherited>
+        <dependencies>
+          <dependency>
+            <groupId>com.puppycrawl.tools</groupId>
+            <artifactId>checkstyle</artifactId>
+            <version>${checkstyle.version}</version>
+          </dependency>
+        </dependencies>
+        <configuration>
+          <configLocation>${project.basedir}/.mvn/checkstyle.xml</configLocation>
+          <propertiesLocation>${project.basedir}/.mvn/checkstyle-exempt.properties</propertiesLocation>
+          <sourceDirectories>
+            <sourceDirectory>${project.basedir}</sourceDirectory>
+          </sourceDirectories>
+          <excludes>**/target/**,results/runs/**</excludes>
+          <includeResources>false</includeResources>
+          <includeTestResources>false</includeTestResources>
+        </configuration>
+        <executions>
+          <execution>
+            <goals><goal>check</goal></goals>
           </execution>
         </executions>
       </plugin>
