@@ -7,23 +7,19 @@ import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whoever has written a program against a release finds all again that it refers to. {@code -Dreleases=DIRECTORY,DIRECTORY} writes the list of that
- * anew, from checkouts of the releases in which {@code mvn package} has run.
+ * Whoever has written a program against a release finds all again that it refers to. {@code -Dreleases=DIRECTORY,DIRECTORY} adds releases to the
+ * list, from checkouts in which {@code mvn package} has run.
  */
 class ReleasedApiTest {
-    private static final Path LIST = Path.of("src/test/resources/released/api.txt");
     private static final List<String> MODULES = List.of("node", "regions", "results", "chaos-tests");
     private static final String OTHER_TYPE = "d61066d1 gives a Workload by this name, and a class can have but one";
     /** What is not there again, and why. */
@@ -39,7 +35,7 @@ class ReleasedApiTest {
         if (releases != null) {
             write(releases.split(","));
         }
-        Map<String, Set<String>> released = read();
+        Map<String, Set<String>> released = ApiList.read();
         assertTrue(released.size() > 500, "the list of what was released is cut short");
         Set<String> missing = new TreeSet<>();
         for (Map.Entry<String, Set<String>> type : released.entrySet()) {
@@ -74,49 +70,22 @@ class ReleasedApiTest {
         return missing;
     }
 
-    private static Map<String, Set<String>> read() throws IOException {
-        Map<String, Set<String>> types = new TreeMap<>();
-        Set<String> lines = Set.of();
-        for (String line : Files.readAllLines(LIST)) {
-            if (line.startsWith(" ")) {
-                lines.add(line.strip());
-            } else {
-                lines = new TreeSet<>();
-                types.put(line, lines);
-            }
-        }
-        return types;
-    }
-
     private static void write(String... releases) throws IOException, ReflectiveOperationException {
-        Map<String, Set<String>> types = new TreeMap<>();
+        Map<String, Set<String>> list = ApiList.read();
         for (String release : releases) {
             List<Path> jars = MODULES.stream()
                     .map(module -> Path.of(release, module, "target", module + "-0.1.0-SNAPSHOT.jar")).toList();
             try (URLClassLoader classes = withLibraries(jars)) {
+                List<Class<?>> types = new ArrayList<>();
                 for (Path jar : jars) {
-                    for (String name : names(jar)) {
-                        Class<?> type = Class.forName(name, false, classes);
-                        if (PublicApi.isOpen(type)) {
-                            types.computeIfAbsent(name, first -> new TreeSet<>()).addAll(PublicApi.of(type, false));
-                        }
+                    for (String name : ApiList.classNames(jar)) {
+                        types.add(Class.forName(name, false, classes));
                     }
                 }
+                ApiList.add(list, types);
             }
         }
-        List<String> lines = new ArrayList<>();
-        types.forEach((name, facts) -> {
-            lines.add(name);
-            facts.forEach(fact -> lines.add(" " + fact));
-        });
-        Files.write(LIST, lines);
-    }
-
-    private static List<String> names(Path jar) throws IOException {
-        try (JarFile file = new JarFile(jar.toFile())) {
-            return file.stream().map(entry -> entry.getName()).filter(name -> name.endsWith(".class"))
-                    .map(name -> name.replace(".class", "").replace('/', '.')).toList();
-        }
+        ApiList.write(list);
     }
 
     /** Those that the present classes need were those of the releases. */
