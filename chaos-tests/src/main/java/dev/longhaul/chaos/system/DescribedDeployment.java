@@ -101,7 +101,8 @@ final class DescribedDeployment implements Deployment {
         int program = kind.isOwnNode() ? 0 : 1;
         return new Launch(images.get(system.processes().indexOf(kind)), command.subList(0, program),
                 command.subList(program, command.size()),
-                filled(kind.environment(), values), filled(kind.files(), values));
+                filled(kind.environment(), values), filled(kind.files(), values), kind.user().orElse(""),
+                kind.capabilities());
     }
 
     @Override

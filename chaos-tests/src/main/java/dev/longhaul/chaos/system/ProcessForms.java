@@ -15,7 +15,7 @@ import java.util.Set;
 /** Reads the kinds of processes of a system, and the texts about several of them that they need. */
 final class ProcessForms {
     private static final String[] KIND = {"images", "build", "count", "regions", "ports", "command", "files",
-            "environment", "ready"};
+            "environment", "ready", "user", "capabilities"};
     private static final int MOST_NODES = 100;
     private static final String PEERS = "nodes";
     private static final String CLIENTS = "clients";
@@ -73,10 +73,15 @@ final class ProcessForms {
         if (kind.value("command") instanceof Yaml.Scalar) {
             throw kind.error("command", "needs a list: the program with its path, then each argument");
         }
-        return new ProcessKind(name, kind.texts("images", 1, 10), Forms.optional(kind, "build", kind::text), count,
+        ProcessKind read = new ProcessKind(name, kind.texts("images", 1, 10), Forms.optional(kind, "build", kind::text), count,
                 regions, ports.get(name), Forms.templates(kind, "command", known),
                 Forms.templatesByName(kind, "files", inFiles), Forms.templatesByName(kind, "environment", known),
-                Forms.optional(kind, "ready", key -> Forms.pattern(kind, key)));
+                Forms.optional(kind, "ready", key -> Forms.pattern(kind, key)), Privileges.user(kind),
+                Privileges.capabilities(kind));
+        if (read.isOwnNode()) {
+            Privileges.refuse(kind);
+        }
+        return read;
     }
 
     /** What texts about a process of this kind can name; after {@link #processes()}. */

@@ -18,10 +18,20 @@ import java.util.regex.Pattern;
  * @param files texts that are in the container before its first start, by path
  * @param environment variables of the process
  * @param ready stands in a line that it prints when it can be used; empty: as soon as it prints any
+ * @param user who runs it in its container; empty: the image's user
+ * @param capabilities Linux capabilities to add to the engine's defaults, without the prefix {@code CAP_}
  */
 public record ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
         List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
-        Map<String, Template> environment, Optional<Pattern> ready) {
+        Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user, List<String> capabilities) {
+    /** Runs as the image's user, with the engine's default capabilities. */
+    public ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
+            List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
+            Map<String, Template> environment, Optional<Pattern> ready) {
+        this(name, images, build, count, regions, ports, command, files, environment, ready, Optional.empty(),
+                List.of());
+    }
+
     /** Whether it is Longhaul's own node: its command has arguments alone, and it needs no container. */
     public boolean isOwnNode() {
         return images.equals(List.of(ImageNames.NODE));

@@ -1,0 +1,59 @@
+package dev.longhaul.chaos.system;
+
+import com.github.dockerjava.api.model.Capability;
+import dev.longhaul.regions.Fields;
+import dev.longhaul.text.Nearest;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the user and the Linux capabilities of a process from its descriptor. */
+final class Privileges {
+    private static final String USER = "user";
+    private static final String CAPABILITIES = "capabilities";
+    private static final String ACCOUNT = "\\w[\\w.-]{0,31}";
+    private static final Pattern USER_AND_GROUP = Pattern.compile(ACCOUNT + "(:" + ACCOUNT + ")?");
+    private static final int MOST_CAPABILITIES = 50;
+    private static final List<String> KNOWN = Stream.of(Capability.values()).filter(one -> one != Capability.ALL)
+            .map(Capability::name).toList();
+
+    private Privileges() {
+    }
+
+    static Optional<String> user(Fields process) {
+        return Forms.optional(process, USER, key -> {
+            String user = process.text(key);
+            if (!USER_AND_GROUP.matcher(user).matches()) {
+                throw process.errorAt(key, user, "'" + user + "' is not a valid user. Write USER or USER:GROUP, by"
+                        + " name or number, such as postgres or \"999:999\"");
+            }
+            return user;
+        });
+    }
+
+    static List<String> capabilities(Fields process) {
+        return process.has(CAPABILITIES)
+                ? process.texts(CAPABILITIES, 0, MOST_CAPABILITIES).stream().map(name -> capability(process, name))
+                        .distinct().toList()
+                : List.of();
+    }
+
+    private static String capability(Fields process, String written) {
+        String name = written.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", "");
+        if (!KNOWN.contains(name)) {
+            throw process.errorAt(CAPABILITIES, written, "'" + written + "' is not a Linux capability"
+                    + Nearest.hint(name, KNOWN) + " (name each one as in capabilities(7), such as IPC_LOCK)");
+        }
+        return name;
+    }
+
+    /** The built-in node also runs outside containers, where neither key could take effect. */
+    static void refuse(Fields builtInNode) {
+        Stream.of(USER, CAPABILITIES).filter(builtInNode::has).findFirst().ifPresent(key -> {
+            throw builtInNode.error(key, "does not apply to the built-in node, which also runs without a container."
+                    + " Remove this key");
+        });
+    }
+}
