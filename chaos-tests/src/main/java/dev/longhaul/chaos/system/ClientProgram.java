@@ -25,6 +25,12 @@ public record ClientProgram(List<String> command, Map<String, Template> environm
         return new ClientProgram(command, environment, Optional.of(itsFolder), place);
     }
 
+    /** The same program, with the values of these lists in its command. */
+    public ClientProgram with(Map<String, String> lists) {
+        return new ClientProgram(command.stream().map(word -> Template.of(word, lists.keySet()).with(lists)).toList(),
+                environment, folder, place);
+    }
+
     /** Its further variables, without those whose secrets the set-up has not agreed yet. */
     public Map<String, String> variables(Map<String, String> secrets) {
         Map<String, String> variables = new HashMap<>();

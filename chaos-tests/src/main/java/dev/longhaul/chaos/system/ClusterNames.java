@@ -106,12 +106,19 @@ final class ClusterNames {
     /** What names stand for at a process. */
     Map<String, String> of(int process) {
         Map<String, String> values = seen(process, process);
+        values.putAll(lists(process));
+        values.put("timeouts", system.timing().flatMap(timing -> timeouts.map(chosen -> timing.text()
+                .with(timing.values(chosen)))).orElse(""));
+        return values;
+    }
+
+    /** The values of the descriptor's lists at a process, by name. */
+    Map<String, String> lists(int process) {
+        Map<String, String> values = new HashMap<>();
         system.lists().forEach((name, list) -> {
             values.put(name, meant(list, process).stream().map(other -> list.each().with(seen(process, other)))
                     .collect(Collectors.joining(list.between())));
         });
-        values.put("timeouts", system.timing().flatMap(timing -> timeouts.map(chosen -> timing.text()
-                .with(timing.values(chosen)))).orElse(""));
         return values;
     }
 

@@ -14,11 +14,18 @@ import javax.net.ssl.SSLContext;
  * @param nodes where each answers clients, over no link
  * @param secrets what the cluster's set-up has agreed until it is asked, by name
  * @param trust of nodes that are asked over TLS; empty: they are asked without
+ * @param lists the values of the descriptor's lists, by name, as the first node sees them
  */
 public record Contact(SystemDescriptor system, List<InetSocketAddress> nodes, Supplier<Map<String, String>> secrets,
-        Optional<SSLContext> trust) {
+        Optional<SSLContext> trust, Supplier<Map<String, String>> lists) {
     public Contact {
         nodes = List.copyOf(nodes);
+    }
+
+    /** For a descriptor whose client program uses no lists. */
+    public Contact(SystemDescriptor system, List<InetSocketAddress> nodes, Supplier<Map<String, String>> secrets,
+            Optional<SSLContext> trust) {
+        this(system, nodes, secrets, trust, Map::of);
     }
 
     /** What the descriptor says as {@code connect}, for a node's address. */

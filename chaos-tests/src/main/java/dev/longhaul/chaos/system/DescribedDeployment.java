@@ -68,7 +68,7 @@ final class DescribedDeployment implements Deployment {
         this.timeouts = timeouts;
         nodes = IntStream.range(0, ground.size())
                 .mapToObj(node -> ground.reached(node, system.nodes().clientPort())).toList();
-        connector = new Connectors(new Contact(system, nodes, names::secrets, trust));
+        connector = new Connectors(new Contact(system, nodes, names::secrets, trust, () -> names.lists(0)));
         setUp = new ClusterSetUp(system, names, nodes, connector);
     }
 

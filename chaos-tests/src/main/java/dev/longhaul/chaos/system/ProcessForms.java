@@ -73,7 +73,8 @@ final class ProcessForms {
         if (kind.value("command") instanceof Yaml.Scalar) {
             throw kind.error("command", "needs a list: the program with its path, then each argument");
         }
-        ProcessKind read = new ProcessKind(name, kind.texts("images", 1, 10), Forms.optional(kind, "build", kind::text), count,
+        ProcessKind read = new ProcessKind(name, kind.texts("images", 1, 10), Forms.optional(kind, "build", kind::text),
+                count,
                 regions, ports.get(name), Forms.templates(kind, "command", known),
                 Forms.templatesByName(kind, "files", inFiles), Forms.templatesByName(kind, "environment", known),
                 Forms.optional(kind, "ready", key -> Forms.pattern(kind, key)), Privileges.user(kind),

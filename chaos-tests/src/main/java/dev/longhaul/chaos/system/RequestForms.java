@@ -59,6 +59,19 @@ final class RequestForms {
                 Template.of(ask.text().strip().split(" ", 2)[1].strip(), known), headers, body);
     }
 
+    /** The request of a step. Where the protocol builds the body itself, the step's {@code body} is a field of it. */
+    static Ask step(Fields fields, Collection<String> known) {
+        Protocol protocol = protocol(fields);
+        Optional<String> itsBody = protocol.body(List.of());
+        if (itsBody.isEmpty() || fields.has("headers")) {
+            return ask(fields, Map.of(), known);
+        }
+        String[] words = fields.text("ask").split(" ", 2);
+        return new Ask(words[0], Template.of(words[1].strip(), known), Map.of(), fields.has("body")
+                ? Forms.template(fields, "body", known).asJsonField("body")
+                : Template.of(itsBody.get(), known));
+    }
+
     /** In which a request is. */
     static Protocol protocol(Fields fields) {
         String[] words = fields.text("ask").split(" ", 2);

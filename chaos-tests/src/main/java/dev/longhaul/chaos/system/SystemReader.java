@@ -43,6 +43,7 @@ final class SystemReader {
     private final Fields fields;
     private final Spots spots;
     private final Set<String> secrets = new LinkedHashSet<>();
+    private final Map<String, TextList> lists = new LinkedHashMap<>();
 
     private SystemReader(Fields fields, Spots spots) {
         this.fields = fields;
@@ -76,10 +77,11 @@ final class SystemReader {
         Requirements requirements = requirements(variables);
         ProcessForms forms = new ProcessForms(fields, secrets);
         List<ProcessKind> processes = forms.processes();
-        SetUpStep ready = step(fields.fields("ready", STEP.toArray(String[]::new)), secrets);
+        lists.putAll(forms.lists());
+        SetUpStep ready = step(fields.fields("ready", STEP.toArray(String[]::new)));
         List<SetUpStep> setUp = new ArrayList<>();
         if (fields.has("setup")) {
-            fields.list("setup", 1, 100, STEP).forEach(step -> setUp.add(kept(step(step, known()))));
+            fields.list("setup", 1, 100, STEP).forEach(step -> setUp.add(kept(step(step))));
         }
         Set<String> agreed = Set.copyOf(secrets);
         SystemDescriptor system = new SystemDescriptor(name, fields.text("title"), fields.text("version"),
@@ -159,19 +161,11 @@ final class SystemReader {
         return Forms.optional(clients, "connect", key -> Forms.template(clients, key, known));
     }
 
-    /** What speaks for its clients. Other users of the machine see a command line: it has no secrets. */
+    /** What speaks for its clients. */
     private Optional<ClientProgram> program() {
         Fields clients = fields.fields("clients", CLIENTS);
-        return Forms.optional(clients, "program", key -> {
-            Fields program = clients.fields(key, "command", "environment");
-            List<String> command = program.texts("command", 1, MOST_WORDS);
-            command.stream().filter(word -> word.contains("${")).findFirst().ifPresent(word -> {
-                throw program.errorAt("command", word, "'" + word + "' is handed over as it stands, and names nothing;"
-                        + " put secrets under 'environment', nodes are told when it starts");
-            });
-            return new ClientProgram(command, Forms.templatesByName(program, "environment", secrets),
-                    Optional.empty(), spots.at("clients.program.command"));
-        });
+        return Forms.optional(clients, "program", key -> new ProgramForms(
+                clients.fields(key, "command", "environment"), secrets, lists).read(spots));
     }
 
     private OptionalLong stay() {
@@ -182,10 +176,10 @@ final class SystemReader {
     }
 
     private Tokens tokens(Fields tokens) {
-        SetUpStep grant = kept(step(tokens.fields("grant", STEP.toArray(String[]::new)), known()));
+        SetUpStep grant = kept(step(tokens.fields("grant", STEP.toArray(String[]::new))));
         Fields use = tokens.fields("use", OPERATION.toArray(String[]::new));
         return new Tokens(grant, new Operation(Kind.GET, false, RequestForms.ask(use, Map.of(), known()),
-                meanings(use, known())), step(tokens.fields("revoke", STEP.toArray(String[]::new)), known()));
+                meanings(use, known())), step(tokens.fields("revoke", STEP.toArray(String[]::new))));
     }
 
     /** What texts of requests can name. */
@@ -201,7 +195,9 @@ final class SystemReader {
         return step;
     }
 
-    private static SetUpStep step(Fields step, Set<String> known) {
+    private SetUpStep step(Fields step) {
+        Set<String> known = known();
+        known.addAll(lists.keySet());
         SetUpStep.At at = step.has("at")
                 ? SetUpStep.At.values()[PLACES.indexOf(step.word("at", PLACES))]
                 : SetUpStep.At.FIRST;
@@ -212,7 +208,7 @@ final class SystemReader {
             named.keys().forEach(name -> keep.put(name, Forms.pointer(named, name)));
         }
         return new SetUpStep(at, Forms.yes(step, "restart"), Forms.yes(step, "restored"),
-                RequestForms.ask(step, Map.of(), known),
+                RequestForms.step(step, known),
                 RequestForms.condition(step, GOOD, known), within,
                 keep);
     }

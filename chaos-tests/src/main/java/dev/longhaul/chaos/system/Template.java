@@ -54,7 +54,10 @@ public record Template(String text, List<Part> parts) {
     private static String known(String name, Collection<String> known) {
         if (!known.contains(name)) {
             throw new IllegalArgumentException("there is no ${" + name + "} here" + Nearest.hint(name, known)
-                    + " (there are " + String.join(", ", known.stream().sorted().toList()) + ")");
+                    + (known.isEmpty()
+                            ? " (this text has no names to use; define one under 'secrets' or, for a client program,"
+                                    + " under 'lists')"
+                            : " (there are " + String.join(", ", known.stream().sorted().toList()) + ")"));
         }
         return name;
     }
@@ -87,10 +90,24 @@ public record Template(String text, List<Part> parts) {
         return filled.toString();
     }
 
+    /** A JSON object whose only field is this text as a string. */
+    Template asJsonField(String field) {
+        List<Part> quoted = new ArrayList<>(List.of(new Part.Words("{\"" + field + "\":\"")));
+        parts.forEach(part -> quoted.add(part instanceof Part.Name name
+                ? new Part.Name(name.name(), value -> json(name.spelling().apply(value)))
+                : new Part.Words(json(((Part.Words) part).text()))));
+        quoted.add(new Part.Words("\"}"));
+        return new Template(text, List.copyOf(quoted));
+    }
+
+    /** The names that it uses. */
+    Stream<String> names() {
+        return parts.stream().filter(Part.Name.class::isInstance).map(part -> ((Part.Name) part).name());
+    }
+
     /** The secrets in it, by name. */
     Stream<String> secrets() {
-        return parts.stream().filter(Part.Name.class::isInstance).map(part -> ((Part.Name) part).name())
-                .filter(name -> name.startsWith(ClusterNames.SECRET))
+        return names().filter(name -> name.startsWith(ClusterNames.SECRET))
                 .map(name -> name.substring(ClusterNames.SECRET.length()));
     }
 

@@ -37,12 +37,14 @@ final class ProgramConnector implements Connector {
 
     private final Contact cluster;
     private final ClientProgram program;
+    private final Map<String, String> lists;
     private final Map<Place, StandingProgram> programs = new HashMap<>();
     private RunNotes notes = new RunNotes();
 
     ProgramConnector(Contact cluster) {
         this.cluster = cluster;
-        program = cluster.system().program().orElseThrow();
+        lists = cluster.lists().get();
+        program = cluster.system().program().orElseThrow().with(lists);
     }
 
     @Override
@@ -84,7 +86,9 @@ final class ProgramConnector implements Connector {
     }
 
     private Map<String, String> variables() {
-        Map<String, String> variables = program.variables(cluster.secrets().get());
+        Map<String, String> values = new HashMap<>(lists);
+        values.putAll(cluster.secrets().get());
+        Map<String, String> variables = program.variables(values);
         String libraries = cluster.system().requirements().libraries().classPath();
         if (!libraries.isEmpty()) {
             variables.putIfAbsent("CLASSPATH", libraries);
