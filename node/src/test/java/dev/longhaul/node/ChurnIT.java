@@ -7,7 +7,6 @@ import dev.longhaul.client.LonghaulClient;
 import dev.longhaul.client.NotDoneException;
 import dev.longhaul.client.UnknownOutcomeException;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -80,16 +79,9 @@ class ChurnIT {
 
     @BeforeEach
     void start() throws IOException {
-        List<ServerSocket> free = new ArrayList<>();
-        for (int i = 0; i < 2 * NODES; i++) {
-            free.add(new ServerSocket(0));
-        }
         for (int id = 0; id < NODES; id++) {
-            rest[id] = free.get(2 * id).getLocalPort();
-            listen[id] = free.get(2 * id + 1).getLocalPort();
-        }
-        for (ServerSocket socket : free) {
-            socket.close();
+            rest[id] = Ports.free();
+            listen[id] = Ports.free();
         }
         archiveClasses();
         for (int id = 0; id < FIRST; id++) {

@@ -2,7 +2,6 @@ package dev.longhaul.node;
 
 import dev.longhaul.raft.ServerId;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -118,9 +117,7 @@ final class LocalNodes implements AutoCloseable {
         if (id >= nodes.length) {
             nodes = Arrays.copyOf(nodes, id + 1);
         }
-        try (ServerSocket free = new ServerSocket(0)) {
-            joined.put(id, new Address("127.0.0.1", free.getLocalPort()));
-        }
+        joined.put(id, new Address("127.0.0.1", Ports.free()));
         joining.put(id, List.of(more));
         start(id);
     }

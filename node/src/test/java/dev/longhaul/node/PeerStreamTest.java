@@ -34,7 +34,7 @@ class PeerStreamTest {
     void listen() throws IOException {
         peer = new ServerSocket();
         peer.setReceiveBufferSize(16 << 10);
-        peer.bind(new java.net.InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        peer.bind(new java.net.InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()));
         peer.setSoTimeout(10_000);
     }
 

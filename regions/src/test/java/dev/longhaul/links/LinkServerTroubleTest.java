@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.longhaul.links.embedded.Ports;
 import dev.longhaul.regions.LinkId;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
@@ -30,10 +31,7 @@ class LinkServerTroubleTest {
 
     @Test
     void nothingListens() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.free();
         try (Links links = new Links(new ToxiproxyClient("127.0.0.1", port), "t-")) {
             String message = refused(links);
             assertTrue(message.contains("nothing answers at the link server's address"), message);

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.Scripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,11 +27,11 @@ class LauncherTest {
     @BeforeEach
     void unpack() throws IOException {
         release = Files.createDirectories(temporary.toRealPath().resolve("a release"));
-        command = Files.copy(Path.of("bin/longhaul"),
-                Files.createDirectory(release.resolve("bin")).resolve("longhaul"));
+        command = Scripts.write(Files.createDirectory(release.resolve("bin")).resolve("longhaul"),
+                Files.readString(Path.of("bin/longhaul")));
         java = Files.createDirectories(temporary.resolve("java/bin")).getParent();
         // what it archives are its arguments
-        program(java.resolve("bin/java"), """
+        Scripts.write(java.resolve("bin/java"), """
                 #!/bin/sh
                 if [ "$1" = -Xshare:dump ]; then
                   for option; do
@@ -41,10 +41,6 @@ class LauncherTest {
                   printf '<%s>' "$@"
                 fi
                 """);
-    }
-
-    private static void program(Path file, String text) throws IOException {
-        Files.setPosixFilePermissions(Files.writeString(file, text), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     private String told(int exit, Path called) throws IOException, InterruptedException {
@@ -125,7 +121,7 @@ class LauncherTest {
     void aJavaThatArchivesNothingIsAskedOnce() throws Exception {
         Files.createFile(release.resolve("longhaul.jar"));
         Files.createFile(release.resolve("longhaul.classes"));
-        program(java.resolve("bin/java"), """
+        Scripts.write(java.resolve("bin/java"), """
                 #!/bin/sh
                 [ "$1" != -Xshare:dump ] || { echo asked >>"$0.log"; echo half >"${3#*=}"; echo broken >&2; exit 1; }
                 printf '<%s>' "$@"

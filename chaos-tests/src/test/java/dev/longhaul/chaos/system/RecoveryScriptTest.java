@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.Scripts;
 import dev.longhaul.regions.ProfileException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,8 +34,7 @@ class RecoveryScriptTest {
     private Path folder;
 
     private String run(String script, String word) throws IOException, InterruptedException {
-        Path ssh = Files.writeString(folder.resolve("ssh"), SSH);
-        assertTrue(ssh.toFile().setExecutable(true));
+        Scripts.write(folder.resolve("ssh"), SSH);
         Path file = Files.writeString(folder.resolve("steps.sh"), script);
         Path log = folder.resolve("log");
         Files.deleteIfExists(log);

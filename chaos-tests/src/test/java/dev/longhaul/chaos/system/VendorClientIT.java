@@ -7,12 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.chaos.cluster.place.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Writer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,16 +82,10 @@ class VendorClientIT {
         return ask("put", at(node, key).put("value", value)).path("is").asText();
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"nats", "cassandra"})
     void aWriteThatReachesNoNodeWasCertainlyNotDone(String system) throws Exception {
-        Process client = client(system, List.of(freePort()));
+        Process client = client(system, List.of(Ports.take()));
 
         assertEquals("not_leader", put(0, "k", "v"));
         assertEquals("unknown", ask("get", at(0, "k")).path("is").asText());
@@ -107,8 +100,8 @@ class VendorClientIT {
     void natsRefusesAWriteAtAnOldRevisionAndWithoutAMajority() throws Exception {
         assumeTrue(List.of(System.getenv("PATH").split(":")).stream().anyMatch(at -> Files.exists(Path.of(at, SERVER))),
                 SERVER + " is not installed");
-        List<Integer> ports = List.of(freePort(), freePort(), freePort());
-        List<Integer> routes = List.of(freePort(), freePort(), freePort());
+        List<Integer> ports = List.of(Ports.take(), Ports.take(), Ports.take());
+        List<Integer> routes = List.of(Ports.take(), Ports.take(), Ports.take());
         List<Process> servers = new ArrayList<>();
         for (int node = 0; node < ports.size(); node++) {
             Path file = Files.writeString(folder.resolve("n" + node), """

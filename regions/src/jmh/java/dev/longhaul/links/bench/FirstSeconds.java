@@ -5,7 +5,7 @@ import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -94,7 +94,9 @@ final class FirstSeconds {
     private static Turn turn(List<String> command, int connections, int delay)
             throws IOException, InterruptedException {
         int port;
-        try (ServerSocket free = new ServerSocket(0)) {
+        try (Socket free = new Socket()) {
+            free.setReuseAddress(true);
+            free.bind(null);
             port = free.getLocalPort();
         }
         List<String> line = new ArrayList<>(command);

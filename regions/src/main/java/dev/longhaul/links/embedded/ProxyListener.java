@@ -2,7 +2,9 @@ package dev.longhaul.links.embedded;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -20,16 +22,19 @@ final class ProxyListener implements AutoCloseable {
     private static final int BACKLOG = 1_024;
     private static final long LONGEST_WAIT_MS = 1_000;
     private static final long PAUSE_AFTER_FAILURE = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long PAUSE_BETWEEN_PROBES = TimeUnit.MICROSECONDS.toNanos(200);
 
     private final ServerSocketChannel channel;
     private final Consumer<SocketChannel> accepted;
+    private final InetSocketAddress local;
     private final String boundTo;
     private final Thread thread;
 
     private ProxyListener(ServerSocketChannel channel, Consumer<SocketChannel> accepted) throws IOException {
         this.channel = channel;
         this.accepted = accepted;
-        boundTo = ListenAddress.bound((InetSocketAddress) channel.getLocalAddress());
+        local = (InetSocketAddress) channel.getLocalAddress();
+        boundTo = ListenAddress.bound(local);
         thread = new Thread(this::run, "longhaul-links-accept-" + boundTo);
         thread.setDaemon(true);
     }
@@ -79,10 +84,29 @@ final class ProxyListener implements AutoCloseable {
         try {
             channel.close();
             thread.join(LONGEST_WAIT_MS);
+            awaitFreePort();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A child process that this JVM is starting holds a copy of the socket for some milliseconds, and the copy still listens. */
+    private void awaitFreePort() {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LONGEST_WAIT_MS);
+        while (isListenedOn() && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(PAUSE_BETWEEN_PROBES);
+        }
+    }
+
+    private boolean isListenedOn() {
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(local);
+            return false;
+        } catch (IOException failed) {
+            return failed instanceof BindException;
         }
     }
 }

@@ -2,16 +2,17 @@ package dev.longhaul.links.embedded;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 
 /**
  * Free ports for those who let a port go and want it again: below the range from which the kernel gives ports to outgoing connections, one
  * of which could take it in between.
  */
-final class Ports {
+public final class Ports {
 
     private static final int FIRST = 10_000;
-    private static final int COUNT = 20_000;
+    private static final int COUNT = 10_000;
     /** Of JVMs that run side by side, even of those started one after the other. */
     private static final int APART = 7_919;
 
@@ -20,12 +21,15 @@ final class Ports {
     private Ports() {
     }
 
-    static synchronized int free() {
+    /** The probe only binds: a child process that starts meanwhile would keep a listening one. */
+    public static synchronized int free() {
         for (int tries = 0; tries < COUNT; tries++) {
             int port = FIRST + next;
             next = (next + 1) % COUNT;
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
+            try (Socket probe = new Socket()) {
+                probe.setReuseAddress(true);
+                probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+                return port;
             } catch (IOException taken) {
                 continue;
             }

@@ -2,19 +2,23 @@ package dev.longhaul.chaos.cluster.place;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.util.HashSet;
-import java.util.Set;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Loopback ports for nodes, below the ephemeral range: a node that is down for a while must find its port free again, so no outgoing
- * connection may be given it. Each is handed out once in this process while it is held.
+ * connection may be given it. A UDP socket with the same number reserves each TCP port while it is held, so that no other harness on
+ * this machine takes the port of a node that has not started yet or was killed. The kernel releases the reservation when the harness dies.
  */
 public final class Ports {
     private static final int FIRST = 20_000;
     private static final int LAST = 29_999;
-    private static final Set<Integer> HELD = new HashSet<>();
+    private static final Map<Integer, DatagramSocket> HELD = new HashMap<>();
     private static int next = FIRST + (int) (ProcessHandle.current().pid() * 97 % (LAST - FIRST + 1));
 
     private Ports() {
@@ -25,23 +29,28 @@ public final class Ports {
         for (int tried = FIRST; tried <= LAST; tried++) {
             int port = next;
             next = next == LAST ? FIRST : next + 1;
-            if (!HELD.contains(port) && free(port)) {
-                HELD.add(port);
+            if (take(port)) {
                 return port;
             }
         }
         throw new ClusterFailure("no free port from " + FIRST + " to " + LAST);
     }
 
-    public static synchronized void release(int port) {
-        HELD.remove(port);
-    }
-
-    private static boolean free(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
+    /** Takes this port, unless a harness holds it or a program listens on it. */
+    static synchronized boolean take(int port) {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        // The probe must not listen: a child process that starts now holds a copy of it for some milliseconds.
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(address);
+            HELD.put(port, new DatagramSocket(address));
+            return true;
         } catch (IOException inUse) {
             return false;
         }
+    }
+
+    public static synchronized void release(int port) {
+        Optional.ofNullable(HELD.remove(port)).ifPresent(DatagramSocket::close);
     }
 }

@@ -30,11 +30,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** A cluster's links: one proxy a link on the link server of its place, and the schedule of the world's delays. */
 public final class ClusterLinks implements AutoCloseable {
     private static final int REHEARSALS = 4;
     private static final int DIAL_MILLIS = 1000;
+    private static final int PORTS_TRIED = 5;
 
     private final Layout layout;
     private final World world;
@@ -146,9 +148,22 @@ public final class ClusterLinks implements AutoCloseable {
     }
 
     private void open(LinkId link, String port, String name) {
-        ClusterPlace.Route route = place.route(link, port);
-        String bound = links.open(link, name, route.listen(), route.upstream());
+        String bound = open(links, link, name, () -> place.route(link, port));
         addresses.put(new Way(link, port), place.dialled(link, port, bound));
+    }
+
+    /** Another program may bind a port between the probe and the proxy; the link then takes the next route. */
+    static String open(Links links, LinkId link, String name, Supplier<ClusterPlace.Route> routes) {
+        for (int tried = 1;; tried++) {
+            ClusterPlace.Route route = routes.get();
+            try {
+                return links.open(link, name, route.listen(), route.upstream());
+            } catch (LinkException refused) {
+                if (tried == PORTS_TRIED || !refused.getMessage().contains("address already in use")) {
+                    throw refused;
+                }
+            }
+        }
     }
 
     /** Cuts and heals before anybody uses the links: the first cut of a trial must not be slow because its code never ran before. */

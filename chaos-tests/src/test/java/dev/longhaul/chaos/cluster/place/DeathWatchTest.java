@@ -85,10 +85,7 @@ class DeathWatchTest {
 
     @Test
     void aRefusalIsNoProofOfDeath() throws Exception {
-        InetSocketAddress nobody;
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nobody = (InetSocketAddress) closed.getLocalSocketAddress();
-        }
+        InetSocketAddress nobody = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.take());
         DeathWatch watch = DeathWatch.start(nobody, 10_000);
         assertFalse(watch.awaitAnswer(5_000));
         assertTrue(watch.await(5_000).isEmpty());
