@@ -62,6 +62,7 @@ final class AgreeCommand implements Callable<Integer> {
             throw new BadChoice(BACKEND, properties.get(BACKEND), "say --backends instead");
         }
         Properties.remarks(properties).forEach(remark -> System.err.println("longhaul: " + remark));
+        Writable.directory("--runs", runs);
         backends = words(backends);
         links = words(links);
         if (!links.isEmpty()) {

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Comparison;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.ComparisonReport;
 import java.nio.file.Path;
@@ -27,8 +28,12 @@ final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Comparison comparison = Comparison.of(Analysis.of(RunReader.read(first)), Analysis.of(RunReader.read(second)));
-        Path page = ComparisonReport.write(comparison, out == null ? second.resolve("comparison.html") : out);
+        Run before = RunReader.read(first);
+        Run after = RunReader.read(second);
+        Path file = out == null ? second.resolve("comparison.html") : out;
+        Writable.file("--out", file);
+        Comparison comparison = Comparison.of(Analysis.of(before), Analysis.of(after));
+        Path page = ComparisonReport.write(comparison, file);
         System.out.println(Agreement.told(comparison));
         System.out.println("comparison: " + page.toAbsolutePath().normalize());
         return (unsafe(comparison.before()) || unsafe(comparison.after()) ? ExitCode.UNSAFE : ExitCode.AS_WANTED)

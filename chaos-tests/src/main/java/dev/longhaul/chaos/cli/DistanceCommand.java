@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.distance.DistancePlan;
 import dev.longhaul.chaos.distance.SimulatedDistances;
 import dev.longhaul.chaos.distance.SimulatedDistances.Effort;
+import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.results.record.SweepDirectory;
 import dev.longhaul.results.report.RoundTripPage;
@@ -18,14 +18,19 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code longhaul distance}: what breaks at which round trip between regions, a picture for each system. */
 @Command(name = "distance", description = "Shows what breaks as the regions of a cluster move apart.", mixinStandardHelpOptions = true)
 final class DistanceCommand implements Callable<Integer> {
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
             .withZone(ZoneOffset.UTC);
+
+    @Spec
+    private CommandSpec spec;
 
     @Parameters(paramLabel = "DIR", arity = "0..1", description = "The directory of an earlier call: its page is written again, and nothing else is done.")
     private Path earlier;
@@ -44,6 +49,7 @@ final class DistanceCommand implements Callable<Integer> {
                 throw new BadChoice(name, properties.get(name),
                         "the page of " + earlier + " has what was chosen then; leave the directory out for a new one");
             }
+            Writable.input(earlier);
             return told(RoundTripPage.write(earlier));
         }
         Optional<String> help = DistancePlan.help(properties);
@@ -53,6 +59,7 @@ final class DistanceCommand implements Callable<Integer> {
         }
         DistancePlan.refuseUnknown(properties);
         DistancePlan plan = DistancePlan.of(properties);
+        Writable.directory("--runs", runs);
         Path directory = runs.resolve(NAME.format(Instant.now()));
         String version = Optional.ofNullable(DistanceCommand.class.getPackage().getImplementationVersion())
                 .orElse("unpacked");
@@ -62,7 +69,7 @@ final class DistanceCommand implements Callable<Integer> {
         boolean safe = SweepDirectory.read(directory).cells().stream().allMatch(cell -> cell.violations().isEmpty());
         int real = 0;
         if (!plan.measured().isEmpty()) {
-            real = RealDistances.run(plan, directory, System.out);
+            real = RealDistances.run(plan, directory, System.out, spec.commandLine().getErr());
             told(RoundTripPage.write(directory));
         }
         return safe ? real : ExitCode.UNSAFE.code();

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.Optimiser;
-import dev.longhaul.results.play.Stories;
 import dev.longhaul.results.play.FilmPages;
+import dev.longhaul.results.play.Stories;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import java.nio.file.Path;
@@ -27,6 +27,7 @@ final class PlayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        stories.ifPresentOrElse(folder -> Writable.directory("--stories", folder), () -> Writable.input(directory));
         Optimiser.leaveOut();
         Run run = RunReader.read(directory);
         List<Path> pages = stories.isPresent()

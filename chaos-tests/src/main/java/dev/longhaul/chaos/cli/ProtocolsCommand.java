@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.ProtocolsReport;
 import java.nio.file.Path;
@@ -23,8 +24,11 @@ final class ProtocolsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Path page = ProtocolsReport.write(Analysis.of(RunReader.read(shared)), Analysis.of(RunReader.read(own)),
-                out == null ? own.resolve("protocols.html") : out);
+        Run withSharedKeys = RunReader.read(shared);
+        Run withOwnKeys = RunReader.read(own);
+        Path file = out == null ? own.resolve("protocols.html") : out;
+        Writable.file("--out", file);
+        Path page = ProtocolsReport.write(Analysis.of(withSharedKeys), Analysis.of(withOwnKeys), file);
         System.out.println("protocols: " + page.toAbsolutePath().normalize());
         return 0;
     }

@@ -64,6 +64,7 @@ final class PublishedCommand implements Callable<Integer> {
         for (Wanted one : tables.elections()) {
             one.rows().forEach(row -> Source.of(row, known));
         }
+        Writable.directory("--out", out);
         if (Files.exists(out.resolve(PublishedPage.NAME))) {
             System.out.println("This writes over " + out.resolve(PublishedPage.NAME)
                     + " and the pictures beside it; --out DIR names another folder.");

@@ -4,13 +4,16 @@ import dev.longhaul.chaos.distance.DistancePlan;
 import dev.longhaul.chaos.distance.SimulatedDistances;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Experiment;
+import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.chaos.scenario.SystemChoice;
+import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.report.RoundTripPage;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 
 /** The trials of the main job at some of the distances, a run for each system, so that the first picture does not wait for the last. */
@@ -22,12 +25,13 @@ final class RealDistances {
      * Runs them, and writes the page after each system.
      *
      * @param directory with the worlds and the simulated figures
+     * @param err receives the cause of each run that failed or could not begin
      * @return the exit code of the first run that did not end as wanted, an unsafe one before all others
      */
-    static int run(DistancePlan plan, Path directory, PrintStream out) throws IOException {
+    static int run(DistancePlan plan, Path directory, PrintStream out, PrintWriter err) throws IOException {
         int code = ExitCode.AS_WANTED.code();
         for (SystemChoice system : plan.systems()) {
-            int one = run(plan, system, directory, out);
+            int one = run(plan, system, directory, out, err);
             boolean first = code == ExitCode.AS_WANTED.code() || one == ExitCode.UNSAFE.code();
             code = first ? one : code;
             RoundTripPage.write(directory);
@@ -36,14 +40,16 @@ final class RealDistances {
     }
 
     /** A system that cannot run here leaves its simulated figures, and the others. */
-    private static int run(DistancePlan plan, SystemChoice system, Path directory, PrintStream out)
+    private static int run(DistancePlan plan, SystemChoice system, Path directory, PrintStream out, PrintWriter err)
             throws IOException {
         try {
             Selection selection = plan.real(system, directory.resolve(SimulatedDistances.WORLDS));
             Plan.tooShort(selection).ifPresent(out::println);
-            return new Experiment(selection, out).run(directory.resolve(RoundTripPage.RUNS)).exit().code();
+            Finished run = new Experiment(selection, out).run(directory.resolve(RoundTripPage.RUNS));
+            HarnessFailure.summary(run.analysis().run().header()).ifPresent(err::println);
+            return run.exit().code();
         } catch (BadChoice impossible) {
-            out.println(system.name() + " was not tried on real nodes: " + impossible.getMessage());
+            err.println(system.name() + " was not tried on real nodes: " + impossible.getMessage());
             return ExitCode.UNKNOWN.code();
         }
     }

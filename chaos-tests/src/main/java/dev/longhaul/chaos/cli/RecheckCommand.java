@@ -41,6 +41,7 @@ final class RecheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         PrintWriter out = spec.commandLine().getOut();
+        Writable.input(directory);
         Run run = RunReader.read(directory);
         run.remarks().forEach(remark -> out.println("remark: " + remark));
         if (run.header().exitCode() < 0) {

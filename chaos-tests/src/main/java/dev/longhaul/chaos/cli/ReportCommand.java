@@ -7,6 +7,7 @@ import dev.longhaul.chaos.experiment.Unmeasured;
 import dev.longhaul.chaos.scenario.DocumentedFile;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.Report;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ final class ReportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        Writable.input(directory);
         if (documented.isPresent()) {
             Documented.write(directory, DocumentedFile.read(documented.get()));
         }
@@ -34,7 +36,8 @@ final class ReportCommand implements Callable<Integer> {
         Analysis analysis = Analysis.of(RunReader.read(directory));
         Path page = Report.write(analysis, directory);
         System.out.println(Summary.of(analysis));
-        Unmeasured.told(analysis).ifPresent(System.out::println);
+        HarnessFailure.summary(analysis.run().header()).or(() -> Unmeasured.told(analysis))
+                .ifPresent(System.out::println);
         System.out.println("report: " + page.toAbsolutePath().normalize());
         return ExitCode.of(analysis, "failed".equals(analysis.run().header().status())).code();
     }

@@ -35,6 +35,7 @@ final class RunOptions {
             return 0;
         }
         Selection run = selection.apply(chosen);
+        Writable.directory("--runs", runs);
         Plan.tooShort(run).ifPresent(remark -> System.err.println("longhaul: " + remark));
         try {
             return new Experiment(run, System.out, operator(run)).aloneInTheJvm().run(runs).exit().code();

@@ -38,6 +38,7 @@ final class SweepCommand implements Callable<Integer> {
             throw new BadOption("--threads", threads.toString(), "it must be 1 to " + MOST_THREADS);
         }
         SweepPlan plan = SweepPlan.read(file);
+        Writable.directory("--out", folder(plan));
         Finished finished = SparkDriver.isHere() ? onSpark(plan) : onThreads(plan);
         System.out.println("sweep: " + finished.page().toAbsolutePath().normalize());
         return (finished.safe() ? ExitCode.AS_WANTED : ExitCode.UNSAFE).code();

@@ -141,7 +141,8 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         return new RunHeader(later.format(), later.id(), later.startedAt(), later.command(), later.seed(),
                 later.backend(), later.backendReason(), later.backendFacts(), header.worlds(),
                 header.systems().isEmpty() ? later.systems() : header.systems(), cells, later.objectives(),
-                later.machine(), later.versions(), later.status(), later.exitCode(), later.wall(), inside, runs);
+                later.machine(), later.versions(), later.status(), later.exitCode(), later.wall(), inside, runs,
+                later.harnessFailures());
     }
 
     private static PlannedCell both(PlannedCell before, PlannedCell now) {

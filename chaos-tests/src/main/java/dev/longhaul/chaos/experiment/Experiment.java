@@ -17,6 +17,7 @@ import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.record.RunHeader;
@@ -262,7 +263,7 @@ public final class Experiment {
         log.goOn(named);
         long begun = backend.now();
         stop.trialsBegin(() -> stopping(writer.directory()), () -> interrupt(backend, writer, header, begun, log));
-        boolean failed = new WorldThreads(selection, plan, backend, systems, writer, header.running(), log, console)
+        boolean failed = new WorldThreads(selection, plan, backend, systems, writer, header.running(), log)
                 .run(machine.time(backend, deadline));
         boolean late = machine.isLate();
         machine.trialsEnded();
@@ -272,7 +273,7 @@ public final class Experiment {
         }
         // whoever ends the process from here on leaves a run that nobody has judged
         stop.header(header.running());
-        if (!failed && selection.twin() > 0) {
+        if (!Thread.currentThread().isInterrupted() && selection.twin() > 0) {
             new Twins(plan, selection.seed(), selection.twin(), NodeOptions.timer(selection.nodeFlags()), writer,
                     console).inHurry(late).run(backend.now());
         }
@@ -320,7 +321,7 @@ public final class Experiment {
             return cutShort(writer, header, analysis, stop);
         }
         console.block(Summary.of(analysis));
-        Unmeasured.told(analysis).ifPresent(console::block);
+        HarnessFailure.summary(ended).or(() -> Unmeasured.told(analysis)).ifPresent(console::block);
         Path decision = report.resolveSibling(Report.DECISION);
         if (Files.exists(decision)) {
             console.block("to decide: " + decision.toAbsolutePath().normalize());

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.chaos.scenario.WorldRecords;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
@@ -35,6 +36,7 @@ final class Header {
     private volatile double insideTrials;
     private volatile Map<Cell, List<LeftOut>> leftOut = Map.of();
     private volatile boolean unmeasured;
+    private volatile List<HarnessFailure> failures = List.of();
 
     /** @param systems what stands in the nodes' place */
     Header(Selection selection, Plan plan, Backend backend, List<SystemRecord> systems, String id, Instant started) {
@@ -67,6 +69,7 @@ final class Header {
         insideTrials = (double) log.inside() / Math.max(1, nanos - begun);
         leftOut = log.leftOut();
         unmeasured = log.unmeasured();
+        failures = log.failures();
     }
 
     /** Whether a system did not do what it has to, so that nothing, or not all, is known of it. */
@@ -101,7 +104,7 @@ final class Header {
                 backend.reason(), backend.facts(), worlds, systems, cells, selection.objectives(), Machine.facts(),
                 Machine.versions(), status,
                 exitCode,
-                wall, insideTrials);
+                wall, insideTrials, List.of(), failures);
         return earlier.map(before -> before.with(own)).orElse(own);
     }
 

@@ -9,6 +9,7 @@ import dev.longhaul.chaos.schedule.ScheduleWriter;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.TrialKind;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +45,7 @@ final class TrialLog {
     private final Map<Cell, List<LeftOut>> leftOut = new HashMap<>();
     private final Map<Cell, Map<TrialKind, Integer>> counted = new ConcurrentHashMap<>();
     private final CountDownLatch first = new CountDownLatch(1);
+    private final List<HarnessFailure> failures = new CopyOnWriteArrayList<>();
     private volatile boolean unmeasured;
 
     TrialLog(RunWriter writer, Console console, Set<Suite> suites, RunProgress progress) {
@@ -167,10 +170,33 @@ final class TrialLog {
         console.line(String.format(Locale.ROOT, "     %-32s all further trials left out: %s", cell.label(), why));
     }
 
+    /** Records and announces a retry on a new cluster; false if this configuration has had its one retry. */
+    boolean retries(Cell cell, String why) {
+        if (failures.stream().anyMatch(earlier -> earlier.where().equals(cell.label()))) {
+            return false;
+        }
+        HarnessFailure failure = new HarnessFailure(cell.label(), why, true);
+        failures.add(failure);
+        console.line(String.format(Locale.ROOT, "     %-32s retrying on a new cluster after a harness failure: %s",
+                cell.label(), failure.cause()));
+        return true;
+    }
+
+    /** Records the failure that ended the thread of a topology. */
+    void crashed(String topology, Throwable failure) {
+        failures.add(new HarnessFailure(topology, failure.toString(), false));
+        console.failure("HARNESS FAILED in " + topology + ":", failure);
+    }
+
+    List<HarnessFailure> failures() {
+        return List.copyOf(failures);
+    }
+
     /** What went wrong in the harness keeps the rest of the cell from being run. */
     void failed(Cell cell, String why) {
         console.line(String.format(Locale.ROOT, "     %-32s HARNESS FAILED: %s", cell.label(), why));
-        ended(cell, "the harness failed: " + why);
+        failures.add(new HarnessFailure(cell.label(), why, false));
+        ended(cell, HarnessFailure.LEFT_OUT + why);
     }
 
     /** Another system than Longhaul's own did not do what it has to: what was measured of it stays, and the run goes on. */

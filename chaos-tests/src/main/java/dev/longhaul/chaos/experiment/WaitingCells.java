@@ -228,6 +228,22 @@ final class WaitingCells {
         return true;
     }
 
+    /**
+     * Replaces a running configuration whose cluster failed by what is left of it, with other random streams.
+     *
+     * @param left its trials that have not run
+     */
+    synchronized Due retry(Due failed, Map<TrialKind, Integer> left) {
+        Map<TrialKind, Integer> trials = new EnumMap<>(TrialKind.class);
+        left.forEach((kind, count) -> trials.put(kind, Math.min(count, failed.cell().count(kind))));
+        trials.values().removeIf(count -> count == 0);
+        Due retry = new Due(failed.world(), failed.random().named("retry"), failed.cell().with(trials), failed.first(),
+                failed.again());
+        running.add(retry);
+        ended(failed);
+        return retry;
+    }
+
     /** It is done, or could not begin. */
     synchronized void ended(Due due) {
         begun.remove(due);

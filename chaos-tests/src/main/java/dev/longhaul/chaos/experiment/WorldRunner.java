@@ -4,12 +4,14 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.LateLinks;
+import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.experiment.WaitingCells.Due;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.simulation.invariant.Violation;
 import dev.longhaul.chaos.system.DescriptorFailure;
 import dev.longhaul.chaos.system.SystemFailure;
+import dev.longhaul.links.LinkException;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunEvent;
@@ -109,18 +111,40 @@ final class WorldRunner {
         Cell cell = next.cell().cell();
         try {
             run(next);
-        } catch (ClusterFailure | SystemFailure | IllegalStateException failure) {
+        } catch (ClusterFailure | SystemFailure | EngineException | LinkException | IllegalStateException failure) {
             if (time.isOver(backend.now()) && !(failure instanceof DescriptorFailure)) {
                 log.ended(cell, "the time was over, and the trial under way was ended");
             } else if (failure.getCause() instanceof LateLinks && time.turns().isLate()) {
                 time.spoilt().add(cell.timeouts());
                 log.ended(cell, Spoilt.WHY);
-            } else if (cell.own()) {
+            } else if (isOurs(cell, failure) && !Thread.currentThread().isInterrupted() && writer.failure().isEmpty()
+                    && log.retries(cell, failure.getMessage())) {
+                retry(next);
+            } else if (cell.own() || isOfTheHarness(failure)) {
                 failed = true;
                 log.failed(cell, failure.getMessage());
             } else {
                 log.notMeasured(cell, failure.getMessage());
             }
+        }
+    }
+
+    /** A product that fails by itself would fail again; the engine and the proxies are part of the harness. */
+    private static boolean isOurs(Cell cell, RuntimeException failure) {
+        return cell.own() || isOfTheHarness(failure) || isOfTheHarness(failure.getCause());
+    }
+
+    private static boolean isOfTheHarness(Throwable failure) {
+        return failure instanceof EngineException || failure instanceof LinkException;
+    }
+
+    private void retry(Due failedOnce) {
+        Due retry = waiting.retry(failedOnce, log.toCome(failedOnce.cell().cell()));
+        try {
+            time.turns().take();
+            runOrTell(retry);
+        } finally {
+            waiting.ended(retry);
         }
     }
 
@@ -145,7 +169,7 @@ final class WorldRunner {
                 }
             } catch (Violation broken) {
                 violated(cell, flight, cluster.id(), broken);
-            } catch (ClusterFailure | IllegalStateException failure) {
+            } catch (ClusterFailure | EngineException | LinkException | IllegalStateException failure) {
                 // what was measured before stays
                 flight.release();
                 throw failure;

@@ -28,13 +28,12 @@ final class WorldThreads {
     private final RunWriter writer;
     private final RunHeader header;
     private final TrialLog log;
-    private final Console console;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final List<WorldRunner> runners = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
     WorldThreads(Selection selection, Plan plan, Backend backend, RunSystems systems, RunWriter writer,
-            RunHeader header, TrialLog log, Console console) {
+            RunHeader header, TrialLog log) {
         this.selection = selection;
         this.plan = plan;
         this.backend = backend;
@@ -42,7 +41,6 @@ final class WorldThreads {
         this.writer = writer;
         this.header = header;
         this.log = log;
-        this.console = console;
     }
 
     /**
@@ -113,7 +111,7 @@ final class WorldThreads {
         thread.setUncaughtExceptionHandler((dead, failure) -> {
             failed.set(true);
             if (writer.failure().isEmpty()) {
-                console.failure("HARNESS FAILED in " + name + ":", failure);
+                log.crashed(name, failure);
             }
         });
         runners.add(runner);

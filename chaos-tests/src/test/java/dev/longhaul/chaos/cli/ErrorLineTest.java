@@ -34,7 +34,7 @@ class ErrorLineTest {
     @Test
     void aFileInPlaceOfTheFolderOfRuns() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
-        assertTold(file + ": this is a file, where a folder has to be", "run", "--runs=" + file, "-Dcluster=simulated",
+        assertTold(file + " is not a directory; name another directory with --runs DIR", "run", "--runs=" + file, "-Dcluster=simulated",
                 "-Dregions=single-zone", "-Dtrials=1", "-Dtwin=off", "-Dtimeouts=800-1200");
     }
 

@@ -12,6 +12,7 @@ import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.report.RoundTripPage;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,8 @@ class RealDistancesTest {
     void itsTrialsStandBesideTheSimulatedFigures() throws Exception {
         ByteArrayOutputStream told = new ByteArrayOutputStream();
 
-        int code = RealDistances.run(plan(), directory, new PrintStream(told, true, StandardCharsets.UTF_8));
+        int code = RealDistances.run(plan(), directory, new PrintStream(told, true, StandardCharsets.UTF_8),
+                new PrintWriter(told, true, StandardCharsets.UTF_8));
 
         assertEquals(0, code, told.toString(StandardCharsets.UTF_8));
         String run = new RunDirectories(directory.resolve(RoundTripPage.RUNS)).latest().orElseThrow().getFileName()

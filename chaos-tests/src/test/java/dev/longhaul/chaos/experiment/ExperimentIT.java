@@ -7,12 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.Properties;
 import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,11 +32,11 @@ class ExperimentIT {
     private Path runs;
 
     @Test
-    void aNodeThatSomebodyElseKillsFailsTheRunAndThereIsStillAReport() throws Exception {
+    void aNodeThatSomebodyElseKillsAgainAfterTheRetryFailsTheRunAndThereIsStillAReport() throws Exception {
         ByteArrayOutputStream told = new ByteArrayOutputStream();
         Experiment experiment = new Experiment(
                 new Properties(Map.of("regions", "single-zone", "timeouts", "150-300", "suites", "ElectionFrequency",
-                        "cluster", "processes")).selection(1),
+                        "cluster", "processes", "twin", "off")).selection(1),
                 new PrintStream(told, true, StandardCharsets.UTF_8));
         CompletableFuture<Finished> run = CompletableFuture.supplyAsync(() -> {
             try {
@@ -47,6 +48,9 @@ class ExperimentIT {
         List<ProcessHandle> nodes = await().atMost(Duration.ofSeconds(60)).until(ExperimentIT::nodes,
                 found -> found.size() == NODES);
         nodes.get(0).destroyForcibly();
+        await().atMost(Duration.ofSeconds(60))
+                .until(ExperimentIT::nodes, found -> found.size() == NODES && Collections.disjoint(found, nodes))
+                .get(0).destroyForcibly();
         Finished finished = run.join();
         assertEquals(ExitCode.HARNESS_FAILED, finished.exit());
         assertTrue(told.toString(StandardCharsets.UTF_8).contains("ended by itself with status 137"), told::toString);

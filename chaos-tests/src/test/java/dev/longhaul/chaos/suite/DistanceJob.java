@@ -1,11 +1,10 @@
 package dev.longhaul.chaos.suite;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.chaos.distance.DistancePlan;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,9 +12,12 @@ import picocli.CommandLine;
 
 /** What {@code mvn verify -Pdistance} runs. */
 class DistanceJob {
+    private static final Path RUNS = Path.of(System.getProperty("longhaul.runs", "../results/distance"));
+
     @Test
     void distances() {
-        List<String> words = new ArrayList<>(List.of("distance", "--runs", "../results/distance"));
+        RunChecks.requireWritable(RUNS);
+        List<String> words = new ArrayList<>(List.of("distance", "--runs", RUNS.toString()));
         System.getProperties().stringPropertyNames().stream().filter(DistancePlan::takes).sorted()
                 .forEach(name -> words.add("-D" + name + "=" + System.getProperty(name)));
         StringWriter refused = new StringWriter();
@@ -23,7 +25,10 @@ class DistanceJob {
 
         int code = line.execute(words.toArray(String[]::new));
 
-        assertEquals(0, code,
-                () -> refused.toString().isBlank() ? "see what is told above" : refused.toString().strip());
+        if (code != 0) {
+            throw RunChecks.plain(refused.toString().isBlank()
+                    ? "longhaul distance ended with exit code " + code + "; see its output above"
+                    : refused.toString().strip());
+        }
     }
 }

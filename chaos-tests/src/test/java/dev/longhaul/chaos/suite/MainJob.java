@@ -1,32 +1,26 @@
 package dev.longhaul.chaos.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.experiment.Unmeasured;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.chaos.scenario.Suite;
-import dev.longhaul.text.BadFile;
-import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Verdict.Finding;
 import dev.longhaul.results.measure.Verdict.Metric;
 import dev.longhaul.results.measure.Verdict.Status;
-import dev.longhaul.results.record.RunHeader.LeftOut;
-import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import dev.longhaul.text.BadFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -49,7 +42,7 @@ final class MainJob {
     private MainJob() {
     }
 
-    /** One test that the harness held, and one per cell that the suite has trials in; none where only help was asked for. */
+    /** One test per configuration that the suite has trials in. The first suite also gets the {@link RunChecks}, so that Maven reports each once. */
     static Stream<DynamicTest> cells(Suite suite, Set<Metric> limited) throws IOException {
         return cells(suite, limited, properties -> properties.selection(System.nanoTime()));
     }
@@ -57,25 +50,12 @@ final class MainJob {
     /** The same of another reading of the properties. */
     static Stream<DynamicTest> cells(Suite suite, Set<Metric> limited, Function<Properties, Selection> choice)
             throws IOException {
+        boolean first = finished == null;
         Optional<Finished> run = run(choice);
         if (run.isEmpty()) {
             return Stream.empty();
         }
-        List<DynamicTest> tests = new ArrayList<>();
-        tests.add(dynamicTest("the harness held", () -> assertNotEquals(ExitCode.HARNESS_FAILED, run.get().exit())));
-        tests.add(dynamicTest("no violation of safety", () -> assertNotEquals(ExitCode.UNSAFE, run.get().exit(),
-                () -> run.get().analysis().safety().violations() + "; see " + run.get().report())));
-        tests.add(dynamicTest("every world was measured",
-                () -> assertEquals(List.of(), Unmeasured.worlds(run.get().analysis()),
-                        () -> Unmeasured.told(run.get().analysis()).orElseThrow())));
-        for (PlannedCell planned : run.get().analysis().run().header().cells()) {
-            if (!planned.cell().own()) {
-                tests.add(
-                        dynamicTest(planned.cell().label() + " could be measured", () -> measured(run.get(), planned)));
-            }
-        }
-        tests.add(dynamicTest("limits that are enforced are kept",
-                () -> assertFalse(Decision.of(run.get().analysis()).fails(), () -> "see " + run.get().report())));
+        List<DynamicTest> tests = new ArrayList<>(first ? RunChecks.of(run.get()) : List.of());
         for (CellResult cell : run.get().analysis().cells()) {
             List<TrialResult> trials = trials(run.get(), cell, suite);
             if (!trials.isEmpty()) {
@@ -84,12 +64,6 @@ final class MainJob {
             }
         }
         return tests.stream();
-    }
-
-    /** Another system may not start, or end: the run goes on without it, and must not pass for one that had it. */
-    private static void measured(Finished run, PlannedCell planned) {
-        assertTrue(run.analysis().trials().stream().anyMatch(trial -> trial.trial().cell().equals(planned.cell())),
-                () -> planned.leftOut().stream().map(LeftOut::why).distinct().collect(Collectors.joining("; ")));
     }
 
     private static void hold(Finished run, CellResult cell, List<TrialResult> trials, Set<Metric> limited) {
@@ -126,13 +100,16 @@ final class MainJob {
         return run.analysis().trials().stream().filter(trial -> trial.trial().suites().contains(suite.text())).toList();
     }
 
-    /** Runs once; empty when only help was asked for. */
-    private static synchronized Optional<Finished> run(Function<Properties, Selection> choice) throws IOException {
+    /** Runs once; empty when only help was asked for, and after the first suite has reported that the run could not begin. */
+    private static Optional<Finished> run(Function<Properties, Selection> choice) throws IOException {
         if (finished == null) {
+            finished = Optional.empty();
             try {
                 finished = runChosen(choice);
             } catch (BadChoice | BadFile bad) {
-                throw told(bad);
+                throw RunChecks.plain(bad.getMessage());
+            } catch (ClusterFailure | EngineException failed) {
+                throw RunChecks.plain("The harness failed before the first trial: " + failed.getMessage());
             }
         }
         return finished;
@@ -153,13 +130,7 @@ final class MainJob {
 
     private static Experiment experiment(Selection selection) {
         Plan.tooShort(selection).ifPresent(System.out::println);
+        RunChecks.requireWritable(RUNS);
         return new Experiment(selection, System.out).aloneInTheJvm();
-    }
-
-    /** What a person can mend is told without a stack trace. */
-    private static AssertionError told(RuntimeException bad) {
-        AssertionError told = new AssertionError(bad.getMessage());
-        told.setStackTrace(new StackTraceElement[0]);
-        return told;
     }
 }

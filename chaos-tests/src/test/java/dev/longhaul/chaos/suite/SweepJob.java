@@ -12,13 +12,14 @@ import org.junit.jupiter.api.Test;
 
 /** What {@code mvn verify -Psweep -Dsweep=FILE} runs. */
 class SweepJob {
-    private static final Path ROOT = Path.of("..");
+    private static final Path RUNS = Path.of(System.getProperty("longhaul.runs", "../results/sweeps"));
 
     @Test
     void sweep() throws Exception {
         SweepPlan plan = plan();
+        RunChecks.requireWritable(plan.folder(RUNS));
         Finished finished = new SweepRun(plan, Runtime.getRuntime().availableProcessors(), System.out)
-                .run(plan.folder(ROOT.resolve("results/sweeps")));
+                .run(plan.folder(RUNS));
         System.out.println("sweep: " + finished.page().toAbsolutePath().normalize());
         assertTrue(finished.safe(), "a violation of safety; see " + finished.page());
     }
@@ -27,9 +28,7 @@ class SweepJob {
         try {
             return SweepPlan.read(UserPaths.find(System.getProperty("sweep", "chaos-tests/sweeps/example.yaml")));
         } catch (BadFile wrong) {
-            AssertionError told = new AssertionError(wrong.getMessage());
-            told.setStackTrace(new StackTraceElement[0]);
-            throw told;
+            throw RunChecks.plain(wrong.getMessage());
         }
     }
 }

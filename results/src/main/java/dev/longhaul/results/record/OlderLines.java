@@ -10,6 +10,7 @@ final class OlderLines {
     private static final String SYSTEM = "system";
     private static final String SYSTEMS = "systems";
     private static final String EARLIER_RUNS = "earlier_runs";
+    private static final String HARNESS_FAILURES = "harness_failures";
 
     private static final String ALONE = "alone";
     private static final String TIMER = "timer";
@@ -48,6 +49,9 @@ final class OlderLines {
             older.path(SYSTEMS).forEach(OlderLines::system);
             if (type == RunHeader.class && !older.has(EARLIER_RUNS)) {
                 older.putArray(EARLIER_RUNS);
+            }
+            if (type == RunHeader.class && !older.has(HARNESS_FAILURES)) {
+                older.putArray(HARNESS_FAILURES);
             }
         }
         return header;

@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +29,15 @@ import java.util.TreeMap;
  * @param wall nanoseconds from origin to the end; 0 while running
  * @param insideTrials share of the wall time that was inside a trial of at least one cluster, 0 to 1
  * @param earlierRuns whose trials it has beside its own, the first one first
+ * @param harnessFailures in the order in which they occurred
  */
 public record RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
         String backendReason, Map<String, String> backendFacts,
         List<WorldRecord> worlds, List<SystemRecord> systems, List<PlannedCell> cells, Map<String, Long> objectives,
         Map<String, String> machine,
         Map<String, String> versions, String status, int exitCode, long wall, double insideTrials,
-        List<EarlierRun> earlierRuns) {
+        List<EarlierRun> earlierRuns,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HarnessFailure> harnessFailures) {
     /** The format that is written. */
     public static final int FORMAT = 6;
     /** The oldest format that is read. */
@@ -44,6 +47,17 @@ public record RunHeader(int format, String id, String startedAt, String command,
         backendFacts = Collections.unmodifiableSortedMap(new TreeMap<>(backendFacts));
         systems = List.copyOf(systems);
         earlierRuns = List.copyOf(earlierRuns);
+        harnessFailures = List.copyOf(harnessFailures);
+    }
+
+    /** Of a run without failures of the harness. */
+    public RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
+            String backendReason, Map<String, String> backendFacts, List<WorldRecord> worlds,
+            List<SystemRecord> systems, List<PlannedCell> cells, Map<String, Long> objectives,
+            Map<String, String> machine, Map<String, String> versions, String status, int exitCode, long wall,
+            double insideTrials, List<EarlierRun> earlierRuns) {
+        this(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds, systems, cells,
+                objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns, List.of());
     }
 
     /** Of a run that has no trials but its own. */

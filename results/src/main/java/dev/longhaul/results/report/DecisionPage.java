@@ -12,6 +12,7 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,13 +50,15 @@ final class DecisionPage {
                                 + Words.list(run.earlierRuns().stream().map(EarlierRun::id).toList()))
                 + (one && !Backends.installation(run) ? ", in " + worlds.get(0) : ""),
                 "class", "meta");
-        html.add("h1", title);
+        Optional<String> failure = HarnessNotes.title(run);
+        html.add("h1", failure.orElse(title));
+        HarnessNotes.details(run).forEach(note -> html.add("p", note, "class", "alert"));
         html.add("p", DecisionWords.limits(decision.goals()), "class", "meta").close("header");
         for (String world : worlds) {
             world(world, worlds.size() > 1);
         }
         settings();
-        return Page.of("Longhaul: " + (one ? "In " + worlds.get(0) + ": " + lower(title) : title),
+        return Page.of("Longhaul: " + failure.orElse(one ? "In " + worlds.get(0) + ": " + lower(title) : title),
                 DecisionWords.limits(decision.goals()), List.of(), html.toString());
     }
 

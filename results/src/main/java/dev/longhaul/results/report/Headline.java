@@ -18,12 +18,17 @@ final class Headline {
 
     /** "Use 150-300 ms in single-zone and three-az, 800-1200 ms in us-eu-ap"; of a single world also why not the others. */
     static String of(Facts facts) {
-        if (facts.analysis.trials().isEmpty()) {
-            return Busy.title(facts).orElse("No trial was recorded, so nothing was measured");
-        }
         long violations = facts.analysis.safety().violations().size();
+        Optional<String> failure = HarnessNotes.title(facts.header());
+        if (facts.analysis.trials().isEmpty()) {
+            return failure.or(() -> Busy.title(facts)).orElse("No trial was recorded, so nothing was measured");
+        }
         if (violations > 0) {
-            return "Unsafe: " + Words.count(violations, "violation", "violations") + " of safety";
+            return "Unsafe: " + Words.count(violations, "violation", "violations") + " of safety"
+                    + failure.map(cause -> ". " + cause).orElse("");
+        }
+        if (failure.isPresent()) {
+            return failure.get();
         }
         if (facts.products()) {
             DecisionTitle titles = new DecisionTitle(facts.header(), facts.decision());

@@ -46,6 +46,7 @@ final class HtmlReport {
             return ofService(html, facts, failed.get());
         }
         html.prose("p", status(facts), "class", interrupted(run) ? "alert" : "meta");
+        HarnessNotes.details(run).forEach(note -> html.add("p", note, "class", "alert"));
         Busy.seen(facts).ifPresent(busy -> html.prose("p", busy, "class", "alert"));
         html.raw("<!--contents-->").close("header");
         failed.ifPresent(test -> FailedTestSection.write(html, test, facts));

@@ -18,6 +18,7 @@ final class MarkdownReport {
         StringBuilder out = new StringBuilder();
         out.append("# Longhaul: ").append(Markdown.escape(Headline.of(facts))).append("\n\n");
         out.append(HtmlReport.status(facts).markdown()).append("\n\n");
+        HarnessNotes.details(facts.header()).forEach(note -> out.append(Markdown.escape(note)).append("\n\n"));
         Busy.seen(facts).ifPresent(busy -> out.append(busy.markdown()).append("\n\n"));
         for (WorldAnswer answer : WorldAnswer.all(facts)) {
             out.append("## ").append(Markdown.escape(answer.world())).append(": ")

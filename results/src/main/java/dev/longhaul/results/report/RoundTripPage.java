@@ -6,8 +6,8 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunDirectories;
-import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.RunFormatException;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SweepDirectory;
@@ -113,7 +113,8 @@ public final class RoundTripPage {
         List<String[]> contents = new ArrayList<>();
         Html html = new Html(pictures);
         html.open("header").add("p", "Longhaul, over the round trip between regions", "class", "meta")
-                .add("h1", header.title());
+                .add("h1", real.values().stream().flatMap(run -> HarnessNotes.title(run.run().header()).stream())
+                        .findFirst().orElse(header.title()));
         html.add("p", status(), "class", "meta");
         simulated.cells().stream().filter(cell -> !cell.violations().isEmpty()).forEach(cell -> html.add("p",
                 "Unsafe: " + cell.cell().label() + ": " + String.join("; ", cell.violations()), "class", "alert"));
