@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.engine.ClockOffset;
 import dev.longhaul.results.record.RunEvent;
 import java.util.function.Consumer;
 
@@ -33,6 +34,11 @@ public interface Watch {
 
         /** Passes on each line that it prints in this life, from the first, as soon as it is there; returns after the last. */
         void lines(Consumer<String> line) throws InterruptedException;
+
+        /** Measures the offset of the wall clock that stamps its log. */
+        default ClockOffset wallClock() {
+            return ClockOffset.local();
+        }
     }
 
     /** Who is told. All moments are {@link System#nanoTime()} of the harness. */

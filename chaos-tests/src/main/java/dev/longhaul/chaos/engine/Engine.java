@@ -2,6 +2,11 @@ package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Info;
+import com.github.dockerjava.api.model.Version;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -21,28 +26,25 @@ public final class Engine {
     static final String CLUSTER_LABEL = "dev.longhaul.cluster";
 
     private static final String RYUK = "TESTCONTAINERS_RYUK_DISABLED";
+    private static final String SOCKET = "/var/run/docker.sock";
     private static final int FOUND_WITHIN = 60;
 
     private final DockerClient client;
     private final Info info;
-    private final String host;
+    private final PublishedPorts ports;
     private final boolean elsewhere;
+    private volatile String name;
 
-    private Engine(DockerClient client, Info info, String host, boolean elsewhere) {
+    private Engine(DockerClient client, Info info, PublishedPorts ports, boolean elsewhere) {
         this.client = client;
         this.info = info;
-        this.host = host;
+        this.ports = ports;
         this.elsewhere = elsewhere;
     }
 
     /** The same one, taken for one on another kernel: nobody looks for the processes of its containers here. */
     public Engine asIfElsewhere() {
-        return new Engine(client, info, host, true);
-    }
-
-    /** Whether the processes of its containers cannot be here. */
-    boolean elsewhere() {
-        return elsewhere;
+        return new Engine(client, info, ports, true);
     }
 
     /**
@@ -51,7 +53,10 @@ public final class Engine {
      * @throws EngineException if none answers
      */
     public static Engine find() {
-        return find(DockerClientFactory.instance()::client);
+        return find(() -> {
+            PublishedPorts.find();
+            return DockerClientFactory.instance().client();
+        });
     }
 
     /** By this connection; see {@link #find()}. */
@@ -69,11 +74,12 @@ public final class Engine {
         try {
             return search.submit(() -> connect(connection.call())).get(FOUND_WITHIN, TimeUnit.SECONDS);
         } catch (ExecutionException silent) {
-            throw new EngineException("no container engine answers (" + reason(silent.getCause())
-                    + "); start Docker, or point DOCKER_HOST at one", silent.getCause());
+            throw new EngineException(
+                    unreachable(System.getenv().getOrDefault("DOCKER_HOST", SOCKET), silent.getCause()),
+                    silent.getCause());
         } catch (TimeoutException slow) {
             throw new EngineException("the container engine was not ready within " + FOUND_WITHIN
-                    + " s; in a container, set TESTCONTAINERS_HOST_OVERRIDE to where published ports answer", slow);
+                    + " s; check that 'docker info' answers", slow);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new EngineException("interrupted while looking for an engine", interrupted);
@@ -83,7 +89,15 @@ public final class Engine {
     }
 
     private static Engine connect(DockerClient client) {
-        return new Engine(client, client.infoCmd().exec(), DockerClientFactory.instance().dockerHostIpAddress(), false);
+        return new Engine(client, client.infoCmd().exec(), PublishedPorts.find(), false);
+    }
+
+    static String unreachable(String dockerHost, Throwable failure) {
+        File socket = new File(dockerHost.replaceFirst("^unix://", ""));
+        return socket.exists() && !socket.canWrite()
+                ? "no permission for the engine's socket " + socket
+                        + ": join the group docker (sudo usermod -aG docker $USER), then log in again"
+                : "no container engine answers (" + reason(failure) + "); start Docker, or point DOCKER_HOST at one";
     }
 
     private static String reason(Throwable failure) {
@@ -97,9 +111,38 @@ public final class Engine {
 
     /** For people, for example {@code Docker 20.10.24}. */
     public String name() {
-        boolean podman = String.valueOf(info.getOperatingSystem()).contains("podman")
-                || String.valueOf(info.getServerVersion()).contains("podman");
-        return (podman ? "Podman " : "Docker ") + info.getServerVersion();
+        if (name == null) {
+            name = name(EngineException.translating("asking for the engine's version", client.versionCmd()::exec));
+        }
+        return name;
+    }
+
+    static String name(Version version) {
+        boolean podman = version.getComponents() != null
+                && version.getComponents().stream().anyMatch(part -> part.getName().startsWith("Podman"));
+        return (podman ? "Podman " : "Docker ") + version.getVersion();
+    }
+
+    /** Whether its containers run on the same kernel as the harness, and not in a VM or on another machine. */
+    public boolean onThisKernel() {
+        return !elsewhere && Host.isLinux() && System.getProperty("os.version").equals(info.getKernelVersion());
+    }
+
+    /**
+     * The {@code uid:gid} under which a container must run so that the harness may see and signal its processes. Empty
+     * if the harness is root, or if no user helps: the engine runs on another kernel or maps user ids.
+     */
+    Optional<String> harnessUser() {
+        String security = String.valueOf(info.getSecurityOptions());
+        if (!onThisKernel() || security.contains("rootless") || security.contains("userns")) {
+            return Optional.empty();
+        }
+        try {
+            Map<String, Object> owner = Files.readAttributes(Host.proc("self").orElseThrow(), "unix:uid,gid");
+            return Optional.of(owner.get("uid") + ":" + owner.get("gid")).filter(user -> !user.startsWith("0:"));
+        } catch (IOException noProc) {
+            return Optional.empty();
+        }
     }
 
     /** The system it runs on, for example {@code Debian GNU/Linux 12 (bookworm), kernel 6.1.0}. */
@@ -109,11 +152,11 @@ public final class Engine {
 
     /** Where published ports answer. */
     public String host() {
-        return host;
+        return ports.host();
     }
 
     /** The address that ports are published on: loopback, unless the engine is elsewhere and loopback would be out of reach. */
     String publishedOn() {
-        return host.equals("localhost") || host.startsWith("127.") ? "127.0.0.1" : "0.0.0.0";
+        return ports.binding();
     }
 }

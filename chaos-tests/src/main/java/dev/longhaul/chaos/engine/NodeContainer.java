@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,6 +30,7 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 public record NodeContainer(DockerClient client, String id, OptionalLong hostPid, Optional<Supervisor> supervisor) {
     private static final int LINES_SHOWN = 12;
+    private static final int CLOCK_READINGS = 3;
     private static final Duration MARKED_WITHIN = Duration.ofSeconds(1);
     private static final Duration EXIT_WITHIN = Duration.ofSeconds(20);
 
@@ -147,6 +149,12 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
             throw new EngineException("the engine says that container " + id.substring(0, 12) + " runs "
                     + EXIT_WITHIN.toSeconds() + " s after its end", lives);
         }
+    }
+
+    /** Measures the offset of the engine's wall clock, which the container uses. */
+    public ClockOffset clockByEngine() {
+        return EngineException.translating("reading the engine's clock", () -> ClockOffset.measure(CLOCK_READINGS,
+                () -> ClockOffset.nanos(OffsetDateTime.parse(client.infoCmd().exec().getSystemTime()).toInstant())));
     }
 
     /** Has the engine send SIGKILL; done when the engine says so, which may be long after the death. */

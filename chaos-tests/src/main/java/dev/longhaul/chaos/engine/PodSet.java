@@ -1,11 +1,9 @@
 package dev.longhaul.chaos.engine;
 
-import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.ContainerNetwork.Ipam;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Ports.Binding;
@@ -24,7 +22,6 @@ import java.util.stream.IntStream;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.images.RemoteDockerImage;
-import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
 
@@ -46,7 +43,6 @@ public final class PodSet implements AutoCloseable {
     /** Nodes that could be told apart by their port numbers. */
     private static final int MOST_NODES = 100;
     private static final int FIRST_CLIENT = 9000;
-    private static final String MOST_LOG = "512m";
 
     private final Engine engine;
     private final Images images;
@@ -58,6 +54,7 @@ public final class PodSet implements AutoCloseable {
     private final List<GenericContainer<?>> pods = new ArrayList<>();
     private final Map<Integer, GenericContainer<?>> nodes = new ConcurrentHashMap<>();
     private final Map<Integer, NodeContainer> lives = new ConcurrentHashMap<>();
+    private final Map<Integer, PodHelper> helpers = new ConcurrentHashMap<>();
     /** Nodes whose spare process may still be told to stand still: it must not be the node by then. */
     private final Set<Integer> watched = ConcurrentHashMap.newKeySet();
     private GenericContainer<?> gateway;
@@ -99,8 +96,8 @@ public final class PodSet implements AutoCloseable {
             if (shape.direct()) {
                 wire();
             }
-            processesSeen = !engine.elsewhere() && EngineException.translating("looking for a pod of " + name,
-                    () -> NodeContainer.seen(engine.client(), pods.get(0).getContainerId(), mark()).isPresent());
+            processesSeen = engine.onThisKernel() && EngineException.translating("looking for the gateway of " + name,
+                    () -> NodeContainer.seen(engine.client(), gateway.getContainerId(), mark()).isPresent());
             networksHere = processesSeen && networks.stream().allMatch(PodNetwork::isHere);
         } catch (EngineException failed) {
             gate.exceptionally(alsoFailed -> null).join();
@@ -151,6 +148,8 @@ public final class PodSet implements AutoCloseable {
             withEnv("LOG_LEVEL", "fatal");
             // with its small heap it would collect after every few connections
             withEnv("GOGC", "400");
+            // If the harness can see this process, it can also see a supervised node, which has the same user.
+            engine.harnessUser().ifPresent(user -> withCreateContainerCmdModifier(create -> create.withUser(user)));
         }
 
         @Override
@@ -172,13 +171,18 @@ public final class PodSet implements AutoCloseable {
                 : IntStream.range(0, size).filter(other -> other != node).mapToObj(PodSet::peerName).toList();
     }
 
+    /** The node's image has a shell for the helper. Without that image, a Toxiproxy that nobody dials holds the pod. */
     private GenericContainer<?> startPod(int node) {
-        // the smallest image at hand, listening to itself
-        GenericContainer<?> pod = new GenericContainer<>(present(images.toxiproxy().name()))
-                .withCommand("-host=127.0.0.1");
+        boolean hasShell = !images.node().supervisable().isEmpty();
+        GenericContainer<?> pod = hasShell
+                ? new GenericContainer<>(present(images.node().name())).withCreateContainerCmdModifier(PodHelper::runIn)
+                : new GenericContainer<>(present(images.toxiproxy().name())).withCommand("-host=127.0.0.1");
         described(pod, networks.get(node), networks.get(node).pod(), List.of(peerName(node), realName(node)),
                 shape.published().get(node).stream().map(port -> port == REST ? REST : port(port, node)).toList())
                 .start();
+        if (hasShell) {
+            PodHelper.attach(engine.client(), pod.getContainerId()).ifPresent(helper -> helpers.put(node, helper));
+        }
         return pod;
     }
 
@@ -186,7 +190,7 @@ public final class PodSet implements AutoCloseable {
      * An image that the engine has, as {@link Images} found it, under this very name: a prefix for images of a hub, which Testcontainers may be told,
      * is not for what was built here.
      */
-    private static RemoteDockerImage present(String image) {
+    static RemoteDockerImage present(String image) {
         return new RemoteDockerImage(DockerImageName.parse(image))
                 .withImageNameSubstitutor(ImageNameSubstitutor.noop());
     }
@@ -349,12 +353,25 @@ public final class PodSet implements AutoCloseable {
     }
 
     private NodeContainer first(int node, Launch launch, boolean supervised) {
-        GenericContainer<?> container = made(node, launch, supervised);
+        boolean helped = !supervised && helpers.containsKey(node) && !NodeDefinition.needsPid1(engine.client(), launch);
+        Launch actual = supervised
+                ? new Launch(launch.image(), Supervisor.entryPoint(launch.arguments()), images.node().supervisable(),
+                        launch.environment(), launch.files(), engine.harnessUser().orElse(""), launch.capabilities())
+                : launch;
+        GenericContainer<?> container = new NodeDefinition(engine.client(), actual, pods.get(node).getContainerId(),
+                helped).withLabels(labels()).withEnv(Engine.RUN, label).waitingFor(new NoWait());
         nodes.put(node, container);
         container.start();
-        return processesSeen
+        return processesSeen && !helped
                 ? NodeContainer.of(engine.client(), container.getContainerId(), mark(), supervised)
                 : NodeContainer.elsewhere(engine.client(), container.getContainerId());
+    }
+
+    /** The helper that can signal the node's current container; empty if that container has its own PID namespace. */
+    public Optional<PodHelper> helper(int node) {
+        return nodes.get(node) instanceof NodeDefinition container && container.sharesPids()
+                ? Optional.of(helpers.get(node))
+                : Optional.empty();
     }
 
     private String mark() {
@@ -373,40 +390,6 @@ public final class PodSet implements AutoCloseable {
     /** Whether the processes of its containers are on this kernel, and the harness may signal them. */
     public boolean processesSeen() {
         return processesSeen;
-    }
-
-    private GenericContainer<?> made(int node, Launch launch, boolean supervised) {
-        List<String> command = supervised ? images.node().supervisable() : launch.arguments();
-        List<String> entryPoint = supervised ? Supervisor.entryPoint(launch.arguments()) : launch.program();
-        GenericContainer<?> container = new Node(launch.image())
-                .withLabels(labels()).withEnv(launch.environment()).withEnv(Engine.RUN, label).waitingFor(new NoWait())
-                .withNetworkMode("container:" + pods.get(node).getContainerId())
-                .withCommand(command.toArray(String[]::new));
-        launch.files().forEach((path, text) -> container.withCopyToContainer(Transferable.of(text), path));
-        return container.withCreateContainerCmdModifier(create -> {
-            // one that prints without end must not fill the engine's disk
-            create.getHostConfig().withLogConfig(
-                    new LogConfig(LogConfig.LoggingType.JSON_FILE, Map.of("max-size", MOST_LOG)));
-            if (!entryPoint.isEmpty()) {
-                create.withEntrypoint(entryPoint);
-            }
-            if (!launch.user().isEmpty()) {
-                create.withUser(launch.user());
-            }
-            create.getHostConfig()
-                    .withCapAdd(launch.capabilities().stream().map(Capability::valueOf).toArray(Capability[]::new));
-        });
-    }
-
-    private final class Node extends GenericContainer<Node> {
-        Node(String image) {
-            super(present(image));
-        }
-
-        @Override
-        protected void containerIsCreated(String id) {
-            DataDirectory.prepare(engine.client(), id);
-        }
     }
 
     /** The present or latest life of a node. */

@@ -2,12 +2,14 @@ package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Watch;
+import dev.longhaul.chaos.engine.ClockOffset;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /** Follows one life of a node: its log on the life's own thread, and, for what no log says, polls on another. */
 final class DescribedWatch implements Watch {
@@ -23,7 +25,8 @@ final class DescribedWatch implements Watch {
     private final DescribedDeployment cluster;
     private final int node;
     private final CountDownLatch steady = new CountDownLatch(1);
-    private volatile WallTime clock = WallTime.now();
+    private volatile Supplier<ClockOffset> wallClock = ClockOffset::local;
+    private volatile ClockOffset clock;
     /** The coarsest stamp of its log, ns. */
     private volatile long stamps;
     private volatile Optional<NodeStory> story = Optional.empty();
@@ -38,6 +41,7 @@ final class DescribedWatch implements Watch {
     public long follow(Running process, Told told) throws InterruptedException {
         NodeStory life = new NodeStory(node, cluster.leaderships(), told);
         story = Optional.of(life);
+        wallClock = process::wallClock;
         Thread asking = new Thread(() -> ask(process, told, life), "longhaul-polls-" + ClusterNames.node(node));
         asking.setDaemon(true);
         asking.start();
@@ -73,7 +77,7 @@ final class DescribedWatch implements Watch {
     /** What is learnt is no more exact than the stamps of its log, and the gap between polls where they are needed. */
     @Override
     public void compareClocks(Told told) {
-        clock = WallTime.now();
+        clock = wallClock.get();
         long gap = cluster.system().roles().polls().stream().mapToLong(Poll::every).max().orElse(0);
         told.clock(clock.offset(), clock.error() + Math.max(gap, stamps));
     }
@@ -93,7 +97,7 @@ final class DescribedWatch implements Watch {
             stamps = sign.error();
             compareClocks(told);
         }
-        story.logged(sign, clock.here(sign.at()));
+        story.logged(sign, sign.at() + clock.offset());
         if (sign.steady()) {
             steady.countDown();
         }

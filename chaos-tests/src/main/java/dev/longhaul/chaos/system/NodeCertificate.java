@@ -74,7 +74,9 @@ record NodeCertificate(String certificate, String key, SSLContext trust) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
         command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=longhaul",
-                "-validity", "30", "-alias", ALIAS, "-keystore", file.toString(), "-storetype", "PKCS12",
+                // the clock of an engine in a VM can be behind this machine's
+                "-startdate", "-1d", "-validity", "31",
+                "-alias", ALIAS, "-keystore", file.toString(), "-storetype", "PKCS12",
                 "-storepass:env", "LONGHAUL_PASSWORD", "-ext",
                 "san=" + hosts.stream().map(NodeCertificate::named).collect(Collectors.joining(","))));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import dev.longhaul.chaos.cluster.place.ContainerClusterPlace;
@@ -116,6 +117,7 @@ class ContainerClusterIT extends ClusterContract {
     @Test
     void aDeathByTheEngineIsBoundedByEvidenceOnBothSides() throws Exception {
         try (PodSet other = lonely("evidence")) {
+            assumeTrue(other.processesSeen(), "the supervisor needs an engine on this kernel");
             NodeContainer seen = other.start(0, launch());
             awaitAnswer(other);
             NodeProcess exact = new HostKilledProcess(seen);
@@ -138,6 +140,7 @@ class ContainerClusterIT extends ClusterContract {
 
     @Test
     void aKilledNodeLeavesItsContainerWhichNeedsNoEngineToStartItAgain() {
+        assumeTrue(pods().processesSeen(), "the supervisor needs an engine on this kernel");
         int leader = awaitLeader();
         NodeContainer before = pods().life(leader);
         ContainerState started = state(before.id());
@@ -182,7 +185,9 @@ class ContainerClusterIT extends ClusterContract {
         try (PodSet other = lonely("plain", new Images(plain, ours.toxiproxy()))) {
             NodeContainer node = other.start(0, launch());
             awaitAnswer(other);
-            NodeProcess body = new HostKilledProcess(node);
+            NodeProcess body = node.hostPid().isPresent()
+                    ? new HostKilledProcess(node)
+                    : new EngineKilledProcess(node, Lonely.rest(other));
             body.kill();
             body.awaitDeath();
             assertEquals("status 137", body.end());

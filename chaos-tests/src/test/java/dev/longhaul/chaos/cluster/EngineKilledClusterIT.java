@@ -14,6 +14,7 @@ import dev.longhaul.chaos.cluster.place.RunPlace;
 import dev.longhaul.chaos.cluster.real.ClusterLinks;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
+import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
@@ -45,8 +46,11 @@ class EngineKilledClusterIT extends ClusterContract {
     @Override
     Backend backend() {
         BackendChoice.Containers here = Containers.choice().containers().orElseThrow();
+        // an image that is not known to have a shell leaves the pods without a helper
+        Images plain = new Images(new Images.Image(here.images().node().name(), here.images().node().id(), List.of()),
+                here.images().toxiproxy());
         return new RealBackend(new BackendChoice(
-                Optional.of(new BackendChoice.Containers(here.engine().asIfElsewhere(), here.images(),
+                Optional.of(new BackendChoice.Containers(here.engine().asIfElsewhere(), plain,
                         here.between())),
                 "a test"));
     }
@@ -68,7 +72,7 @@ class EngineKilledClusterIT extends ClusterContract {
         for (int node = 0; node < 3; node++) {
             assertFalse(body(node).killsAtOnce());
         }
-        assertEquals("by the engine, for the processes are not on this kernel",
+        assertEquals("by the engine, because the node's processes run on another kernel",
                 cluster().backend().facts().get("how_nodes_are_killed"));
     }
 

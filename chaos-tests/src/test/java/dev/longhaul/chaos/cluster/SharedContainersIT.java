@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.longhaul.chaos.cluster.place.ContainerClusterPlace;
 import dev.longhaul.chaos.cluster.real.RealCluster;
@@ -30,6 +31,8 @@ class SharedContainersIT {
             List<String> containers;
             OptionalLong process;
             try (RealCluster first = open(backend, "three-az")) {
+                assumeTrue(((ContainerClusterPlace) first.place()).pods().processesSeen(),
+                        "the supervisor needs an engine on this kernel");
                 containers = containers(first);
                 assertEquals(200, ask(first, "PUT"));
                 // sooner than spare processes are made: each is taken the moment it is ready

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Watch;
+import dev.longhaul.chaos.engine.ClockOffset;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
@@ -60,7 +61,12 @@ class DescribedWatchTest {
     }
 
     /** A process that prints this, and then lives until it is interrupted or has {@code ended}. */
-    private record Printing(Consumer<Consumer<String>> lines, CountDownLatch ended) implements Watch.Running {
+    private record Printing(Consumer<Consumer<String>> lines, CountDownLatch ended,
+            ClockOffset wallClock) implements Watch.Running {
+        Printing(Consumer<Consumer<String>> lines, CountDownLatch ended) {
+            this(lines, ended, ClockOffset.local());
+        }
+
         @Override
         public boolean alive() {
             return ended.getCount() > 0;
@@ -113,6 +119,22 @@ class DescribedWatchTest {
             List.of(lines).forEach(out);
             ended.countDown();
         }, ended), told);
+    }
+
+    @Test
+    void stampsOfAVmAreCorrectedByItsClockOffsetAndIncludeTheErrorOfThat() throws InterruptedException {
+        Instant stamp = Instant.now().plusSeconds(3).with(java.time.temporal.ChronoField.NANO_OF_SECOND, 1_000);
+        long happened = System.nanoTime();
+        long offset = happened - stamp.getEpochSecond() * 1000 * MILLI - stamp.getNano();
+        CountDownLatch ended = new CountDownLatch(1);
+
+        cluster("").watch(0).follow(new Printing(out -> {
+            out.accept(stamp + " leads in 3");
+            ended.countDown();
+        }, ended, new ClockOffset(offset - 5 * MILLI, offset + 5 * MILLI)), told);
+
+        assertEquals(happened, events.get(0).t());
+        assertEquals(5 * MILLI + 1_000, errors.get(errors.size() - 1));
     }
 
     @Test

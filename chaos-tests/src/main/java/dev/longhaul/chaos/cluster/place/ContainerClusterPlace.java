@@ -61,7 +61,8 @@ public final class ContainerClusterPlace implements ClusterPlace {
             Awaitility.await().atMost(ANSWER_WITHIN).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10))
                     .ignoreExceptions().until(() -> linkServer().version() != null);
         } catch (ConditionTimeoutException silent) {
-            throw new ClusterFailure("Toxiproxy does not answer at " + control(), silent);
+            throw new ClusterFailure("the proxy does not answer at " + control() + "; if the engine publishes ports on"
+                    + " another address, set TESTCONTAINERS_HOST_OVERRIDE to it", silent);
         }
     }
 
@@ -165,9 +166,12 @@ public final class ContainerClusterPlace implements ClusterPlace {
     }
 
     private NodeProcess process(int node, NodeContainer life) {
-        return life.hostPid().isPresent()
-                ? new HostKilledProcess(life)
-                : new EngineKilledProcess(life, clientPort(node));
+        NodeProcess process = pods.helper(node).<NodeProcess>map(helper -> new HelperKilledProcess(life, helper))
+                .orElseGet(() -> life.hostPid().isPresent()
+                        ? new HostKilledProcess(life)
+                        : new EngineKilledProcess(life, clientPort(node)));
+        run.started(process, life.supervisor().isPresent());
+        return process;
     }
 
     @Override

@@ -16,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -31,7 +33,8 @@ public final class ContainerRunPlace implements RunPlace {
     private final List<PodSet> idle = new ArrayList<>();
     private final AtomicInteger making = new AtomicInteger();
     private final Map<PodSet, Overhead> overheads = new LinkedHashMap<>();
-    private volatile Seen seen = Seen.OPEN;
+    private final Set<String> killMethods = new ConcurrentSkipListSet<>();
+    private volatile boolean supervised;
     private volatile boolean spares;
 
     /** @param label all that is made carries it */
@@ -54,15 +57,11 @@ public final class ContainerRunPlace implements RunPlace {
         facts.put("node_image", containers.images().node().text());
         boolean real = containers.betweenOwn().equals(containers.images().toxiproxy());
         facts.put(real ? "toxiproxy_image" : "links_image", containers.betweenOwn().text());
-        boolean supervised = seen != Seen.NOT && !containers.images().node().supervisable().isEmpty();
         facts.put("how_nodes_start", "a container each, alone in its network with the gateway"
                 + (supervised ? ", under a shell that starts them again there" : ""));
-        String signal = "kill(2)" + (supervised ? ", and the container stays" : "");
-        facts.put("how_nodes_are_killed", switch (seen) {
-            case OPEN -> signal + ", where the process is on this kernel, else by the engine";
-            case YES -> signal;
-            case NOT -> "by the engine, for the processes are not on this kernel";
-        });
+        if (!killMethods.isEmpty()) {
+            facts.put("how_nodes_are_killed", String.join("; ", killMethods));
+        }
         overheads().ifPresent(text -> facts.put(RunPlace.OVERHEAD, text));
         return facts;
     }
@@ -108,11 +107,20 @@ public final class ContainerRunPlace implements RunPlace {
                 : Images.anyOf(containers.engine(), names, cure);
     }
 
-    /** Whether the nodes' processes are visible here: open until there is a container. */
-    private enum Seen {
-        OPEN,
-        YES,
-        NOT
+    /** Records how a node can be killed, for the description of the setup. */
+    void started(NodeProcess process, boolean underSupervisor) {
+        if (underSupervisor) {
+            supervised = true;
+        }
+        if (process instanceof HelperKilledProcess) {
+            killMethods.add("kill(2), sent and timestamped by a helper in the node's PID namespace");
+        } else if (process.killsAtOnce()) {
+            killMethods.add("kill(2)" + (underSupervisor ? ", and the container stays" : ""));
+        } else {
+            killMethods.add("by the engine, because " + (containers.engine().onThisKernel()
+                    ? "this user may not signal the node's processes"
+                    : "the node's processes run on another kernel"));
+        }
     }
 
     @Override
@@ -157,7 +165,6 @@ public final class ContainerRunPlace implements RunPlace {
         try {
             PodSet pods = new PodSet(containers.engine(), containers.images(), label, cluster, shape);
             pods.open();
-            seen = pods.processesSeen() ? Seen.YES : Seen.NOT;
             return pods;
         } finally {
             making.decrementAndGet();

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cluster.place;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.engine.ClockOffset;
 import dev.longhaul.chaos.engine.NodeContainer;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -69,6 +70,11 @@ public final class EngineKilledProcess implements NodeProcess {
     @Override
     public void lines(Consumer<String> told) throws InterruptedException {
         container.lines(told);
+    }
+
+    @Override
+    public ClockOffset wallClock() {
+        return ClusterFailure.ofEngine(container::clockByEngine);
     }
 
     @Override

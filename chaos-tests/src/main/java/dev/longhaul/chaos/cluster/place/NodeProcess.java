@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cluster.place;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.engine.ClockOffset;
 import java.util.function.Consumer;
 
 /** The process of one life of a node, wherever it runs. Moments are {@link System#nanoTime} of the harness. */
@@ -16,6 +17,11 @@ public interface NodeProcess {
 
     /** Passes on each line that it prints, from the first; returns after the last. */
     void lines(Consumer<String> told) throws InterruptedException;
+
+    /** Measures the offset of the wall clock that stamps its log. */
+    default ClockOffset wallClock() {
+        return ClockOffset.local();
+    }
 
     /** What its end was, for example {@code status 137}; only after its end. */
     String end();

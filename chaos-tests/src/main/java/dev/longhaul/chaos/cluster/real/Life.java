@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cluster.real;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.engine.ClockOffset;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -90,6 +91,11 @@ public final class Life implements Watch.Running, Watch.Told {
     @Override
     public void lines(Consumer<String> line) throws InterruptedException {
         body.lines(line);
+    }
+
+    @Override
+    public ClockOffset wallClock() {
+        return body.wallClock();
     }
 
     /** Waits until it answers or has ended; whether it answers. */

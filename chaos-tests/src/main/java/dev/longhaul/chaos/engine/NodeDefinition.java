@@ -1,0 +1,65 @@
+package dev.longhaul.chaos.engine;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.LogConfig;
+import java.util.List;
+import java.util.Map;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.images.builder.Transferable;
+
+/** The container that runs one {@link Launch} in the network namespace of a pod. */
+final class NodeDefinition extends GenericContainer<NodeDefinition> {
+    /** A node that logs without end must not fill the engine's disk. */
+    private static final LogConfig LOG = new LogConfig(LogConfig.LoggingType.JSON_FILE, Map.of("max-size", "512m"));
+
+    private final DockerClient client;
+    private final Launch launch;
+    private final boolean sharesPids;
+
+    /** @param sharesPids whether the container also joins the pod's PID namespace, where a {@link PodHelper} runs */
+    NodeDefinition(DockerClient client, Launch launch, String pod, boolean sharesPids) {
+        super(PodSet.present(launch.image()));
+        this.client = client;
+        this.launch = launch;
+        this.sharesPids = sharesPids;
+        withEnv(launch.environment()).withNetworkMode("container:" + pod)
+                .withCommand(launch.arguments().toArray(String[]::new))
+                .withCreateContainerCmdModifier(this::configure);
+        if (sharesPids) {
+            withCreateContainerCmdModifier(create -> create.getHostConfig().withPidMode("container:" + pod));
+        }
+        launch.files().forEach((path, text) -> withCopyToContainer(Transferable.of(text), path));
+    }
+
+    /** Whether the launch starts an init system, such as s6 or systemd, which refuses to run unless it is process 1. */
+    static boolean needsPid1(DockerClient client, Launch launch) {
+        List<String> program = launch.program();
+        if (program.isEmpty()) {
+            String[] entryPoint = client.inspectImageCmd(launch.image()).exec().getConfig().getEntrypoint();
+            program = entryPoint == null ? launch.arguments() : List.of(entryPoint);
+        }
+        return !program.isEmpty() && program.get(0).matches("(.*/)?(init|systemd)");
+    }
+
+    boolean sharesPids() {
+        return sharesPids;
+    }
+
+    private void configure(CreateContainerCmd create) {
+        create.getHostConfig().withLogConfig(LOG)
+                .withCapAdd(launch.capabilities().stream().map(Capability::valueOf).toArray(Capability[]::new));
+        if (!launch.program().isEmpty()) {
+            create.withEntrypoint(launch.program());
+        }
+        if (!launch.user().isEmpty()) {
+            create.withUser(launch.user());
+        }
+    }
+
+    @Override
+    protected void containerIsCreated(String id) {
+        DataDirectory.prepare(client, id);
+    }
+}

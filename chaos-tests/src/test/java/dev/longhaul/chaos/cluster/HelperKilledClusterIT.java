@@ -1,0 +1,35 @@
+package dev.longhaul.chaos.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.cluster.place.BackendChoice;
+import dev.longhaul.chaos.cluster.real.RealBackend;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Built-in nodes on an engine in a VM, as on macOS: the helpers in their pods send all signals. */
+@Tag("long")
+class HelperKilledClusterIT extends ClusterContract {
+    @Override
+    Backend backend() {
+        BackendChoice.Containers here = Containers.choice().containers().orElseThrow();
+        return new RealBackend(new BackendChoice(
+                Optional.of(new BackendChoice.Containers(here.engine().asIfElsewhere(), here.images(), here.between())),
+                "a test"));
+    }
+
+    @AfterAll
+    void closeBackend() {
+        if (cluster() != null) {
+            cluster().backend().close();
+        }
+    }
+
+    @Test
+    void theSetupNamesTheHelper() {
+        assertThat(cluster().backend().facts()).containsEntry("how_nodes_are_killed",
+                "kill(2), sent and timestamped by a helper in the node's PID namespace");
+    }
+}
