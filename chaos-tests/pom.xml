@@ -160,6 +160,20 @@
         </includes>
       </resource>
       <resource>
+        <!-- the products that have a client program, with its source -->
+        <directory>clients</directory>
+        <targetPath>dev/longhaul/chaos/system/clients</targetPath>
+        <includes>
+          <include>*.yaml</include>
+          <include>*Client.java</include>
+        </includes>
+        <excludes>
+          <!-- examples to copy -->
+          <exclude>node-*</exclude>
+          <exclude>NodeClient.java</exclude>
+        </excludes>
+      </resource>
+      <resource>
         <!-- the options, for the same reason -->
         <directory>options</directory>
         <targetPath>dev/longhaul/chaos/system/options</targetPath>
@@ -229,6 +243,8 @@
           <environmentVariables>
             <!-- whatever is left of a run its janitor removes -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+            <!-- A run fetches client libraries with the Maven that started it, which may not be in PATH. -->
+            <MAVEN_HOME>${maven.home}</MAVEN_HOME>
           </environmentVariables>
           <failIfNoSpecifiedTests>true</failIfNoSpecifiedTests>
         </configuration>

@@ -1,5 +1,4 @@
-# Cassandra and its lightweight transactions, asked by its own driver: nobody leads. Every key is explained in ../SYSTEMS.md. First fetch the driver:
-#   mvn -f chaos-tests/clients/cassandra/pom.xml dependency:copy-dependencies -DoutputDirectory="$PWD/chaos-tests/clients/lib/cassandra"
+# Cassandra and its lightweight transactions, asked by its own driver: nobody leads. Every key is explained in ../SYSTEMS.md.
 title: Cassandra, lightweight transactions on Paxos
 version: 5.0.9
 licence: Apache-2.0
@@ -77,7 +76,9 @@ roles: none
 # All of a row's writes are conditional ones: plain ones beside them would break their order. Reads are at the level SERIAL, so that a write need not wait
 # until others have it in their tables: it is committed at LOCAL_ONE, as the driver has it. Cassandra compares values and counts no versions.
 clients:
-  program: {command: [java, -cp, "lib/cassandra/*", CassandraClient.java]}
+  program: {command: [java, CassandraClient.java]}
+  libraries: ["org.apache.cassandra:java-driver-core:4.19.4"]
+  vendored: lib/cassandra
   stay: 10 s
   # Transactions on one row wait for each other, over distance longer than clients leave between them where these share 4 keys.
   keys: many

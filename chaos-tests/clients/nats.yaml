@@ -1,5 +1,4 @@
-# NATS with one key-value bucket, asked by its own client library. Every key is explained in ../SYSTEMS.md. First fetch the library:
-#   mvn -f chaos-tests/clients/nats/pom.xml dependency:copy-dependencies -DoutputDirectory="$PWD/chaos-tests/clients/lib/nats"
+# NATS with one key-value bucket, asked by its own client library. Every key is explained in ../SYSTEMS.md.
 title: NATS, messages and key-value buckets on Raft
 version: 2.15.3
 licence: Apache-2.0
@@ -50,7 +49,9 @@ roles:
 # An application asks the server that it is connected to, which passes writes on to the leader. A read is answered by any server that has the bucket, and
 # may be older than what the same client has just written.
 clients:
-  program: {command: [java, -cp, "lib/nats/*", NatsClient.java]}
+  program: {command: [java, NatsClient.java]}
+  libraries: ["io.nats:jnats:2.21.1", "com.fasterxml.jackson.core:jackson-databind:2.15.2"]
+  vendored: lib/nats
   stay: 10 s
   operations:
     status: {ask: PROGRAM status}

@@ -1,6 +1,4 @@
-# ZooKeeper as its sample configuration has it, asked by its own client library. Every key is explained in ../SYSTEMS.md. First fetch the library:
-#   mvn -f chaos-tests/images/zookeeper/pom.xml dependency:copy-dependencies -DincludeScope=runtime -DexcludeGroupIds=ch.qos.logback \
-#     -DoutputDirectory="$PWD/chaos-tests/clients/lib"
+# ZooKeeper as its sample configuration has it, asked by its own client library. Every key is explained in ../SYSTEMS.md.
 title: ZooKeeper, a coordination service on Zab
 version: 3.9.5
 licence: Apache-2.0
@@ -62,7 +60,9 @@ roles:
 
 # An application asks the node that it is connected to, which passes writes on. Reads are its own state.
 clients:
-  program: {command: [java, -cp, "lib/*", ZooKeeperClient.java]}
+  program: {command: [java, ZooKeeperClient.java]}
+  libraries: ["org.apache.zookeeper:zookeeper:3.9.5", "com.fasterxml.jackson.core:jackson-databind:2.15.2"]
+  vendored: lib
   stay: 10 s
   operations:
     status: {ask: PROGRAM status}

@@ -1,5 +1,4 @@
 # MariaDB 10.11 with Galera as Debian ships it, and clients that write at any node: nobody leads. Every key is explained in ../SYSTEMS.md.
-# Clients need MariaDB's JDBC driver, org.mariadb.jdbc:mariadb-java-client, in the variable CLASSPATH.
 title: MariaDB with Galera, written at every node
 version: "10.11"
 licence: GPL-2.0
@@ -68,6 +67,7 @@ roles: none
 
 clients:
   connect: jdbc:mariadb://${address}/kv?user=bench&password=${secret.password}&connectTimeout=2000
+  libraries: ["org.mariadb.jdbc:mariadb-java-client:3.5.3"]
   stay: 10 s
   # A write holds its row for a round trip: over distance 4 rows take fewer writes than clients ask for, and all would time out in the queue.
   keys: many

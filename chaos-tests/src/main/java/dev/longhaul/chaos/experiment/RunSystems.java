@@ -72,6 +72,7 @@ public final class RunSystems {
 
     private void described(DescribedSystem system, List<Timeouts> chosen) {
         SystemDescriptor of = system.descriptor();
+        of.prepare().ifPresent(lacking -> missing.put(of.name(), of.name() + " " + lacking));
         List<Image> images = of.processes().stream().flatMap(kind -> image(of, kind).stream()).toList();
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         records.add(new SystemRecord(of.name(), of.title(), of.version(), of.licence(),
@@ -91,6 +92,8 @@ public final class RunSystems {
     /** Whatever image it may have is not known. */
     private void installed(DescribedSystem system) {
         SystemDescriptor of = system.descriptor();
+        // The download must not count against the run's time; starting the cluster reports a failure.
+        of.prepare();
         others.put(of.name(), system);
         records.add(new SystemRecord(of.name(), of.title(), of.version(), of.licence(), "", backend.links(false),
                 system.usual().orElseThrow(), of.roles().alone(), of.timing().orElseThrow().timer(), Map.of(),

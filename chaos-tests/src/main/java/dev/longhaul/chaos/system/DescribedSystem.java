@@ -131,7 +131,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
      */
     DescribedDeployment deploy(Ground ground, NodeOptions options, Streams random, Map<String, String> secrets,
             Optional<SSLContext> trust) {
-        descriptor.missing().ifPresent(missing -> {
+        descriptor.prepare().ifPresent(missing -> {
             throw new SystemFailure(name() + " " + missing);
         });
         Optional<Timeouts> chosen = Optional.of(options.timeouts())

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.system;
 
-import com.github.dockerjava.api.model.Capability;
+import dev.longhaul.chaos.engine.Capabilities;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.text.Nearest;
 import java.util.List;
@@ -16,8 +16,6 @@ final class Privileges {
     private static final String ACCOUNT = "\\w[\\w.-]{0,31}";
     private static final Pattern USER_AND_GROUP = Pattern.compile(ACCOUNT + "(:" + ACCOUNT + ")?");
     private static final int MOST_CAPABILITIES = 50;
-    private static final List<String> KNOWN = Stream.of(Capability.values()).filter(one -> one != Capability.ALL)
-            .map(Capability::name).toList();
 
     private Privileges() {
     }
@@ -42,9 +40,10 @@ final class Privileges {
 
     private static String capability(Fields process, String written) {
         String name = written.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", "");
-        if (!KNOWN.contains(name)) {
+        if (!Capabilities.NAMES.contains(name)) {
             throw process.errorAt(CAPABILITIES, written, "'" + written + "' is not a Linux capability"
-                    + Nearest.hint(name, KNOWN) + " (name each one as in capabilities(7), such as IPC_LOCK)");
+                    + Nearest.hint(name, Capabilities.NAMES)
+                    + " (name each one as in capabilities(7), such as IPC_LOCK)");
         }
         return name;
     }

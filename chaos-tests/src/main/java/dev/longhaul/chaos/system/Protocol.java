@@ -43,6 +43,11 @@ public interface Protocol {
         return Optional.empty();
     }
 
+    /** Whether the libraries of a system have to be fetched before it can be asked in this protocol. */
+    default boolean needsLibraries(SystemDescriptor system) {
+        return false;
+    }
+
     /**
      * The body of each request, where descriptors have no say in it: not in the headers either.
      *

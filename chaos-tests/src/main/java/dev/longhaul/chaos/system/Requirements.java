@@ -39,13 +39,12 @@ public record Requirements(Libraries libraries, Map<String, String> variables, b
         return secrets;
     }
 
-    /** The first thing that is not there, and what helps; empty if all is. */
+    /** The first secret that is not there, and what helps; empty if all is. */
     Optional<String> missing(Function<String, Optional<String>> environment) {
         Map<String, String> there = secrets(environment);
         return variables.entrySet().stream().filter(secret -> !there.containsKey(secret.getKey()))
                 .sorted(Map.Entry.comparingByKey())
                 .findFirst().map(secret -> "cannot run: the environment has no variable " + secret.getValue()
-                        + ", which is to have its secret '" + secret.getKey() + "'; export it")
-                .or(libraries::missing);
+                        + ", which is to have its secret '" + secret.getKey() + "'; export it");
     }
 }

@@ -109,7 +109,23 @@ public record SystemDescriptor(String name, String title, String version, String
     /** What this machine lacks to run and ask it, and what helps; empty if nothing. */
     public Optional<String> missing() {
         return requirements.missing(variable -> Optional.ofNullable(System.getenv(variable)))
+                .or(() -> neededLibraries().missing())
                 .or(() -> protocols().stream().flatMap(protocol -> protocol.missing(this).stream()).findFirst());
+    }
+
+    /** The Maven coordinates that a run on this machine still has to fetch. */
+    public List<String> toFetch() {
+        return neededLibraries().toFetch();
+    }
+
+    /** Fetches its libraries unless they are there. Returns what this machine still lacks; empty if nothing. */
+    public Optional<String> prepare() {
+        return missing().or(() -> neededLibraries().fetch(LibraryCache.USERS)).or(this::missing);
+    }
+
+    private Libraries neededLibraries() {
+        Libraries all = requirements.libraries();
+        return protocols().stream().anyMatch(protocol -> protocol.needsLibraries(this)) ? all : all.local();
     }
 
     /** The processes that stand in the nodes' place. */

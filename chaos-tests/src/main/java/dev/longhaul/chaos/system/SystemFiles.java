@@ -7,6 +7,7 @@ import dev.longhaul.text.UserPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Where descriptors are found: packed on the class path, in a checkout, or at a path of the reader's own. */
 public final class SystemFiles {
@@ -19,13 +20,15 @@ public final class SystemFiles {
             "openbao-snapshots", "openbao-standby-reads", "patroni", "patroni-strict", "patroni-synchronous",
             "postgres-standby",
             "vault"));
+    /** Products that are asked through a client program, which lies beside the descriptor. */
+    static final ProjectFiles WITH_CLIENTS = new ProjectFiles("clients", List.of("cassandra", "nats", "zookeeper"));
 
     private SystemFiles() {
     }
 
     /** Names of the descriptors that need no path. */
     public static List<String> names() {
-        return FILES.names();
+        return Stream.concat(FILES.names().stream(), WITH_CLIENTS.packed().stream()).distinct().toList();
     }
 
     /**
@@ -43,17 +46,25 @@ public final class SystemFiles {
             }
             return read(nameOrPath, ProjectFiles.stem(file), Yaml.read(file)).in(file.toAbsolutePath().getParent());
         }
-        Path checkout = Path.of(FILES.file(nameOrPath)).toAbsolutePath();
-        return FILES.document(nameOrPath).map(document -> read(FILES.file(nameOrPath), nameOrPath, document))
+        // A descriptor that a user has added to 'systems' keeps its name.
+        ProjectFiles files = FILES.names().contains(nameOrPath) ? FILES : packing(nameOrPath);
+        Path checkout = Path.of(files.file(nameOrPath)).toAbsolutePath();
+        return files.document(nameOrPath).map(document -> read(files.file(nameOrPath), nameOrPath, document))
                 .map(system -> Files.exists(checkout) ? system.in(checkout.getParent()) : system)
                 .orElseThrow(() -> new ProfileException("there is no system '" + nameOrPath + "'"
                         + Nearest.hint(nameOrPath, names()) + " (there are " + OWN + ", " + String.join(", ", names())
                         + ", and the path of a YAML file of your own)"));
     }
 
+    private static ProjectFiles packing(String name) {
+        return WITH_CLIENTS.packed().contains(name) ? WITH_CLIENTS : FILES;
+    }
+
     private static SystemDescriptor read(String file, String name, Yaml document) {
         return LikeDescriptor.is(document)
-                ? LikeDescriptor.read(file, name, document, FILES.packed(), FILES::packedText)
+                ? LikeDescriptor.read(file, name, document,
+                        Stream.concat(FILES.packed().stream(), WITH_CLIENTS.packed().stream()).toList(),
+                        other -> packing(other).packedText(other))
                 : SystemReader.read(file, name, document);
     }
 }

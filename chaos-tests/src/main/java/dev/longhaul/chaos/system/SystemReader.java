@@ -29,7 +29,7 @@ final class SystemReader {
             Stream.of("reads", "shipped", "answers", "like")).toList();
     private static final List<String> KINDS = Stream.of(Kind.values()).map(Kind::text).toList();
     private static final String[] CLIENTS = {"headers", "operations", "answers", "connect", "program", "libraries",
-            "tls", "stay", "keys"};
+            "vendored", "tls", "stay", "keys"};
     /** In {@code connect}: host and port of a node. */
     static final String ADDRESS = "address";
     private static final List<String> PLACES = List.of("first", "each", "any");
@@ -150,7 +150,7 @@ final class SystemReader {
         }
         return new Requirements(new Libraries(
                 clients.has("libraries") ? clients.texts("libraries", 1, MOST_WORDS) : List.of(), Optional.empty(),
-                spots.at("clients.libraries")), variables, tls);
+                spots.at("clients.libraries"), Forms.optional(clients, "vendored", clients::text)), variables, tls);
     }
 
     /** How a connection to a node is made, where its address does not say it. */

@@ -35,17 +35,17 @@ class LibrariesTest {
     void coordinatesAreOfAJarThatMavenHasFetched() {
         String version = org.postgresql.util.DriverInfo.DRIVER_VERSION;
         Libraries fetched = named(FETCHED + version);
+        LibraryCache withoutMaven = new LibraryCache(folder, Optional.empty(), line -> {});
 
-        assertEquals(Optional.empty(), fetched.missing());
-        assertTrue(Files.isRegularFile(Path.of(fetched.classPath())));
+        assertEquals(Optional.empty(), fetched.missing(withoutMaven));
+        assertEquals(Optional.empty(), fetched.fetch(withoutMaven));
+        assertTrue(Files.isRegularFile(Path.of(fetched.classPath("", withoutMaven))));
     }
 
     @Test
     void whatIsNotThereIsToldWithPlaceAndCure() {
-        assertEquals(
-                "cannot be asked: my.yaml:9:3: clients.libraries: Maven has not fetched org.example:driver:1.0; have it do"
-                        + " so: mvn dependency:get -Dtransitive=false -Dartifact=org.example:driver:1.0",
-                named("org.example:driver:1.0").missing().orElseThrow());
+        String snapshot = named("org.example:driver:1.0-SNAPSHOT").missing().orElseThrow();
+        assertTrue(snapshot.contains("my.yaml:9:3") && snapshot.contains("mvn install"), snapshot);
         String missing = named("drvier.jar").missing().orElseThrow();
         assertTrue(missing.contains("my.yaml:9:3") && missing.contains("drvier.jar")
                 && missing.contains("write the path of a jar"), missing);

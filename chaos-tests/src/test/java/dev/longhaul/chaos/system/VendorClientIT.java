@@ -17,15 +17,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The programs of {@code clients} that need a vendor's library say what became of an operation. Those whose library was not fetched are left out. */
+/** The programs of {@code clients} that need a vendor's library say what became of an operation. Maven fetches the libraries. */
+@Tag("long")
 @Timeout(120)
 class VendorClientIT {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -54,10 +57,11 @@ class VendorClientIT {
 
     /** Starts a descriptor's program, and tells it the nodes. */
     private Process client(String system, List<Integer> ports) throws IOException {
-        assumeTrue(Files.isDirectory(CLIENTS.resolve("lib").resolve(system)), "its library was not fetched");
-        Process client = start(
-                new ProcessBuilder(SystemFiles.load("clients/" + system + ".yaml").program().orElseThrow().command())
-                        .directory(CLIENTS.toFile()));
+        SystemDescriptor product = SystemFiles.load(system);
+        assertEquals(Optional.empty(), product.prepare());
+        ProcessBuilder builder = new ProcessBuilder(product.program().orElseThrow().command());
+        builder.environment().put("CLASSPATH", product.requirements().libraries().classPath());
+        Process client = start(builder.directory(CLIENTS.toFile()));
         requests = client.outputWriter(StandardCharsets.UTF_8);
         answers = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
         ObjectNode start = JSON.createObjectNode();
@@ -93,6 +97,21 @@ class VendorClientIT {
 
         requests.close();
         assertTrue(client.waitFor(2, TimeUnit.SECONDS), "it ends with its input");
+    }
+
+    @Test
+    void zooKeepersClientStartsWithTheFetchedLibrary() throws IOException {
+        client("zookeeper", List.of(Ports.take()));
+
+        assertEquals("done", ask("echo", JSON.createObjectNode()).path("is").asText());
+    }
+
+    @Test
+    void galerasDriverIsFetchedAndTakesItsAddress() {
+        SystemDescriptor galera = SystemFiles.load("galera");
+
+        assertEquals(Optional.empty(), galera.prepare());
+        assertEquals(List.of(), galera.toFetch());
     }
 
     /** Three real servers, of which two die. */

@@ -82,14 +82,21 @@ public final class Program implements Protocol {
     /** Before anything is started for it: a command that is not there would else be told after the start of all nodes. */
     @Override
     public Optional<String> missing(SystemDescriptor system) {
-        ClientProgram program = system.program().orElseThrow();
-        return find(program, Optional.ofNullable(System.getenv("PATH")).orElse("")).isPresent()
-                ? Optional.empty()
+        ClientProgram program = JavaSource.onOwnJdk(system.program().orElseThrow());
+        Optional<Path> found = find(program, Optional.ofNullable(System.getenv("PATH")).orElse(""));
+        return found.isPresent()
+                ? JavaSource.needsJdk(program, found.get(), JavaSource.hasCompiler())
+                        .map(problem -> "cannot be asked: " + program.place() + ": " + problem)
                 : Optional.of("cannot be asked: " + program.place() + ": there is no program '"
                         + program.command().get(0) + "' " + (program.command().get(0).contains("/")
                                 ? "seen from " + program.folder().orElse(Path.of("")).toAbsolutePath()
                                 : "in PATH")
                         + "; install it, or write its path");
+    }
+
+    @Override
+    public boolean needsLibraries(SystemDescriptor system) {
+        return true;
     }
 
     /** What the first word of its command names. */

@@ -10,6 +10,7 @@ import dev.longhaul.chaos.system.Contact;
 import dev.longhaul.chaos.system.Dialect;
 import dev.longhaul.chaos.system.DescriptorFailure;
 import dev.longhaul.chaos.system.HttpAnswer;
+import dev.longhaul.chaos.system.UserCache;
 import dev.longhaul.chaos.system.program.StandingProgram.Added;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
@@ -38,13 +39,15 @@ final class ProgramConnector implements Connector {
     private final Contact cluster;
     private final ClientProgram program;
     private final Map<String, String> lists;
+    private final String libraries;
     private final Map<Place, StandingProgram> programs = new HashMap<>();
     private RunNotes notes = new RunNotes();
 
     ProgramConnector(Contact cluster) {
         this.cluster = cluster;
         lists = cluster.lists().get();
-        program = cluster.system().program().orElseThrow().with(lists);
+        program = JavaSource.unpacked(cluster.system().program().orElseThrow().with(lists), UserCache.folder());
+        libraries = cluster.system().requirements().libraries().classPath();
     }
 
     @Override
@@ -89,7 +92,6 @@ final class ProgramConnector implements Connector {
         Map<String, String> values = new HashMap<>(lists);
         values.putAll(cluster.secrets().get());
         Map<String, String> variables = program.variables(values);
-        String libraries = cluster.system().requirements().libraries().classPath();
         if (!libraries.isEmpty()) {
             variables.putIfAbsent("CLASSPATH", libraries);
         }

@@ -49,8 +49,7 @@ final class Drivers {
     }
 
     static Drivers of(Libraries libraries) {
-        return FOUND.computeIfAbsent(libraries.classPath() + File.pathSeparator
-                + Optional.ofNullable(System.getenv("CLASSPATH")).orElse(""), Drivers::new);
+        return FOUND.computeIfAbsent(libraries.classPath(System.getenv().getOrDefault("CLASSPATH", "")), Drivers::new);
     }
 
     Connection connect(String url) throws SQLException {

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.system.sql;
 
 import dev.longhaul.chaos.system.Connector;
 import dev.longhaul.chaos.system.Contact;
+import dev.longhaul.chaos.system.Libraries;
 import dev.longhaul.chaos.system.Protocol;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import java.util.List;
@@ -31,7 +32,17 @@ public final class Sql implements Protocol {
 
     @Override
     public Optional<String> missing(SystemDescriptor system) {
-        return Drivers.of(system.requirements().libraries()).missing(system.connect().orElseThrow());
+        Libraries libraries = system.requirements().libraries();
+        return libraries.toFetch().isEmpty()
+                ? Drivers.of(libraries).missing(system.connect().orElseThrow())
+                : Optional.empty();
+    }
+
+    /** A driver that is built in, or in {@code CLASSPATH}, makes the download unnecessary. */
+    @Override
+    public boolean needsLibraries(SystemDescriptor system) {
+        return Drivers.of(new Libraries(List.of(), Optional.empty(), "")).missing(system.connect().orElseThrow())
+                .isPresent();
     }
 
     @Override
