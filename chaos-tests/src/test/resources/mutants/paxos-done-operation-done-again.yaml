@@ -1,4 +1,4 @@
 paxos: done-operation-done-again
 invariant: linearizable
 seed: 1000000000000060
-events: 1774
+events: 1765

@@ -1,4 +1,4 @@
 paxos: taken-back-under-a-new-number
 invariant: linearizable
-seed: 1000000000000046
-events: 1393
+seed: 1000000000000022
+events: 6542

@@ -5,4 +5,4 @@ snippet: |-
 replacement: |-
   !other.accepted.isNone()
 invariant: one-value-per-instance
-seed: 1
+seed: 0

@@ -5,4 +5,4 @@ snippet: |-
 replacement: |-
   return true;
 invariant: lost-data-never-votes
-seed: 4
+seed: 0

@@ -4,4 +4,4 @@ snippet: |-
   birth++;
 replacement: ""
 invariant: lost-data-never-votes
-seed: 4
+seed: 0

@@ -4,5 +4,5 @@ snippet: |-
   if (message.number() > last) {
 replacement: |-
   if (message.number() > 0) {
-invariant: applied-once
+invariant: refused-is-not-done
 seed: 0

@@ -7,4 +7,4 @@ replacement: |-
   if (key.hasWork()) {
               key.repeatsAt = Long.MAX_VALUE;
 invariant: reads-are-answered
-seed: 0
+seed: 3

@@ -5,4 +5,4 @@ snippet: |-
 replacement: |-
   members.size() / 2
 invariant: one-value-per-instance
-seed: 1
+seed: 0

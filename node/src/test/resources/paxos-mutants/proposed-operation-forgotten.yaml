@@ -5,4 +5,4 @@ snippet: |-
 replacement: |-
   one.abandoned
 invariant: applied-once
-seed: 29
+seed: 30

@@ -5,4 +5,4 @@ snippet: |-
 replacement: |-
   Long.MAX_VALUE
 invariant: reads-are-answered
-seed: 12
+seed: 6

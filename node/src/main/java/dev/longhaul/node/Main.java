@@ -78,6 +78,7 @@ public final class Main {
 
     private static void stopAtTheEnd() {
         Runtime.getRuntime().addShutdownHook(new Thread(Main::stop, "stop"));
+        OutOfMemoryExit.install();
     }
 
     private static synchronized void stop() {

@@ -21,6 +21,10 @@ final class Asking {
         key.question = state.nextNumber();
         key.lastAsked = state.lastArrival();
         key.answers.clear();
+        ask(key);
+    }
+
+    private void ask(KeyState key) {
         out.askAll(key.question);
         key.repeatsAt = state.now + 3 * state.distances.toMajority();
     }
@@ -50,8 +54,20 @@ final class Asking {
         return answer.instance() < key.held.instance() || answer.accepted().isNone();
     }
 
+    /**
+     * No quorum has replied in time. For a key with no stored state the same question is repeated, because a ballot
+     * would leave a permanent promise on every server.
+     */
+    void timedOut(KeyState key) {
+        if (key.hasWork() && key.held.equals(Held.INITIAL)) {
+            ask(key);
+        } else {
+            giveUp(key);
+        }
+    }
+
     /** No majority is without something pending, or can be reached: a ballot finds out. */
-    void giveUp(KeyState key) {
+    private void giveUp(KeyState key) {
         key.question = 0;
         key.unsettled = key.hasWork();
     }

@@ -44,6 +44,11 @@ final class KeyState {
         return !ballot.isNone() || question != 0;
     }
 
+    /** Whether this state can be dropped: it holds no value, promise or acceptance, and no request is in progress. */
+    boolean isEmpty() {
+        return waiting.isEmpty() && !isBusy() && held.equals(Held.INITIAL);
+    }
+
     /** Whether a client waits for something that this server has to see to. */
     boolean hasWork() {
         for (Waiting one : waiting) {

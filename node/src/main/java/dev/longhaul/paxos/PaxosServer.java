@@ -110,6 +110,9 @@ public final class PaxosServer {
         } else {
             underWay.add(key);
         }
+        if (key.isEmpty()) {
+            keys.remove(name);
+        }
     }
 
     private boolean begin(KeyState key) {
@@ -147,7 +150,7 @@ public final class PaxosServer {
             return;
         }
         if (key.question != 0) {
-            asking.giveUp(key);
+            asking.timedOut(key);
         } else {
             proposing.repeat(key);
         }
