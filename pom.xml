@@ -38,6 +38,8 @@
     <unitTestForks>1</unitTestForks>
     <!-- And integration tests: two where they only wait for processes of their own. -->
     <integrationTestForks>1</integrationTestForks>
+    <!-- Java 24 and later warn about the native code and Unsafe calls of libraries; .mvn/jvm.config covers Maven's own. -->
+    <testJvmOptions>-Djava.awt.headless=true -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</testJvmOptions>
 
     <!-- Versions, in one place. -->
     <netty.version>4.2.20.Final</netty.version>
@@ -267,9 +269,31 @@
                   <exclude>META-INF/*.DSA</exclude>
                   <exclude>META-INF/*.RSA</exclude>
                   <exclude>META-INF/MANIFEST.MF</exclude>
+                  <exclude>META-INF/versions/*/OSGI-INF/MANIFEST.MF</exclude>
                 </excludes>
               </filter>
             </filters>
+            <transformers combine.children="append">
+              <!-- Several libraries have files of these names; the runnable jar keeps the text of each. -->
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE.txt</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE.txt</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/FastDoubleParser-LICENSE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/io.netty.versions.properties</resource>
+              </transformer>
+            </transformers>
           </configuration>
         </plugin>
       </plugins>
@@ -376,7 +400,7 @@
           </systemPropertyVariables>
           <excludedGroups>${leftOut}</excludedGroups>
           <!-- Unit tests are over before the optimising compiler has paid off: without it they take half of the processor time. -->
-          <argLine>-Djava.awt.headless=true -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <argLine>${testJvmOptions} -XX:TieredStopAtLevel=1</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -385,8 +409,8 @@
 
   <profiles>
     <profile>
-      <!-- `mvn verify` passes each kind of test within ten minutes; -Dlong=true, as .ci/run says, adds those tagged "long": the same on the
-           other backends, whole runs with each planted bug, more ways to end, more kills. -->
+      <!-- `mvn verify` runs each kind of test within five minutes on two cores. -Dlong=true, which .ci/run sets, adds the tests tagged
+           "long". Tag a test that takes more than about 3 s, unless it is the only test of its kind. -->
       <id>short</id>
       <activation>
         <property>

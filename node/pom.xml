@@ -50,6 +50,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- ArchUnit logs through SLF4J, which prints a warning if it has no provider -->
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- tests that start real processes -->
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
@@ -86,6 +92,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <skipITs>${skipUnitTests}</skipITs>
+          <argLine>${testJvmOptions} -XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
             <longhaul.jar>${project.build.directory}/longhaul-node.jar</longhaul.jar>
           </systemPropertyVariables>
@@ -120,4 +127,27 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The property configures KillIT, which is tagged "long". -->
+      <id>kills</id>
+      <activation>
+        <property><name>longhaul.kills</name></property>
+      </activation>
+      <properties>
+        <leftOut/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The property configures ChurnIT, which is tagged "long". -->
+      <id>churn</id>
+      <activation>
+        <property><name>longhaul.churn</name></property>
+      </activation>
+      <properties>
+        <leftOut/>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -122,6 +122,16 @@
 
   <profiles>
     <profile>
+      <!-- A run against another server includes DeviationsTest, which is tagged "long". -->
+      <id>link-server</id>
+      <activation>
+        <property><name>links.server</name></property>
+      </activation>
+      <properties>
+        <leftOut/>
+      </properties>
+    </profile>
+    <profile>
       <!-- Benchmarks of the links (src/jmh), in place of the tests: figures to target/jmh-links.json. -->
       <id>bench</id>
       <properties>

@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes whose election timeouts follow their links, and one of the released program, which knows nothing of that. */
+@Tag("long")
 class AdaptiveNodesTest {
     private static final int RELEASED = 2;
 

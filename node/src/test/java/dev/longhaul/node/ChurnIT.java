@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,11 +39,12 @@ import org.junit.jupiter.api.io.TempDir;
  * Processes that are killed, paused, removed and taken in again while clients count and the log is compacted: each step of a count is there once, whatever
  * happened. {@code -Dlonghaul.churn=1000} for a longer run; {@code -Dlonghaul.seed=} repeats what is done to whom.
  */
+@Tag("long")
 class ChurnIT {
     private static final int FIRST = 3;
     private static final int NODES = 5;
     private static final int CLIENTS = 3;
-    private static final int STEPS = Integer.getInteger("longhaul.churn", Boolean.getBoolean("long") ? 30 : 15);
+    private static final int STEPS = Integer.getInteger("longhaul.churn", 30);
     /** Without it the clients would take the time that nodes need to start. */
     private static final long PAUSE_BETWEEN_COUNTS = 5_000_000;
     private static final int LONGEST_PAUSE_MS = 1500;

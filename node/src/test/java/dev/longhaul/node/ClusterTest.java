@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class ClusterTest {
     }
 
     /** Each node answers each kind of read, and says which it was; a leader that is lost just then is no fault of the read. */
+    @Tag("long")
     @Test
     void aReadIsMadeSureOfAsTheClientWants() throws IOException {
         try (LocalNodes nodes = open("--reads", "lease")) {
@@ -99,6 +101,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aNodeWithOtherMembersIsToldThatAllNeedTheSame() throws IOException {
         List<String> said = new CopyOnWriteArrayList<>();
@@ -279,6 +282,7 @@ class ClusterTest {
     }
 
     /** The election timeout is so long that without a transfer nobody could lead when the old leader has just stopped. */
+    @Tag("long")
     @Test
     void aLeaderThatIsToldToStopHandsItsLeadershipOnFirst() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, "--election-timeout", "3000-4000")) {
@@ -315,6 +319,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aDistanceThatTheTimeoutsDoNotFitIsSaid() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 2, "--election-timeout", "40-80")) {
@@ -331,6 +336,7 @@ class ClusterTest {
     }
 
     /** Small segments, so that the log is compacted soon: a node that was away gets the snapshot, and all go on over restarts. */
+    @Tag("long")
     @Test
     void aNodeThatNeedsEntriesThatAreGoneGetsTheSnapshot() throws IOException {
         try (LocalNodes nodes = open("--segment-bytes", "65536")) {

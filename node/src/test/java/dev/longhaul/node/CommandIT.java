@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class CommandIT {
                 "--heartbeat 800: a heartbeat must be shorter than the election timeout");
     }
 
+    @Tag("long")
     @Test
     void anAddressInUseEndsItWithThree() throws IOException {
         NodeProcess node = start();
@@ -101,6 +103,7 @@ class CommandIT {
                 HttpResponse.BodyHandlers.ofString());
     }
 
+    @Tag("long")
     @Test
     void aNodeWhoseMemoryIsFullSaysSoAndTakesWritesAgainWhenThereIsRoom() throws Exception {
         NodeProcess node = new NodeProcess(List.of("-Xmx64m"), "0", "--peers", "0=127.0.0.1:1", "--listen",

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class FaultInjectionIT {
         assertEquals(404, send("GET", "/kv/after").statusCode());
     }
 
+    @Tag("long")
     @Test
     void aPowerCutEndsItAtOnceAndItComesBackWithItsTermAndWhatWasSynced() throws IOException {
         start();

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -198,6 +199,7 @@ class FileStorageTest {
         assertEquals(expected, recover().log());
     }
 
+    @Tag("long")
     @Test
     void everyFlippedBitOfTheLogIsRefusedByFileAndOffset() throws IOException {
         store(ONE_SEGMENT, append(entries(1, 4, 1)));

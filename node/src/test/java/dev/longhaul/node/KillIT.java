@@ -24,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,13 +32,14 @@ import org.junit.jupiter.api.io.TempDir;
  * Three nodes as processes, killed with SIGKILL or cut off from the others again and again while clients write: whatever was acknowledged is there at the
  * end. {@code -Dlonghaul.kills=200} for a longer run, cuts included; {@code -Dlonghaul.seed=} repeats whom and when.
  */
+@Tag("long")
 class KillIT {
     private static final int NODES = 3;
     private static final int WRITERS = 4;
     private static final long PAUSE_AFTER_REFUSAL = 20_000_000;
     /** Long enough for another leader, ms. */
     private static final int LONGEST_CUT = 1000;
-    private static final int KILLS = Integer.getInteger("longhaul.kills", Boolean.getBoolean("long") ? 20 : 10);
+    private static final int KILLS = Integer.getInteger("longhaul.kills", 20);
     private static final long SEED = Long.getLong("longhaul.seed", 1);
 
     @TempDir

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class LonghaulClientTest {
         }
     }
 
+    @Tag("long")
     @Test
     void whatIsNotDoneAndWhatIsUnknownAreTwoThings() throws IOException {
         URI nobody;
@@ -106,6 +108,7 @@ class LonghaulClientTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aSessionThatNobodyUsesIsClosedAndTheClientOpensAnother() throws IOException {
         try (LocalNodes nodes = open("--session-timeout", "1000");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class LostDataTest {
     }
 
     /** Node 2 was away when the write was acknowledged by the other two, of which one has lost it. */
+    @Tag("long")
     @Test
     void anEmptyMemberDoesNotVoteBeforeItHasWhatWasCommitted() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, FLAGS)) {
@@ -67,6 +69,7 @@ class LostDataTest {
     }
 
     /** Whoever runs it decides what is given up: the node that still has data begins a cluster of one, and the others join it. */
+    @Tag("long")
     @Test
     void aMajorityWithoutDataBeginsNoNewCluster() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, FLAGS)) {
@@ -92,6 +95,7 @@ class LostDataTest {
     }
 
     /** It was not told of the others, but they reach it before it would lead. */
+    @Tag("long")
     @Test
     void theFirstMemberOfAClusterThatHasGrownBeginsNoNewOne() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 1, "--election-timeout", "1000-2000")) {
@@ -125,6 +129,7 @@ class LostDataTest {
     }
 
     /** Nodes of the first release ask nobody whether the cluster is new, and answer who does. */
+    @Tag("long")
     @Test
     void aNewClusterMayHaveNodesOfTheFirstRelease() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, FLAGS, 3)) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class MembersTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aNodeJoinsByOneCommandAndStaysAMemberOverRestarts() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, FLAGS)) {
@@ -84,6 +86,7 @@ class MembersTest {
     }
 
     /** Its log ends before the new member was added: it does not know where that is. */
+    @Tag("long")
     @Test
     void aNodeThatWasAwayFollowsALeaderThatItDoesNotKnow() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, FLAGS)) {
@@ -109,6 +112,7 @@ class MembersTest {
     }
 
     /** The others know it for no member when they have the entry, and must answer it all the same. */
+    @Tag("long")
     @Test
     void aLeaderThatRemovesItselfHearsThatItIsDone() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, "--election-timeout", "8000-9000", "--heartbeat", "200")) {
@@ -178,6 +182,7 @@ class MembersTest {
     }
 
     /** Its votes are gone with its data: a majority without data can lose acknowledged writes. */
+    @Tag("long")
     @Test
     void aMemberWhoseDataAreGoneIsNotTakenForANewOne() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 1, FLAGS)) {

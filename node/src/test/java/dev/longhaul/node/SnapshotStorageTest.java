@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -139,6 +140,7 @@ class SnapshotStorageTest {
         }
     }
 
+    @Tag("long")
     @Test
     void everyFlippedBitAndEveryShorterSnapshotIsRefusedByFileAndOffset() throws IOException {
         try (FileStorage storage = open(Disk.REAL)) {

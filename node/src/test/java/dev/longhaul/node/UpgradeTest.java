@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes of the released program are replaced by the present one, one after the other, on the data that they leave, while a client writes. */
+@Tag("long")
 class UpgradeTest {
     private static final String VALUE = "x".repeat(9000);
     private static final String ADD = "/members?id=3&address=127.0.0.1:1&role=learner";

@@ -22,12 +22,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Sees every {@link Deviation} on the embedded server, by default and in stock mode, and on the Toxiproxy at {@code -Dlinks.server}, and
  * compares what it saw with {@code DEVIATIONS.md}. With {@code -Ddeviations.write} that file is written instead.
  */
+@Tag("long")
 class DeviationsTest {
 
     private static final Path PAGE = Path.of("DEVIATIONS.md");

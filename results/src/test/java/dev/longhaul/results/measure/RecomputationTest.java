@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class RecomputationTest {
         return quantile.map(q -> q.beyond() ? -1 : q.value()).orElse(-2L);
     }
 
+    @Tag("long")
     @Test
     void aSyntheticRunComesOutAlike() throws IOException {
         Run run = SyntheticRun.of(11);

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,6 +144,7 @@ class TwinTest {
     }
 
     /** A run compares that many figures, and each cell of which this is said loses its verdict. */
+    @Tag("long")
     @Test
     void aTwinThatIsRightIsHardlyEverSaidToDisagree() {
         RandomGenerator random = new SplittableRandom(1);

@@ -18,11 +18,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FilmPagesTest {
     private static final Run RUN = SyntheticRun.of(1);
 
+    @Tag("long")
     @Test
     void everyTrialOfARunCanBeWatchedAndIsSmall() {
         for (TrialRecord trial : RUN.trials()) {

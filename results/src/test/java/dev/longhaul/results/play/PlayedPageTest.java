@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class PlayedPageTest {
         page = FilmPages.page(RunReader.read(GoldenRuns.directory()), "t1");
     }
 
+    @Tag("long")
     @Test
     void stepsGoFromMomentToMomentByKeyAndButton() throws Exception {
         String told = browser.title(page, 1200, 1000, READ + """
@@ -50,6 +52,7 @@ class PlayedPageTest {
         assertTrue(parts[2].contains("b leads: it alone puts writes in order"), told);
     }
 
+    @Tag("long")
     @Test
     void theSliderSeeksAndTheMapFollows() throws Exception {
         String told = browser.title(page, 1200, 1000, READ + """
@@ -89,6 +92,7 @@ class PlayedPageTest {
         assertTrue(parts[4].contains("Now all 3 do. | Again | "), told);
     }
 
+    @Tag("long")
     @Test
     void onANarrowScreenNothingIsWiderThanTheScreen() throws Exception {
         String told = browser.title(page, 500, 1000, """

@@ -29,6 +29,7 @@ class ExportPropertiesTest {
     private int taken;
     private int illegal;
 
+    @net.jqwik.api.Tag("long")
     @Property(tries = 500)
     void aVerdictSurvivesExportAndImportInEachFormatThatTakesTheHistory(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
