@@ -3,6 +3,9 @@ package dev.longhaul.chaos.cli;
 import dev.longhaul.chaos.distance.DistancePlan;
 import dev.longhaul.chaos.distance.SimulatedDistances;
 import dev.longhaul.chaos.distance.SimulatedDistances.Effort;
+import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.results.record.SweepDirectory;
@@ -58,6 +61,7 @@ final class DistanceCommand implements Callable<Integer> {
             return 0;
         }
         DistancePlan.refuseUnknown(properties);
+        fallBackToSimulation();
         DistancePlan plan = DistancePlan.of(properties);
         Writable.directory("--runs", runs);
         Path directory = runs.resolve(NAME.format(Instant.now()));
@@ -73,6 +77,21 @@ final class DistanceCommand implements Callable<Integer> {
             told(RoundTripPage.write(directory));
         }
         return safe ? real : ExitCode.UNSAFE.code();
+    }
+
+    /** Only Linux has real nodes without a container engine. */
+    private void fallBackToSimulation() {
+        if (Host.isLinux() || Host.isWindows() || properties.containsKey(DistancePlan.MEASURED)
+                || !properties.getOrDefault("cluster", "auto").equals("auto")) {
+            return;
+        }
+        try {
+            Engine.find();
+        } catch (EngineException missing) {
+            System.out.println("All distances are simulated, because real nodes need Linux or containers: "
+                    + missing.getMessage());
+            properties.put("cluster", "simulated");
+        }
     }
 
     private static int told(Path page) {

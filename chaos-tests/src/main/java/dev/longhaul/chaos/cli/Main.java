@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.experiment.StopSignal;
 import dev.longhaul.text.BadFile;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.UserPaths;
@@ -33,7 +34,7 @@ public final class Main {
         System.setProperty("picocli.disable.closures", "true");
         System.setProperty("picocli.converters.excludes", "java[.](sql|time)[.].*");
         Printable.everywhere();
-        System.exit(execute(args));
+        System.exit(StopSignal.during(() -> execute(args), () -> Printable.lastLine("longhaul: stopped by a signal")));
     }
 
     /** Runs a command line and returns its exit code; errors are told on standard error in one line. */

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.cli;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,6 +17,8 @@ final class Printable extends FilterOutputStream {
     private static final int BEFORE_CONTROL = 0xc2;
     private static final int DELETE = 0x7f;
 
+    private static volatile boolean silent;
+
     Printable(OutputStream out) {
         super(out);
     }
@@ -25,6 +29,12 @@ final class Printable extends FilterOutputStream {
         System.setErr(new PrintStream(new Printable(System.err), true, charset("stderr.encoding")));
         // colours are control characters
         System.setProperty("picocli.ansi", "false");
+    }
+
+    /** Prints a last line on standard error. Whatever fails after it only fails because the process is ending. */
+    static void lastLine(String line) {
+        silent = true;
+        new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(line);
     }
 
     /** Java 17 prints in the default one, and later ones as the terminal reads. */
@@ -39,12 +49,15 @@ final class Printable extends FilterOutputStream {
 
     @Override
     public void write(int letter) throws IOException {
-        out.write(controls((byte) letter) ? '?' : letter);
+        write(new byte[]{(byte) letter}, 0, 1);
     }
 
     /** Whoever writes text hands over whole characters. */
     @Override
     public void write(byte[] text, int from, int length) throws IOException {
+        if (silent) {
+            return;
+        }
         byte[] plain = new byte[length];
         for (int i = 0; i < length; i++) {
             int letter = text[from + i];

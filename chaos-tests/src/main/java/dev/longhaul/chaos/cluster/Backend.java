@@ -4,6 +4,8 @@ import dev.longhaul.chaos.cluster.installed.InstalledBackend;
 import dev.longhaul.chaos.cluster.place.BackendChoice;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.simulated.SimulatedBackend;
+import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.fault.FaultKind;
@@ -24,16 +26,27 @@ public interface Backend extends AutoCloseable {
     /**
      * Opens a backend.
      *
-     * @param name one of {@link #names()}; {@code auto} takes the best real one that there is
+     * @param name one of {@link #names()}; {@code auto} takes the best real one that there is, and the simulation where there is none
      * @param images what containers are made of; looked at only where there are containers
      * @throws IllegalArgumentException if there is no such backend
-     * @throws dev.longhaul.chaos.engine.EngineException if containers were asked for and cannot be had, with the cure
+     * @throws EngineException if containers were asked for and cannot be had, with the cure
      * @throws ClusterFailure if this machine cannot carry it
      */
     static Backend open(String name, ImageNames images) {
-        return name.equals(SimulatedBackend.NAME)
-                ? simulated(Invariants::all)
-                : new RealBackend(BackendChoice.of(name, images));
+        if (name.equals(SimulatedBackend.NAME)) {
+            return simulated(Invariants::all);
+        }
+        BackendChoice choice;
+        try {
+            choice = BackendChoice.of(name, images);
+        } catch (EngineException missing) {
+            if (!name.equals("auto") || Host.isWindows()) {
+                throw missing;
+            }
+            return new SimulatedBackend(Invariants::all, Map.of(), 0,
+                    "fallback, because real nodes need Linux or containers: " + missing.getMessage());
+        }
+        return new RealBackend(choice);
     }
 
     /**
@@ -56,6 +69,11 @@ public interface Backend extends AutoCloseable {
                     "somebody has to '" + action.text() + "' by hand, and nobody can be asked"
                             + " from here; start the run in a terminal, with 'java -jar longhaul.jar decision'");
         });
+        if (Host.isWindows() && installation.runbooks().values().stream()
+                .flatMap(runbook -> runbook.actions().values().stream()).flatMap(List::stream)
+                .anyMatch(action -> action.command().isPresent())) {
+            throw new IllegalArgumentException("on Windows, its commands need WSL2: run Longhaul in a WSL2 shell");
+        }
         return new InstalledBackend(installation, operator);
     }
 
@@ -145,7 +163,7 @@ public interface Backend extends AutoCloseable {
      * An image that the nodes of a system can be started from: the first of these that is there, or else the first of them pulled.
      *
      * @param cure what helps where none can be had
-     * @throws dev.longhaul.chaos.engine.EngineException with that
+     * @throws EngineException with that
      * @throws ClusterFailure where there are no containers
      */
     Images.Image image(List<String> names, String cure);

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.distance;
 
+import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.Selection;
@@ -187,6 +188,11 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         run.put("faults", "kill");
         run.put("suites", "TimeToLeader,WriteLatency,ElectionFrequency");
         run.put("twin", "off");
+        if (!Host.isLinux()) {
+            // a fallback to the simulation would pass for a measurement
+            run.merge(CLUSTER, "containers",
+                    (chosen, containers) -> chosen.strip().equals("auto") ? containers : chosen);
+        }
         return new Properties(run).selection(seed);
     }
 

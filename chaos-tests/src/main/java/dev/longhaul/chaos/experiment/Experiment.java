@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
@@ -122,6 +123,9 @@ public final class Experiment {
         try (SharedMachine machine = new SharedMachine(inRealTime, hasTheJvm, plan, console);
                 Backend backend = backend()) {
             refuseUnsupported(backend);
+            if (fellBack(backend)) {
+                machine.ignore();
+            }
             if (plan.cells().stream().anyMatch(cell -> cell.cell().own())) {
                 backend.expectKills();
             }
@@ -143,7 +147,7 @@ public final class Experiment {
                 Closeable lines = writer::end;
                 try (lines) {
                     if (earlier.isPresent()) {
-                        earlier.get().copyTo(writer, selection.twin() == 0);
+                        earlier.get().copyTo(writer, selection.twin() == 0 || fellBack(backend));
                     }
                     failed = trials(backend, machine, systems, writer, header,
                             earlier.map(EarlierTrials::trials).orElse(0), stop);
@@ -226,15 +230,24 @@ public final class Experiment {
                     : unattended;
         } catch (EngineException missing) {
             List<String> others = selection.others().stream().map(DescribedSystem::name).toList();
-            throw others.isEmpty()
+            throw others.isEmpty() || Host.isWindows()
                     ? new BadChoice("cluster", selection.backend(), missing.getMessage())
                     : new BadChoice("systems", String.join(",", others),
                             "this needs containers: " + missing.getMessage());
         }
     }
 
+    /** Whether real nodes were wanted and this machine can only simulate them. */
+    private boolean fellBack(Backend backend) {
+        return inRealTime && backend.name().equals("simulated");
+    }
+
     /** Only now is it known which backend {@code auto} is. */
     private void refuseUnsupported(Backend backend) {
+        selection.notSimulated().filter(lacking -> fellBack(backend)).ifPresent(lacking -> {
+            throw new BadChoice("cluster", selection.backend(),
+                    lacking + " cannot be simulated, and the simulation is the " + backend.reason());
+        });
         for (Plan.CellPlan cell : plan.cells()) {
             for (Schedule schedule : cell.rounds().round(0)) {
                 for (Schedule.Step step : schedule.steps()) {
@@ -273,7 +286,7 @@ public final class Experiment {
         }
         // whoever ends the process from here on leaves a run that nobody has judged
         stop.header(header.running());
-        if (!Thread.currentThread().isInterrupted() && selection.twin() > 0) {
+        if (!Thread.currentThread().isInterrupted() && selection.twin() > 0 && !fellBack(backend)) {
             new Twins(plan, selection.seed(), selection.twin(), NodeOptions.timer(selection.nodeFlags()), writer,
                     console).inHurry(late).run(backend.now());
         }

@@ -17,7 +17,7 @@ final class SharedMachine implements AutoCloseable {
 
     private final Console console;
     private final Plan plan;
-    private final LagWatch watch;
+    private LagWatch watch;
     /** Lets it work again. */
     private final Runnable optimiser;
     private final Spoilt spoilt = new Spoilt();
@@ -36,6 +36,13 @@ final class SharedMachine implements AutoCloseable {
         this.plan = plan;
         carries = plan.inTurn().size();
         watch = matters ? new LagWatch() : null;
+    }
+
+    /** The run turned out to be simulated, so the load of the machine does not matter. */
+    void ignore() {
+        close();
+        optimiser.run();
+        watch = null;
     }
 
     /**

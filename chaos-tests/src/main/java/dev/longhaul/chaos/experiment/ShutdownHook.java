@@ -28,6 +28,7 @@ final class ShutdownHook implements AutoCloseable {
     void trialsBegin(Runnable told, Runnable close) {
         Thread thread = new Thread(() -> stop(told, close), "longhaul-interrupted");
         Runtime.getRuntime().addShutdownHook(thread);
+        StopSignal.RUNS.incrementAndGet();
         hook = Optional.of(thread);
     }
 
@@ -56,8 +57,16 @@ final class ShutdownHook implements AutoCloseable {
     /** Does not return where the process is being stopped: what fails then fails because of that. */
     @Override
     public void close() {
+        hook.ifPresent(thread -> {
+            remove(thread);
+            StopSignal.RUNS.decrementAndGet();
+        });
+    }
+
+    /** Removes a hook; does not return if the hooks are already running. */
+    static void remove(Thread hook) {
         try {
-            hook.ifPresent(Runtime.getRuntime()::removeShutdownHook);
+            Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException stopping) {
             awaitEnd();
         }

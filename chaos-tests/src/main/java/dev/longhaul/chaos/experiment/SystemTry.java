@@ -48,22 +48,33 @@ public final class SystemTry {
      * @return what does not fit, with the place in the descriptor where that is known; empty if all does
      */
     public Optional<String> run() {
+        try (Backend backend = Backend.open(selection.backend(), selection.images())) {
+            // after a signal, the containers are gone before the process is
+            Thread hook = new Thread(backend::close, "longhaul-interrupted");
+            Runtime.getRuntime().addShutdownHook(hook);
+            try {
+                return run(backend);
+            } finally {
+                ShutdownHook.remove(hook);
+            }
+        } catch (RuntimeException wrong) {
+            return Optional.of(wrong.getMessage());
+        }
+    }
+
+    private Optional<String> run(Backend backend) {
         SystemChoice system = selection.systems().get(0);
         World world = selection.worlds().get(0);
         Timeouts timeouts = system.timeouts().get(0);
         Streams random = new Streams(selection.seed());
-        try (Backend backend = Backend.open(selection.backend(), selection.images())) {
-            RunSystems systems = new RunSystems(selection, backend);
-            long begun = backend.now();
-            try (Cluster cluster = systems.open(new Cell(world.name(), system.name(), timeouts, selection.protection()),
-                    world, random, line -> {})) {
-                told.accept(
-                        "its " + world.nodes().size() + " nodes started, were set up, took a value and gave it back: "
-                                + Numbers.duration(backend.now() - begun));
-                return lose(cluster, new Trials(timeouts, world, true).cap(TrialKind.KILL));
-            }
-        } catch (RuntimeException wrong) {
-            return Optional.of(wrong.getMessage());
+        RunSystems systems = new RunSystems(selection, backend);
+        long begun = backend.now();
+        try (Cluster cluster = systems.open(new Cell(world.name(), system.name(), timeouts, selection.protection()),
+                world, random, line -> {})) {
+            told.accept(
+                    "its " + world.nodes().size() + " nodes started, were set up, took a value and gave it back: "
+                            + Numbers.duration(backend.now() - begun));
+            return lose(cluster, new Trials(timeouts, world, true).cap(TrialKind.KILL));
         }
     }
 

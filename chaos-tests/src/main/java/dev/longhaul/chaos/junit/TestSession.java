@@ -64,6 +64,9 @@ final class TestSession implements AutoCloseable {
      */
     static TestSession open(ClusterChoice choice, Path directory, String command) throws IOException {
         Backend backend = backend(choice);
+        if (choice.backend().equals("auto") && backend.name().equals("simulated")) {
+            System.err.println("Longhaul: simulated (" + backend.reason() + ")");
+        }
         TestSession session;
         long opened = backend.now();
         try {

@@ -42,13 +42,15 @@ final class NodeSettings {
         List<String> flags = new ArrayList<>();
         for (String name : NAMES) {
             if (given.containsKey(name)) {
-                flags.add(name.equals(TIMEOUTS)
-                        ? NodeOptions.NODE_TIMEOUTS
-                        : "--" + name.substring(name.indexOf('.') + 1));
+                flags.add(flag(name));
                 flags.add(value(name, given.get(name).strip()));
             }
         }
         return flags;
+    }
+
+    static String flag(String name) {
+        return name.equals(TIMEOUTS) ? NodeOptions.NODE_TIMEOUTS : "--" + name.substring(name.indexOf('.') + 1);
     }
 
     private static String value(String name, String value) {

@@ -78,6 +78,13 @@ public record Selection(List<World> worlds, List<SystemChoice> systems, String p
         return systems.stream().flatMap(system -> system.described().stream()).toList();
     }
 
+    /** The first setting or system of this selection that the simulation lacks; empty if all of it can be simulated. */
+    public Optional<String> notSimulated() {
+        return NodeSettings.REAL.stream().filter(name -> nodeFlags.contains(NodeSettings.flag(name)))
+                .map(name -> "-D" + name).findFirst()
+                .or(() -> systems.stream().filter(system -> !system.isSimulated()).map(SystemChoice::name).findFirst());
+    }
+
     /** Whether any chosen suite uses trials of this kind, and it was not left out by the choice of faults. */
     public boolean wants(TrialKind kind) {
         boolean fault = kind != TrialKind.QUIET && kind != TrialKind.WRITES && kind != TrialKind.WITHDRAWAL;

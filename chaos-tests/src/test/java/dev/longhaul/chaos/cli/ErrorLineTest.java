@@ -34,7 +34,8 @@ class ErrorLineTest {
     @Test
     void aFileInPlaceOfTheFolderOfRuns() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
-        assertTold(file + " is not a directory; name another directory with --runs DIR", "run", "--runs=" + file, "-Dcluster=simulated",
+        assertTold(file + " is not a directory; name another directory with --runs DIR", "run", "--runs=" + file,
+                "-Dcluster=simulated",
                 "-Dregions=single-zone", "-Dtrials=1", "-Dtwin=off", "-Dtimeouts=800-1200");
     }
 

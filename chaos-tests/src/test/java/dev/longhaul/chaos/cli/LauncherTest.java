@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command {@code longhaul} of an unpacked release, with a Java that only says what it is called with. */
 class LauncherTest {
+    private static final String NATIVE = "<--enable-native-access=ALL-UNNAMED>";
+
     @TempDir
     private Path temporary;
     private Path release;
@@ -50,6 +52,7 @@ class LauncherTest {
     private String told(int exit, Path called, String history) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(called.toString(), "check", history).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", java.toString());
+        builder.environment().put("PATH", temporary.resolve("tools") + ":" + System.getenv("PATH"));
         Process process = builder.start();
         String told = new String(process.getInputStream().readAllBytes()).strip();
         assertEquals(exit, process.waitFor(), told);
@@ -72,13 +75,14 @@ class LauncherTest {
     void onlyLongHistoriesAreWorthOptimisedCode() throws Exception {
         Files.createFile(release.resolve("longhaul.jar"));
         Path history = Files.write(temporary.resolve("a history"), new byte[32 << 10]);
-        assertTrue(told(0, command, history.toString()).startsWith("<-XX:TieredStopAtLevel=1><-cp>"));
+        assertTrue(told(0, command, history.toString()).startsWith("<-XX:TieredStopAtLevel=1>" + NATIVE));
         Files.write(history, new byte[(32 << 10) + 1]);
-        assertTrue(told(0, command, history.toString()).startsWith("<-cp>"));
+        assertTrue(told(0, command, history.toString()).startsWith(NATIVE));
     }
 
     private static String call(Path folder) {
-        return "<-cp><" + folder.resolve("bin/../longhaul.jar") + "><dev.longhaul.chaos.cli.Main><check><a history>";
+        return NATIVE + "<-cp><" + folder.resolve("bin/../longhaul.jar")
+                + "><dev.longhaul.chaos.cli.Main><check><a history>";
     }
 
     private static List<Path> archives(Path folder) throws IOException {
@@ -102,6 +106,25 @@ class LauncherTest {
         FileTime made = Files.getLastModifiedTime(archives(release).get(0));
         assertEquals(first, told(0, command));
         assertEquals(made, Files.getLastModifiedTime(archives(release).get(0)));
+    }
+
+    @Test
+    void itNeedsNoOptionOfTheGnuTools() throws Exception {
+        Path tools = Files.createDirectory(temporary.resolve("tools"));
+        Scripts.write(tools.resolve("readlink"), """
+                #!/bin/sh
+                case $1 in -*) echo "readlink: illegal option" >&2; exit 1 ;; esac
+                PATH=${PATH#*:} exec readlink "$1"
+                """);
+        Scripts.write(tools.resolve("stat"), """
+                #!/bin/sh
+                [ "$1" = -Lf ] || { echo "stat: illegal option" >&2; exit 1; }
+                echo "$@"
+                """);
+        Files.createFile(release.resolve("longhaul.jar"));
+        Files.createFile(release.resolve("longhaul.classes"));
+        String first = told(0, Files.createSymbolicLink(temporary.resolve("link"), command));
+        assertEquals(archived(release), first);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cluster.place;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.LinkServer;
@@ -44,6 +45,12 @@ public record BackendChoice(Optional<Containers> containers, String reason) {
 
     /** With an engine that is found in a way of one's own. */
     public static BackendChoice of(String name, ImageNames images, Supplier<Engine> engine) {
+        if (Host.isWindows() && Backend.names().contains(name)) {
+            throw new EngineException(Host.NEEDS_WSL);
+        }
+        if (name.equals("processes") && !Host.isLinux()) {
+            throw new EngineException("nodes run as local processes only on Linux; use containers or simulated");
+        }
         return switch (name) {
             case "auto" -> best(images, engine);
             case "containers" -> new BackendChoice(Optional.of(containers(images, engine)), "asked for");
@@ -58,7 +65,7 @@ public record BackendChoice(Optional<Containers> containers, String reason) {
             Containers containers = containers(images, engine);
             return new BackendChoice(Optional.of(containers), containers.engine().name() + " answers");
         } catch (EngineException missing) {
-            if (Programs.bootId().isEmpty()) {
+            if (!Host.isLinux()) {
                 throw missing;
             }
             return new BackendChoice(Optional.empty(), "no containers: " + missing.getMessage());

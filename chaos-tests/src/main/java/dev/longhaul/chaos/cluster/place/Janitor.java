@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cluster.place;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.engine.Host;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,10 +34,10 @@ public final class Janitor implements AutoCloseable {
      */
     public static Janitor start(String label, Path directory, List<String> sweep) {
         List<String> command = new ArrayList<>();
-        if (Programs.find("setsid")) {
+        if (Host.isLinux() && Programs.find("setsid")) {
             command.add("setsid");
         }
-        command.addAll(List.of("sh", "-c", script(), "longhaul-janitor", label));
+        command.addAll(List.of("sh", "-c", script(), "longhaul-janitor", Host.isLinux() ? label : ""));
         command.addAll(sweep);
         try {
             Janitor janitor = new Janitor(new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -23,9 +23,6 @@ public final class ProcessRunPlace implements RunPlace {
 
     /** @param own whether nodes of Longhaul's own will be started: their classes are parsed before, which takes seconds */
     public ProcessRunPlace(RunFolder folder, Spawner spawner, NodeRest rest, NodeClasses classes, boolean own) {
-        if (Programs.bootId().isEmpty()) {
-            throw new ClusterFailure("processes need Linux; elsewhere take containers");
-        }
         this.folder = folder;
         this.spawner = spawner;
         NodeCommand plain = NodeCommand.plain(classes, folder.path());

@@ -28,12 +28,20 @@ public final class SimulatedBackend implements Backend {
     private final IntFunction<List<Invariant>> invariants;
     private final Map<String, Measured> measured;
     private final List<SimulatedCluster> open = new ArrayList<>();
+    private final String reason;
     private long now;
     private long events;
     private int clusters;
 
     /** See {@link Backend#simulated(IntFunction, Map, int)}. */
     public SimulatedBackend(IntFunction<List<Invariant>> invariants, Map<String, Measured> measured, int clusters) {
+        this(invariants, measured, clusters, "asked for");
+    }
+
+    /** @param reason why the run is simulated */
+    public SimulatedBackend(IntFunction<List<Invariant>> invariants, Map<String, Measured> measured, int clusters,
+            String reason) {
+        this.reason = reason;
         this.invariants = invariants;
         this.measured = measured;
         this.clusters = clusters;
@@ -54,7 +62,7 @@ public final class SimulatedBackend implements Backend {
 
     @Override
     public String reason() {
-        return "asked for";
+        return reason;
     }
 
     @Override

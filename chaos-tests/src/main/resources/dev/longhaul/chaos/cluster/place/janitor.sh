@@ -1,5 +1,6 @@
 # Leaves nothing of a run behind, however the harness ends: its end closes our standard input.
-# $1: the run's label; what follows is a command that sweeps the container engine. Input lines: "pid PID STARTTIME" (field 22 of
+# $1: the run's label, or empty on other systems than Linux: those have no /proc, and their nodes are never local processes.
+# What follows is a command that sweeps the container engine. Input lines: "pid PID STARTTIME" (field 22 of
 # /proc/PID/stat), "dir PATH", "swept yes" when that command has nothing to do any more.
 trap '' HUP INT TERM
 label=$1
@@ -28,6 +29,7 @@ end() {
 }
 
 sweep() {
+    [ -n "$label" ] || return 0
     for entry in $pids; do
         same "${entry%:*}" "${entry#*:}" && end "${entry%:*}"
     done

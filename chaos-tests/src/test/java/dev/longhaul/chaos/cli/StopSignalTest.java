@@ -1,0 +1,44 @@
+package dev.longhaul.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.cluster.JavaProgram;
+import dev.longhaul.chaos.cluster.place.Programs;
+import java.io.BufferedReader;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StopSignalTest {
+    @TempDir
+    private Path directory;
+
+    /** What a command prints from its second line on, if it gets the signal after its first. */
+    private static List<String> stopped(String signal, int exitCode, String... arguments) throws Exception {
+        Process command = JavaProgram.of(Main.class, arguments).redirectErrorStream(true).start();
+        try (BufferedReader out = command.inputReader()) {
+            assertThat(out.readLine()).isNotNull();
+            Programs.signal(signal, command.pid());
+            List<String> lines = out.lines().toList();
+            assertThat(command.waitFor()).isEqualTo(exitCode);
+            return lines;
+        } finally {
+            command.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aCommandEndsWithOneLineAfterCtrlC() throws Exception {
+        assertThat(stopped("INT", 130, "distance", "-Dcluster=simulated", "--runs", directory.toString()))
+                .endsWith("longhaul: stopped by a signal").noneMatch(line -> line.contains("Exception"));
+    }
+
+    @Test
+    @Tag("long")
+    void aRunEndsWithOneLineAfterSigterm() throws Exception {
+        assertThat(stopped("TERM", 143, "chaos", "-Dcluster=simulated", "-Dfor=10h", "--runs", directory.toString()))
+                .noneMatch(line -> line.contains("Exception")).filteredOn(line -> line.contains("stopped")).hasSize(1);
+    }
+}
