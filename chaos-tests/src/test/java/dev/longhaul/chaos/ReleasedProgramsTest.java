@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ class ReleasedProgramsTest {
     @TempDir
     private Path directory;
 
+    @Tag("long")
     @Test
     void linksAreCutLeadersLostAndRunsReadAsInTheFirstRelease() throws Exception {
         assertEquals("""

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class RealDistancesTest {
         assertEquals(Set.of(Suite.TIME_TO_LEADER, Suite.WRITE_LATENCY, Suite.ELECTION_FREQUENCY), run.suites());
     }
 
+    @Tag("long")
     @Test
     void itsTrialsStandBesideTheSimulatedFigures() throws Exception {
         ByteArrayOutputStream told = new ByteArrayOutputStream();

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class SimulatedDistancesTest {
     }
 
     /** Its followers wait for 5 to 15 s, and the limit is that of another product. */
+    @Tag("long")
     @Test
     void aProductWaitsByItsOwnTimersAndHasTheLimitOfItsFamily() throws Exception {
         run(Map.of("cluster", "simulated", "systems", "openbao", "distances", "18"));
@@ -73,6 +75,7 @@ class SimulatedDistancesTest {
         assertTrue(page.contains("Lost packets cost a working leader its place from "), page);
     }
 
+    @Tag("long")
     @Test
     void severalSystemsStandInOnePictureToo() throws Exception {
         run(Map.of("cluster", "simulated", "systems", "longhaul,etcd", "distances", "8,18"));

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class ChaosRunTest {
         return RunReader.read(finished.directory());
     }
 
+    @Tag("long")
     @Test
     void schedulesOfChanceFollowEachOtherUntilTheTimeIsUp() throws IOException {
         Properties twoWorlds = properties("for", "3m", "regions", "single-zone,three-az");

@@ -17,10 +17,12 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shape of a first toy: patient timeouts, a region far away, and neither PreVote nor CheckQuorum nor stickiness; in virtual time. */
+@Tag("long")
 class FirstToyTest {
     private static final long LONGEST_TIMEOUT = 1_200_000_000;
 

@@ -50,6 +50,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +119,7 @@ class InstallationRunTest {
         assertFalse(Files.exists(folder.resolve("n0")), "it is left as it was");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"value: body | value: /value | get.answers[1].value",
             "{/state: Leader} | {/state: Leading} | status.answers[2]",
@@ -140,6 +142,7 @@ class InstallationRunTest {
     }
 
     /** Also with one seed: what the first run has left would else pass for what the second one has lost, or never wrote. */
+    @Tag("long")
     @Test
     void aSecondRunHasKeysAndValuesOfItsOwn() throws IOException {
         Properties properties = properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}", "kill");
@@ -180,6 +183,7 @@ class InstallationRunTest {
         }
     }
 
+    @Tag("long")
     @Test
     void nodesThatSpeakTlsAreAskedIfTheirCertificateIsBelieved() throws Exception {
         TestCertificate certificate = new TestCertificate(folder);

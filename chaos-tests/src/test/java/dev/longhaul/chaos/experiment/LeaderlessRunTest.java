@@ -25,10 +25,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run at nodes none of which ever leads: what is waited for is that the clients of each region are served. */
+@Tag("long")
 class LeaderlessRunTest {
     private static final Path LIKE = Path.of("src", "test", "resources", "installations", "equal-nodes.yaml")
             .toAbsolutePath();

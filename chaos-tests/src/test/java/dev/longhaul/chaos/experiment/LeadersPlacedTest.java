@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes are measured with the leader in each region, whoever would win by himself. */
+@Tag("long")
 class LeadersPlacedTest {
     private static final String TWO_CENTRES = """
             title: three nodes at home, two away

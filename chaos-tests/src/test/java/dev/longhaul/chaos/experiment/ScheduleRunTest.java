@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class ScheduleRunTest {
         assertTrue(Files.size(finished.report()) > 0);
     }
 
+    @Tag("long")
     @Test
     void namesOfFaultsAndChanceRunAsSchedulesBesideTheOthers() throws IOException {
         Finished finished = run(properties("regions", "us-eu-ap", "timeouts", "800-1200", "faults",

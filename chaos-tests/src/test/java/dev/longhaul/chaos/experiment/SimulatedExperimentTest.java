@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class SimulatedExperimentTest {
         return all.toString();
     }
 
+    @Tag("long")
     @Test
     void everyTrialOfTheDefaultMatrixRuns() throws IOException {
         Finished finished = run(Map.of("seed", "1"));
@@ -77,6 +79,7 @@ class SimulatedExperimentTest {
         assertTrue(told.contains("150-300 ms has no majority when one of its two nodes is lost"), told);
     }
 
+    @Tag("long")
     @Test
     void aSeedRepeatsEveryLineAndAnotherSeedDoesNot() throws IOException {
         Map<String, String> small = Map.of("regions", "single-zone,us-eu-ap", "timeouts", "150-300", "trials", "3");
@@ -130,6 +133,7 @@ class SimulatedExperimentTest {
         assertTrue(told.toString(StandardCharsets.UTF_8).contains("VIOLATED: nobody leads"), told::toString);
     }
 
+    @Tag("long")
     @Test
     void inOneZoneTheMeanTimeToLeaderIsThatOfTheClosedFormula() throws IOException {
         Finished finished = run(Map.of("regions", "single-zone", "timeouts", "150-300", "protection", "none", "suites",

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run whose trials are over, and which nobody has judged when its process ends: its twin alone takes longer than this test. */
+@Tag("long")
 class StoppedRunTest {
     @TempDir
     private Path runs;

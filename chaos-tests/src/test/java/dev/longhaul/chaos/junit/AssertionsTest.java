@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +114,7 @@ class AssertionsTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aForgedReadIsSeenAndTold() {
         assertEquals(Optional.empty(), new Kit(Forged.class, runs).failure());

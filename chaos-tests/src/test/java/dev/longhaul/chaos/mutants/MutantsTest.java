@@ -52,6 +52,7 @@ class MutantsTest {
         assertEquals(mutant.caught(), Fuzzing.of(compiler.compile(mutant)).search(seed, 1, LONG_ENOUGH));
     }
 
+    @Tag("long")
     @Test
     void nothingIsCaughtInTheCoreAsItIs() throws IOException {
         Fuzzing core = Fuzzing.of(Map.of());
@@ -87,6 +88,7 @@ class MutantsTest {
         }
     }
 
+    @Tag("long")
     @Test
     void everyBrokenNodeCompiles() throws IOException {
         for (BrokenNode node : BrokenNode.all()) {

@@ -129,6 +129,7 @@ class DrawnScheduleTest {
         }
     }
 
+    @Tag("long")
     @Test
     void whatABackendCannotHaveIsNotDrawn() {
         Set<FaultKind> some = EnumSet.of(FaultKind.KILL, FaultKind.SLOW);

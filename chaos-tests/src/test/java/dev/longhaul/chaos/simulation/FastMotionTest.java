@@ -14,6 +14,7 @@ import dev.longhaul.regions.LinkId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,6 +100,7 @@ class FastMotionTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(longs = {0, 10_000, 20_000, 30_000})
     void nobodyCanTellWhetherHeartbeatsWereLeftOut(long first) {

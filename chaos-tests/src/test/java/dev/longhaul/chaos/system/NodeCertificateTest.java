@@ -28,6 +28,7 @@ import java.util.TreeSet;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NodeCertificateTest {
@@ -75,6 +76,7 @@ class NodeCertificateTest {
         }
     }
 
+    @Tag("long")
     @Test
     void itIsMadeOnceForTheSameHosts() {
         assertSame(NodeCertificate.of(new TreeSet<>(List.of("n1"))), NodeCertificate.of(new TreeSet<>(List.of("n1"))));

@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -71,6 +72,7 @@ class EventFeedClientTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aNodeThatAnswersAndDoesNotGreetIsWaitedForNoLongerThanABound() throws IOException {
         InetSocketAddress node = serveAndStay(HEAD);
@@ -79,6 +81,7 @@ class EventFeedClientTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aLineThatIsBegunHasToEndWithinABound() throws IOException {
         InetSocketAddress node = serveAndStay(HEAD + "8\r\n{\"a\":1}\n\r\n8\r\n{\"b\"");

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PaxosPlayTest {
     private static final long FIRST = Fuzzer.FIRST_PAXOS_SEED;
     private static final int SEEDS = 150;
 
+    @Tag("long")
     @Test
     void noSeedBreaksAnInvariant() {
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
