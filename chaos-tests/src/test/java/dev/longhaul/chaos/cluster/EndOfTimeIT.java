@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What becomes of a trial that is under way when the time of its run is over. */
 @Timeout(180)
+@NeedsLinux
 class EndOfTimeIT {
     private static final long MILLI = 1_000_000;
     private static final NodeOptions OPTIONS = new NodeOptions(new Timeouts(300 * MILLI, 600 * MILLI, 150 * MILLI),

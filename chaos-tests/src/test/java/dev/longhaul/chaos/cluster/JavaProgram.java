@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.engine.Host;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,15 +27,15 @@ public final class JavaProgram {
             command.addAll(List.of("env", "--default-signal=INT"));
         }
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp", classPath, main.getName()));
+                "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-D" + Host.LINUX + "=" + Host.isLinux(), "-cp",
+                classPath, main.getName()));
         Collections.addAll(command, arguments);
         return new ProcessBuilder(command);
     }
 
     /** As in the background of a script; whatever is started from there inherits that. */
-    private static boolean isInterruptIgnored() throws IOException {
-        String mask = Files.readAllLines(Path.of("/proc/self/status")).stream()
-                .filter(line -> line.startsWith("SigIgn:")).findFirst().orElseThrow().split("\\s+")[1];
-        return (Long.parseUnsignedLong(mask, 16) & SIGINT) != 0;
+    private static boolean isInterruptIgnored() {
+        return Host.readProc("self/status").orElse("").lines().filter(line -> line.startsWith("SigIgn:"))
+                .anyMatch(line -> (Long.parseUnsignedLong(line.split("\\s+")[1], 16) & SIGINT) != 0);
     }
 }

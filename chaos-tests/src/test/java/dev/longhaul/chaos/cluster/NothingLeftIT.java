@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cluster.place.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** However a harness ends, no process, socket, file, container or network of it is left; one of its nodes was paused. */
 @Timeout(180)
+@NeedsLinux
 class NothingLeftIT {
     private record Left(List<Long> pids, List<Integer> ports, List<Path> folders, List<String> labels) {}
 

@@ -1,5 +1,9 @@
 package dev.longhaul.chaos.cluster;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.longhaul.chaos.NeedsLinux;
+import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
 
 /**
@@ -13,8 +17,9 @@ public final class SharedBackend {
     private SharedBackend() {
     }
 
-    /** Real processes over embedded links. */
+    /** Real processes over embedded links; skips the test on other systems than Linux. */
     public static synchronized Backend ofProcesses() {
+        assumeTrue(Host.isLinux(), NeedsLinux.REASON);
         if (processes == null) {
             processes = Backend.open("processes", ImageNames.DEFAULTS);
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.BrokenProcesses;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * several times; the first find ends it.
  */
 @Timeout(300)
+@NeedsLinux
 class BrokenNodesIT {
     private static final int ATTEMPTS = 4;
     /** One trial without a leader may be an accident. */

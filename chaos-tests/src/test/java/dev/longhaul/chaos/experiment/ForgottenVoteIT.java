@@ -3,6 +3,7 @@ package dev.longhaul.chaos.experiment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.BrokenProcesses;
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Timeout(300)
+@NeedsLinux
 class ForgottenVoteIT {
     private static final long MILLI = 1_000_000;
     private static final long PATIENCE = 20_000 * MILLI;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cluster.BrokenProcesses;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.mutants.BrokenNode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole runs with nodes that print without end, do not answer, or send garbage: each ends, and says why. */
 @Tag("long")
 @Timeout(120)
+@NeedsLinux
 class HostileNodesIT {
     @TempDir
     private Path folder;

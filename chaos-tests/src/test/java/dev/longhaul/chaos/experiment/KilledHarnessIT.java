@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunDirectories;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Where there is a directory of a run, there is a run in it.
  */
 @Timeout(120)
+@NeedsLinux
 class KilledHarnessIT {
     private static final int KILLS = Boolean.getBoolean("long") ? 3 : 1;
     /** Milliseconds after its directory was there: beyond the measurement of the links, the start of the nodes and the calibration. */

@@ -5,6 +5,7 @@ import static dev.longhaul.chaos.junit.LonghaulAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.Run;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A system that a descriptor tells, at the nodes of a test: Longhaul's own node as a stranger describes it, as processes; and etcd in containers. */
 @Tag("long")
 @Timeout(240)
+@NeedsLinux
 class OtherSystemIT {
     private static final String DESCRIPTOR = "target/stranger.yaml";
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.fasterxml.jackson.databind.cfg.PackageVersion;
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cluster.JavaProgram;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.workload.Workload;
@@ -29,6 +30,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 /** Tests in a project whose Netty and Jackson are older than Longhaul's, as Spring Boot 3 has them: harness and nodes run on those. */
 @Tag("long")
 @Timeout(180)
+@NeedsLinux
 class OthersLibrariesIT {
     /** Where the build puts them. */
     private static final Path THEIRS = Path.of("target/others-libraries");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cluster.JavaProgram;
 import dev.longhaul.results.record.RunReader;
 import java.io.BufferedReader;
@@ -32,6 +33,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** Chaos tests of somebody's own on processes: they hold, and leave nothing however they end. */
 @Tag("long")
 @Timeout(240)
+@NeedsLinux
 class OwnTestIT {
     private static final Path JAR = Path.of("target/longhaul.jar");
 

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.longhaul.chaos.Scripts;
 import dev.longhaul.regions.ProfileException;
@@ -34,6 +35,8 @@ class RecoveryScriptTest {
     private Path folder;
 
     private String run(String script, String word) throws IOException, InterruptedException {
+        assumeTrue(new ProcessBuilder("bash", "-c", "declare -n name=other").start().waitFor() == 0,
+                "the recovery script needs Bash 4.3 or later, and macOS ships 3.2");
         Scripts.write(folder.resolve("ssh"), SSH);
         Path file = Files.writeString(folder.resolve("steps.sh"), script);
         Path log = folder.resolve("log");

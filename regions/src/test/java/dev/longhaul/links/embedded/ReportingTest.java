@@ -103,7 +103,7 @@ class ReportingTest {
         try (ServerSocket upstream = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
                 Dialer dialer = new Dialer(group.next())) {
             CompletableFuture<Channel> opened = new CompletableFuture<>();
-            List<InetAddress> addresses = List.of(InetAddress.getByName("127.0.0.2"),
+            List<InetAddress> addresses = List.of(InetAddress.getByName("::1"),
                     InetAddress.getByName("127.0.0.1"));
             dialer.dial(addresses, upstream.getLocalPort(), ChannelInboundHandlerAdapter::new, opened::complete,
                     opened::completeExceptionally);

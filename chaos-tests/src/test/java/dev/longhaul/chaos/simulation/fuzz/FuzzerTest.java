@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
@@ -30,9 +30,11 @@ class FuzzerTest {
     }
 
     /** A bug that fuzzing found leaves a line there, its seed and why; {@code -Dcorpus=write} writes all digests anew. */
-    @Test
-    @EnabledIfSystemProperty(named = "corpus", matches = "write")
-    void theCorpusIsWrittenAnew() throws IOException {
+    @BeforeAll
+    static void writeTheCorpusIfAsked() throws IOException {
+        if (!"write".equals(System.getProperty("corpus"))) {
+            return;
+        }
         Path file = Path.of("src/test/resources/fuzz/corpus.csv");
         List<String> lines = new ArrayList<>();
         for (String line : Files.readAllLines(file)) {
