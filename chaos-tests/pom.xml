@@ -232,7 +232,7 @@
             <include>${integrationTests}</include>
           </includes>
           <skipITs>${skipIntegrationTests}</skipITs>
-          <argLine>-Djava.awt.headless=true -XX:+UseSerialGC</argLine>
+          <argLine>${testJvmOptions}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <!-- where paths of a command line are sought -->

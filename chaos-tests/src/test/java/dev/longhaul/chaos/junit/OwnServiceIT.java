@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ class OwnServiceIT {
                 .filter(process -> process.info().command().orElse("").endsWith("/java")).count();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"StoreTest", "StoreInJvmTest"})
     void theExamplesFindTheLostWrite(String name) throws Exception {
@@ -161,6 +163,7 @@ class OwnServiceIT {
         }
     }
 
+    @Tag("long")
     @Test
     void anObjectHasTheFaultsOfLinksAndIsClosed() {
         assertEquals(Optional.empty(), new Kit(InTheJvm.class, runs).failure());
@@ -240,6 +243,7 @@ class OwnServiceIT {
         }
     }
 
+    @Tag("long")
     @Test
     void aProgramThatEndsByItselfStandsInTheReport() throws IOException {
         assertEquals("as planned", new Kit(Crash.class, runs).failure().orElseThrow().getMessage());

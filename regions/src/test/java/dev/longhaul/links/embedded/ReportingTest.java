@@ -107,7 +107,7 @@ class ReportingTest {
                     InetAddress.getByName("127.0.0.1"));
             dialer.dial(addresses, upstream.getLocalPort(), ChannelInboundHandlerAdapter::new, opened::complete,
                     opened::completeExceptionally);
-            opened.get(20, TimeUnit.SECONDS).close();
+            opened.get(20, TimeUnit.SECONDS).close().sync();
         } finally {
             group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         }
