@@ -1,5 +1,7 @@
-# The substitute of quay.io/coreos/etcd: same path, and nothing else. ./build etcd makes it.
+# Substitute for quay.io/coreos/etcd:v3.6.17, without etcdctl and etcdutl. Like the original, it has no shell.
 FROM scratch
 COPY etcd /usr/local/bin/etcd
-VOLUME /var/lib/etcd
+WORKDIR /var/etcd/
+WORKDIR /var/lib/etcd/
+EXPOSE 2379 2380
 CMD ["/usr/local/bin/etcd"]

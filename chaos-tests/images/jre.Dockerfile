@@ -1,9 +1,11 @@
-# The substitute of eclipse-temurin:17-jre, under the node's image: Debian's Java 17 without a desktop. ./build makes it, and its base.
-ARG BASE=longhaul/debian:bookworm
+# Substitute for eclipse-temurin:17-jre, from Debian's Java 17.
+ARG BASE=debian:bookworm-slim
 FROM ${BASE}
-ENV LANG=C.UTF-8
-RUN export DEBIAN_FRONTEND=noninteractive \
-    && apt-get update -qq \
-    && apt-get install -y -qq --no-install-recommends openjdk-17-jre-headless \
-    && apt-get clean \
-    && rm -rf /var/lib/apt/lists/* /var/log/*
+COPY shared /shared
+RUN /shared/apt-install openjdk-17-jre-headless \
+    && mkdir /opt/java && ln -s /usr/lib/jvm/java-17-openjdk-* /opt/java/openjdk \
+    && ln -s C.utf8 /usr/lib/locale/en_US.utf8 \
+    && cp /shared/entrypoint /__cacert_entrypoint.sh
+ENV JAVA_HOME=/opt/java/openjdk PATH=/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin \
+    LANG=en_US.UTF-8 LANGUAGE=en_US:en LC_ALL=en_US.UTF-8
+ENTRYPOINT ["/__cacert_entrypoint.sh"]

@@ -1,11 +1,17 @@
-# The substitute of postgres:15, from Debian's packages: same paths, same user, without its entry point. ./build postgres makes it.
-ARG BASE=longhaul/debian:bookworm
+# Substitute for postgres:15 and postgres:15-bookworm, from Debian's packages.
+ARG BASE=debian:bookworm-slim
 FROM ${BASE}
-ENV LANG=C.UTF-8 PATH=/usr/lib/postgresql/15/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-RUN export DEBIAN_FRONTEND=noninteractive \
-    && mkdir -p /etc/postgresql-common \
-    && echo 'create_main_cluster = false' > /etc/postgresql-common/createcluster.conf \
-    && apt-get update -qq \
-    && apt-get install -y -qq --no-install-recommends postgresql-15 \
-    && apt-get clean \
-    && rm -rf /var/lib/apt/lists/* /var/log/*
+COPY shared /shared
+RUN groupadd -r -g 999 postgres && useradd -r -u 999 -g postgres -d /var/lib/postgresql -s /bin/bash postgres \
+    && mkdir /etc/postgresql-common && echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf \
+    && /shared/apt-install postgresql-15 \
+    && localedef -i en_US -f UTF-8 en_US.UTF-8 \
+    && install -d -o postgres -g postgres -m 1777 /var/lib/postgresql/data \
+    && cp /shared/entrypoint /usr/local/bin/docker-entrypoint.sh
+ENV LANG=en_US.utf8 PG_MAJOR=15 PGDATA=/var/lib/postgresql/data SUBSTITUTE_PROGRAM=postgres \
+    PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/usr/lib/postgresql/15/bin
+VOLUME /var/lib/postgresql/data
+EXPOSE 5432
+STOPSIGNAL SIGINT
+ENTRYPOINT ["docker-entrypoint.sh"]
+CMD ["postgres"]

@@ -1,7 +1,7 @@
-# The substitute of ghcr.io/shopify/toxiproxy:2.12.0: same path, entry point and port, without the command line client. ./build makes it.
+# Substitute for ghcr.io/shopify/toxiproxy:2.12.0, without the command line client.
 FROM scratch
 EXPOSE 8474
 ENV LOG_LEVEL=info
-COPY toxiproxy /toxiproxy
+COPY server /toxiproxy
 ENTRYPOINT ["/toxiproxy"]
 CMD ["-host=0.0.0.0"]

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.experiment.Machine;
 import dev.longhaul.chaos.experiment.SystemTry;
@@ -15,11 +16,13 @@ import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,6 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "systems", description = "Lists the systems that -Dsystems takes, and whether they can run here; or checks a descriptor of your own.", mixinStandardHelpOptions = true)
 final class SystemsCommand implements Callable<Integer> {
     private static final int CANNOT_RUN = 2;
+    private static final List<String> PROPERTIES = List.of("links", "image.node", "image.jre", "image.toxiproxy");
 
     @Parameters(paramLabel = "SYSTEM", arity = "0..*", description = "Names, or paths of descriptors: these alone are looked at, and the exit status is 2 if one of them cannot run.")
     private List<String> named = List.of();
@@ -35,11 +39,23 @@ final class SystemsCommand implements Callable<Integer> {
     @Option(names = "--try", description = "Also starts each in containers, writes, reads, kills its leader, and says line by line what fits: a minute or two.")
     private boolean tries;
 
+    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", description = "-Dlinks, -Dimage.node, -Dimage.jre and -Dimage.toxiproxy, as of 'run'.")
+    private final Map<String, String> properties = new LinkedHashMap<>();
+
     private Optional<Engine> engine = Optional.empty();
     private String noEngine = "";
+    private ImageNames images;
+    /** What a run of any product has to pull or build; found once, because that reads whole jars. */
+    private List<String> commonSteps;
 
     @Override
     public Integer call() {
+        properties.keySet().stream().filter(name -> !PROPERTIES.contains(name)).findFirst().ifPresent(name -> {
+            throw new IllegalArgumentException(
+                    "'systems' has no property -D" + name + "; it takes -D" + String.join(", -D", PROPERTIES));
+        });
+        // etcd stands for any product: the choice of images is the same for all of them.
+        images = selection("etcd").images();
         try {
             engine = Optional.of(Engine.find());
         } catch (EngineException missing) {
@@ -75,12 +91,36 @@ final class SystemsCommand implements Callable<Integer> {
             return false;
         }
         tell(system.name(), system);
-        return system.descriptor().missing().isEmpty() && (!tries || fits(name));
+        return system.descriptor().missing().isEmpty() && (!tries || fits(name, system));
     }
 
-    private static boolean fits(String name) {
-        Selection selection = new Properties(
-                Map.of("systems", name, "regions", "single-zone", "cluster", "containers")).selection(1);
+    private Selection selection(String system) {
+        Map<String, String> chosen = new LinkedHashMap<>(properties);
+        chosen.putAll(Map.of("systems", system, "regions", "single-zone", "cluster", "containers"));
+        return new Properties(chosen).selection(1);
+    }
+
+    /** Why the images cannot be had, which says nothing about the descriptor; empty once they are there. */
+    private Optional<String> provide(ImageNames names, DescribedSystem system) {
+        if (engine.isEmpty()) {
+            return Optional.of(noEngine);
+        }
+        try {
+            Images.between(engine.get(), names, Images.of(engine.get(), names).toxiproxy());
+            products(system).forEach(kind -> Images.anyOf(engine.get(), kind.images(), cure(kind)));
+            return Optional.empty();
+        } catch (EngineException missing) {
+            return Optional.of(missing.getMessage());
+        }
+    }
+
+    private boolean fits(String name, DescribedSystem system) {
+        Selection selection = selection(name);
+        Optional<String> missing = provide(selection.images(), system);
+        if (missing.isPresent()) {
+            System.out.println("    was not tried: " + missing.get());
+            return false;
+        }
         Optional<String> wrong = new SystemTry(selection, line -> System.out.println("    fits: " + line)).run();
         System.out.println("    "
                 + wrong.map(what -> "does not fit: " + what).orElse("all fits: measure it with -Dsystems=" + name));
@@ -95,22 +135,47 @@ final class SystemsCommand implements Callable<Integer> {
                         + (told.tried() ? "; tried" : "; not tried")
                         + told.timing().filter(timing -> timing.timer() != FollowerTimer.RESET)
                                 .map(timing -> "; " + timing.timer().text(timing.usual())).orElse(""),
-                told.processes().stream().map(this::here).distinct()
-                        .collect(Collectors.joining(System.lineSeparator() + "    ")));
+                here(system));
         told.missing().ifPresent(what -> System.out.println("    missing: " + what));
     }
 
-    private String here(ProcessKind kind) {
-        if (kind.isOwnNode()) {
+    private String here(DescribedSystem system) {
+        List<ProcessKind> kinds = products(system);
+        if (kinds.isEmpty()) {
             return "can run here";
         }
         if (engine.isEmpty()) {
             return "cannot run here: " + noEngine;
         }
-        return Images.there(engine.get(), kind.images()).map(image -> "can run here, from image " + image.name())
-                .orElseGet(() -> "no image here yet: a run pulls " + kind.images().get(0) + kind.build()
-                        .map(build -> "; where no registry answers, chaos-tests/images/build " + build + " builds one")
-                        .orElse("; where no registry answers, name one that is there in its descriptor"));
+        List<String> lines = new ArrayList<>();
+        List<String> present = new ArrayList<>();
+        for (ProcessKind kind : kinds) {
+            Images.there(engine.get(), kind.images()).ifPresentOrElse(image -> present.add(image.text()),
+                    () -> lines
+                            .add("no image of " + kind.name() + " here yet; where no registry has it, " + cure(kind)));
+        }
+        List<String> steps = steps(kinds);
+        lines.add(0, steps.isEmpty()
+                ? "can run here, from image " + String.join(", ", present)
+                : "needs images: a run " + String.join("; ", steps));
+        return String.join(System.lineSeparator() + "    ", lines);
+    }
+
+    private List<String> steps(List<ProcessKind> kinds) {
+        if (commonSteps == null) {
+            commonSteps = Images.steps(engine.get(), images);
+        }
+        return Stream.concat(commonSteps.stream(),
+                kinds.stream().flatMap(kind -> Images.steps(engine.get(), kind.images()).stream())).distinct().toList();
+    }
+
+    private static List<ProcessKind> products(DescribedSystem system) {
+        return system.descriptor().processes().stream().filter(kind -> !kind.isOwnNode()).toList();
+    }
+
+    private static String cure(ProcessKind kind) {
+        return kind.build().map(build -> "build one with chaos-tests/images/build " + build)
+                .orElse("name one that is there under 'images' of its descriptor");
     }
 
     private static void tell(String name, String... lines) {

@@ -6,7 +6,9 @@ import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.PullResponseItem;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -14,8 +16,12 @@ import java.util.concurrent.TimeUnit;
 public record Images(Image node, Image toxiproxy) {
     /** Built by {@code chaos-tests/images/build} where no registry answers. */
     private static final String OWN_TOXIPROXY = "longhaul/toxiproxy:2.12.0";
-    private static final String OWN_JRE = "longhaul/jre:17";
+    /** Built by that script too; earlier versions of it set no label by which to find it. */
     private static final String OWN_LINKS = "longhaul/links:0.1.0";
+    private static final String SUBSTITUTE = "dev.longhaul.substitute";
+    /** What to do in a project of others, which has no jar to make an image of. */
+    static final String NODE_ELSEWHERE = "take the one that a checkout's main job builds with -Dcluster=containers: -Dimage.node="
+            + ImageNames.NODE;
     private static final int PULL_MINUTES = 5;
 
     /**
@@ -23,11 +29,18 @@ public record Images(Image node, Image toxiproxy) {
      *
      * @param supervisable its entry point, if it is one of this project's node and so has a shell, in which a {@link Supervisor} can start it;
      *        else empty
+     * @param substitute whether {@code chaos-tests/images/build} made it, or its base, in place of an official image
      */
-    public record Image(String name, String id, List<String> supervisable) {
-        /** Both, for the record of a run; empty where there is none. */
+    public record Image(String name, String id, List<String> supervisable, boolean substitute) {
+        /** An image that is no substitute. */
+        public Image(String name, String id, List<String> supervisable) {
+            this(name, id, supervisable, false);
+        }
+
+        /** Both, for the record of a run; empty where there is none. A substitute under a vendor's name is marked. */
         public String text() {
-            return name.isEmpty() ? "" : name + " (" + id.replace("sha256:", "").substring(0, 12) + ")";
+            String mark = substitute && ImageSource.mayPull(name) ? ", a substitute for the official image" : "";
+            return name.isEmpty() ? "" : name + " (" + id.replace("sha256:", "").substring(0, 12) + mark + ")";
         }
     }
 
@@ -37,65 +50,109 @@ public record Images(Image node, Image toxiproxy) {
      * @throws EngineException naming the image that cannot be had, and both cures
      */
     public static Images of(Engine engine, ImageNames names) {
-        Image toxiproxy = had(engine, "image.toxiproxy", names.toxiproxy(),
-                List.of(ImageNames.TOXIPROXY, OWN_TOXIPROXY));
-        if (names.node().isPresent()) {
-            Optional<Image> newest = names.node().filter(ImageNames.NODE::equals)
-                    .flatMap(name -> NodeImage.newest(engine.client()));
-            return new Images(
-                    NodeImage.used(newest.orElseGet(() -> had(engine, "image.node", names.node(), List.of()))),
-                    toxiproxy);
+        DockerClient client = engine.client();
+        Image toxiproxy = toxiproxy(client, names).get(cure("image.toxiproxy"));
+        if (names.node().isEmpty()) {
+            return new Images(BuiltImage.NODE.on(client, jre(client, names).get(cure("image.jre"))), toxiproxy);
         }
-        Image jre = had(engine, "image.jre", names.jre(), List.of(ImageNames.JRE, OWN_JRE));
-        return new Images(NodeImage.used(NodeImage.on(engine, jre)), toxiproxy);
+        String cure = BuiltImage.NODE.buildable()
+                ? "leave -Dimage.node= out to have one built, or name one that is there with -Dimage.node="
+                : NODE_ELSEWHERE;
+        return new Images(newestNode(client, names)
+                .orElseGet(() -> BuiltImage.used(source(client, names.node(), List.of()).get(cure))), toxiproxy);
     }
 
     /**
-     * What stands between the nodes of a system that is not Longhaul's own: its own link server, if it was built, for that leaves no trace in how
-     * such a system fails over; the real Toxiproxy where it was asked for.
+     * What stands between the nodes of a system that is not Longhaul's own: its own link server, which is built if necessary, for that leaves no trace
+     * in how such a system fails over; the real Toxiproxy where it was asked for, or where nothing was asked for and the other cannot be had.
      *
-     * @throws EngineException if Longhaul's own was asked for and is not there, with both cures
+     * @throws EngineException if Longhaul's own was asked for and cannot be had, with the cures
      */
     public static Image between(Engine engine, ImageNames names, Image toxiproxy) {
-        if (names.links().filter(links -> links != LinkServer.TOXIPROXY).isPresent()) {
-            return present(engine.client(), OWN_LINKS).orElseThrow(() -> new EngineException("the engine has no image "
-                    + OWN_LINKS + ", Longhaul's own link server; build it with chaos-tests/images/build links, or take"
-                    + " the real Toxiproxy with -Dlinks=toxiproxy"));
+        return between(engine.client(), names, toxiproxy);
+    }
+
+    static Image between(DockerClient client, ImageNames names, Image toxiproxy) {
+        if (asksForOwnLinks(names)) {
+            return earlierLinks(client, names)
+                    .orElseGet(() -> BuiltImage.LINKS.on(client, jre(client, names).get(cure("image.jre"))));
         }
-        boolean chosen = names.links().isPresent() || names.toxiproxy().isPresent();
-        return chosen ? toxiproxy : present(engine.client(), OWN_LINKS).orElse(toxiproxy);
+        if (names.links().isPresent() || names.toxiproxy().isPresent()) {
+            return toxiproxy;
+        }
+        return earlierLinks(client, names).or(() -> jre(client, names).present()
+                .filter(jre -> BuiltImage.LINKS.buildable()).map(jre -> BuiltImage.LINKS.on(client, jre)))
+                .orElse(toxiproxy);
+    }
+
+    private static boolean asksForOwnLinks(ImageNames names) {
+        return names.links().filter(links -> links != LinkServer.TOXIPROXY).isPresent();
+    }
+
+    /** An image of the link server from any version, where the jar or the base for one of this version is missing. */
+    private static Optional<Image> earlierLinks(DockerClient client, ImageNames names) {
+        return BuiltImage.LINKS.buildable() && jre(client, names).present().isPresent()
+                ? Optional.empty()
+                : BuiltImage.LINKS.newest(client).or(() -> present(client, OWN_LINKS));
+    }
+
+    /** What a run has to do to have one of these images, as phrases such as "pulls postgres:15". Pulls and builds nothing. */
+    public static List<String> steps(Engine engine, List<String> names) {
+        return new ImageSource(engine.client(), names).steps();
+    }
+
+    /** The same for the images that every run needs. */
+    public static List<String> steps(Engine engine, ImageNames names) {
+        return steps(engine.client(), names);
+    }
+
+    static List<String> steps(DockerClient client, ImageNames names) {
+        List<String> steps = new ArrayList<>(toxiproxy(client, names).steps());
+        if (names.node().isEmpty()) {
+            steps.addAll(jre(client, names).stepsToBuild(BuiltImage.NODE));
+        } else if (newestNode(client, names).isEmpty()) {
+            steps.addAll(source(client, names.node(), List.of()).steps());
+        }
+        if (asksForOwnLinks(names) && (names.node().isEmpty() && BuiltImage.LINKS.buildable()
+                || earlierLinks(client, names).isEmpty())) {
+            steps.addAll(jre(client, names).stepsToBuild(BuiltImage.LINKS));
+        }
+        return steps.stream().distinct().toList();
     }
 
     /** The first of these images that is there. */
     public static Optional<Image> there(Engine engine, List<String> names) {
-        return names.stream().flatMap(name -> present(engine.client(), name).stream()).findFirst();
+        return new ImageSource(engine.client(), names).present();
     }
 
     /**
-     * The first of these images that is there, or else the first of them pulled.
+     * The first of these images that is there, or else the first that can be pulled, or else one that a run builds. No {@code longhaul/*} is pulled.
      *
      * @param cure what helps where none can be had
      * @throws EngineException with that
      */
     public static Image anyOf(Engine engine, List<String> names, String cure) {
-        Optional<Image> there = there(engine, names);
-        if (there.isPresent()) {
-            return there.get();
-        }
-        String failure = pull(engine.client(), names.get(0));
-        return present(engine.client(), names.get(0)).orElseThrow(() -> new EngineException(
-                "the engine has no image " + names.get(0) + " and cannot pull it (" + failure + "); " + cure));
+        return new ImageSource(engine.client(), names).get(cure);
     }
 
-    /** The chosen image, or else the first of the others that is there, or else the first of them pulled. */
-    private static Image had(Engine engine, String property, Optional<String> chosen, List<String> others) {
-        return anyOf(engine, chosen.map(name -> List.of(tagged(name))).orElse(others),
-                others.isEmpty() && NodeJar.whole().isEmpty()
-                        ? NodeImage.ELSEWHERE
-                        : (others.isEmpty()
-                                ? "leave -D" + property + "= out to have one built, or "
-                                : "build the images with chaos-tests/images/build, or ")
-                                + "name one that is there with -D" + property + "=");
+    private static Optional<Image> newestNode(DockerClient client, ImageNames names) {
+        return names.node().filter(ImageNames.NODE::equals).flatMap(name -> BuiltImage.NODE.newest(client));
+    }
+
+    private static ImageSource toxiproxy(DockerClient client, ImageNames names) {
+        return source(client, names.toxiproxy(), List.of(ImageNames.TOXIPROXY, OWN_TOXIPROXY));
+    }
+
+    private static ImageSource jre(DockerClient client, ImageNames names) {
+        return source(client, names.jre(), BuiltImage.NODE.bases());
+    }
+
+    private static ImageSource source(DockerClient client, Optional<String> chosen, List<String> usual) {
+        return new ImageSource(client, chosen.map(name -> List.of(tagged(name))).orElse(usual));
+    }
+
+    private static String cure(String property) {
+        return "build the images with chaos-tests/images/build, or name one that is there with -D" + property + "=";
     }
 
     /** With the tag that is meant where a name has neither tag nor digest: the engine would pull all that there are. */
@@ -109,9 +166,12 @@ public record Images(Image node, Image toxiproxy) {
             try {
                 InspectImageResponse found = client.inspectImageCmd(name).exec();
                 ContainerConfig config = found.getConfig();
-                boolean node = config != null && config.getLabels() != null && config.getEntrypoint() != null
-                        && config.getLabels().entrySet().containsAll(NodeImage.LABEL.entrySet());
-                return Optional.of(new Image(name, found.getId(), node ? List.of(config.getEntrypoint()) : List.of()));
+                Map<String, String> labels = config == null || config.getLabels() == null
+                        ? Map.of()
+                        : config.getLabels();
+                boolean node = "node".equals(labels.get(BuiltImage.LABEL)) && config.getEntrypoint() != null;
+                return Optional.of(new Image(name, found.getId(), node ? List.of(config.getEntrypoint()) : List.of(),
+                        labels.containsKey(SUBSTITUTE)));
             } catch (NotFoundException missing) {
                 return Optional.empty();
             }

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.engine;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** Where the node's code is that this harness came with. */
@@ -15,31 +14,40 @@ public final class NodeJar {
     /** Among them: flags of every node's JVM. */
     public static final String FLAGS = "jvm.options";
     static final String NAME = "longhaul-node.jar";
-    /** Jars that hold the node with all it needs, the second one the whole harness, too. */
-    private static final List<String> WHOLE = List.of(NAME, "longhaul.jar");
+    /** Holds the whole harness, with the node and the link server. */
+    private static final String HARNESS = "longhaul.jar";
 
     private NodeJar() {
     }
 
     /** The jar or folder of the node's own classes. */
     public static Path code() {
+        return code(MAIN);
+    }
+
+    static Path code(String mainClass) {
         try {
-            Class<?> main = Class.forName(MAIN, false, NodeJar.class.getClassLoader());
+            Class<?> main = Class.forName(mainClass, false, NodeJar.class.getClassLoader());
             return Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI()).toAbsolutePath();
         } catch (ClassNotFoundException | URISyntaxException e) {
-            throw new EngineException("the node's code is not on the class path: " + e.getMessage(), e);
+            throw new EngineException(mainClass + " is not on the class path: " + e.getMessage(), e);
         }
     }
 
     /** The jar that has the node and all it needs; empty where the build has not come to it. */
     public static Optional<Path> whole() {
-        Path code = code();
+        return whole(MAIN, NAME);
+    }
+
+    /** The jar that has this class and all it needs: the one with this name, or the harness. */
+    static Optional<Path> whole(String mainClass, String name) {
+        Path code = code(mainClass);
         if (!Files.isRegularFile(code)) {
             return Optional.empty();
         }
-        Path beside = code.resolveSibling(NAME);
+        Path beside = code.resolveSibling(name);
         return Files.isRegularFile(beside)
                 ? Optional.of(beside)
-                : Optional.of(code).filter(jar -> WHOLE.contains(jar.getFileName().toString()));
+                : Optional.of(code).filter(jar -> jar.endsWith(HARNESS));
     }
 }

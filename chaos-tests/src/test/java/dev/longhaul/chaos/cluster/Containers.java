@@ -54,13 +54,10 @@ public final class Containers {
         return Assumptions.abort(why);
     }
 
-    /** Another system, from an image that is there; ends the test where there is none, or no link server of Longhaul's own. */
+    /** Another system, from an image that is there; ends the test where there is none. */
     public static DescribedSystem system(String name) {
         BackendChoice.Containers here = choice().containers().orElseThrow();
         SystemDescriptor descriptor = SystemFiles.load(name);
-        if (Images.there(here.engine(), List.of("longhaul/links:0.1.0")).isEmpty()) {
-            return leftOut("no image of the link server; chaos-tests/images/build links makes one");
-        }
         List<String> images = new ArrayList<>();
         for (ProcessKind kind : descriptor.processes()) {
             images.add(Images.there(here.engine(), kind.images()).map(Images.Image::name)

@@ -40,8 +40,8 @@ class ImagesTest {
                          {"Created": 2, "RepoTags": ["longhaul/node:b"]}, {"Created": 4, "RepoTags": ["mine/node:d"]}, {"Created": 5}]
                         """,
                 Image[].class));
-        assertEquals(Optional.of("longhaul/node:c"), NodeImage.newest(images));
-        assertEquals(Optional.empty(), NodeImage.newest(List.of()));
+        assertEquals(Optional.of("longhaul/node:c"), BuiltImage.NODE.newest(images));
+        assertEquals(Optional.empty(), BuiltImage.NODE.newest(List.of()));
     }
 
     @Test
@@ -92,10 +92,11 @@ class ImagesTest {
     void imagesOfTheNodeAreKeptForThirtyDaysAndWhileTheirProcessLives() {
         long young = NOW.minus(Duration.ofDays(29)).getEpochSecond();
         long old = NOW.minus(Duration.ofDays(31)).getEpochSecond();
-        assertFalse(NodeImage.isOld("longhaul/node:1", "sha256:1", young, NOW));
-        assertTrue(NodeImage.isOld("longhaul/node:1", "sha256:1", old, NOW));
-        assertFalse(NodeImage.isOld("mine/node:1", "sha256:1", old, NOW));
-        NodeImage.used(new Images.Image("longhaul/node:2", "sha256:2", List.of()));
-        assertFalse(NodeImage.isOld("longhaul/node:2", "sha256:2", old, NOW));
+        assertFalse(BuiltImage.NODE.isOld("longhaul/node:0123456789ab", "sha256:1", young, NOW));
+        assertTrue(BuiltImage.NODE.isOld("longhaul/node:0123456789ab", "sha256:1", old, NOW));
+        assertFalse(BuiltImage.NODE.isOld("mine/node:0123456789ab", "sha256:1", old, NOW));
+        assertFalse(BuiltImage.LINKS.isOld("longhaul/links:0.1.0", "sha256:1", old, NOW));
+        BuiltImage.used(new Images.Image("longhaul/node:ba9876543210", "sha256:2", List.of()));
+        assertFalse(BuiltImage.NODE.isOld("longhaul/node:ba9876543210", "sha256:2", old, NOW));
     }
 }

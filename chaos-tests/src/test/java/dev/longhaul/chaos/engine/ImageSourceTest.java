@@ -1,0 +1,147 @@
+package dev.longhaul.chaos.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.BuildImageCmd;
+import com.github.dockerjava.api.command.BuildImageResultCallback;
+import com.github.dockerjava.api.command.InspectImageResponse;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.ContainerConfig;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which images are pulled and built, on an engine that is a mock. */
+class ImageSourceTest {
+    private static final String PATRONI = "longhaul/patroni:4.1.5";
+
+    private final Map<String, Map<String, String>> labelsOfPresent = new HashMap<>();
+    private final List<String> registry = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
+    private final DockerClient client = proxy(DockerClient.class,
+            (self, method, arguments) -> switch (method.getName()) {
+                case "buildImageCmd" -> build();
+                default -> proxy(method.getReturnType(), (command, call, given) -> call.getName().equals("exec")
+                        ? exec(method.getName(), arguments, given)
+                        : command);
+            });
+
+    @ParameterizedTest
+    @ValueSource(strings = {"longhaul/etcd:3.6.17", "longhaul/node", "docker.io/longhaul/a:1",
+            "index.docker.io/longhaul/a:1", "registry-1.docker.io:443/longhaul/a:1", "Docker.IO/longhaul/a:1",
+            "registry.hub.docker.com/longhaul/a@sha256:12ab"})
+    void theProjectsNamespaceIsNeverPulled(String name) {
+        registry.add(Images.tagged(name));
+        EngineException seen = assertThrows(EngineException.class, () -> source(name).get("the cure"));
+        assertEquals("the engine has no image " + name + ", which is never pulled from a registry; the cure",
+                seen.getMessage());
+        assertEquals(List.of(), calls);
+    }
+
+    @Test
+    void eachOfficialNameIsPulledInTurn() {
+        registry.add("quay.io/a/b:1");
+        ImageSource source = source("a/b:1", "longhaul/b:1", "quay.io/a/b:1", "ghcr.io/a/b:1");
+        assertEquals(List.of("pulls a/b:1 or quay.io/a/b:1 or ghcr.io/a/b:1"), source.steps());
+        assertEquals("quay.io/a/b:1", source.get("").name());
+        assertEquals(List.of("pull a/b:1", "pull quay.io/a/b:1"), calls);
+        assertEquals(List.of(), source.steps());
+    }
+
+    @Test
+    void patroniIsBuiltOnceOnTheOfficialPostgres() {
+        registry.add("postgres:15-bookworm");
+        assertEquals(List.of("pulls postgres:15-bookworm", "builds longhaul/patroni"), source(PATRONI).steps());
+        String built = source(PATRONI).get("").name();
+        assertTrue(built.matches("longhaul/patroni:[0-9a-f]{12}"), built);
+        assertEquals(built, source(PATRONI).get("").name());
+        assertEquals(List.of("pull postgres:15-bookworm", "build on postgres:15-bookworm"), calls);
+    }
+
+    @Test
+    void imagesThatAUserBuiltEarlierAreUsed() {
+        labelsOfPresent.put(PATRONI, Map.of());
+        labelsOfPresent.put("longhaul/links:0.1.0", Map.of());
+        assertEquals(PATRONI, source(PATRONI).get("").name());
+        assertEquals("longhaul/links:0.1.0", Images.between(client, links(LinkServer.LONGHAUL), null).name());
+        assertEquals(List.of(), calls);
+    }
+
+    @Test
+    void theLinksImageIsAStepUnlessToxiproxyIsChosen() {
+        List<String> steps = Images.steps(client, links(LinkServer.LONGHAUL));
+        assertEquals(List.of("pulls " + ImageNames.TOXIPROXY, "pulls " + ImageNames.JRE), steps.subList(0, 2));
+        assertTrue(steps.toString().contains("longhaul/links"), steps.toString());
+        assertFalse(Images.steps(client, links(LinkServer.TOXIPROXY)).toString().contains("longhaul/links"));
+    }
+
+    @Test
+    void theRecordMarksASubstituteThatHasAnOfficialName() {
+        labelsOfPresent.put("nats:2", Map.of("dev.longhaul.substitute", "true"));
+        labelsOfPresent.put("nats:3", Map.of());
+        assertEquals("nats:2 (0123456789ab, a substitute for the official image)", source("nats:2").get("").text());
+        assertEquals("nats:3 (0123456789ab)", source("nats:3").get("").text());
+    }
+
+    private static ImageNames links(LinkServer server) {
+        return new ImageNames(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(server));
+    }
+
+    private ImageSource source(String... names) {
+        return new ImageSource(client, List.of(names));
+    }
+
+    private Object exec(String command, Object[] arguments, Object[] given) {
+        if (command.equals("listImagesCmd")) {
+            return List.of();
+        }
+        String name = (String) arguments[0];
+        if (command.equals("pullImageCmd")) {
+            calls.add("pull " + name);
+            if (registry.contains(name)) {
+                labelsOfPresent.put(name, Map.of());
+            }
+            ((ResultCallback<?>) given[0]).onComplete();
+            return given[0];
+        }
+        if (!labelsOfPresent.containsKey(name)) {
+            throw new NotFoundException(name);
+        }
+        return new InspectImageResponse().withId("sha256:0123456789abcdef")
+                .withConfig(new ContainerConfig().withLabels(labelsOfPresent.get(name)));
+    }
+
+    private BuildImageCmd build() {
+        return proxy(BuildImageCmd.class, (command, call, given) -> {
+            if (call.getName().equals("withTags")) {
+                ((Set<?>) given[0]).forEach(tag -> labelsOfPresent.put((String) tag, Map.of()));
+            } else if (call.getName().equals("withBuildArg")) {
+                calls.add("build on " + given[1]);
+            }
+            return !call.getName().equals("start") ? command : new BuildImageResultCallback() {
+                @Override
+                public String awaitImageId(long timeout, TimeUnit unit) {
+                    return "built";
+                }
+            };
+        });
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[]{type}, handler));
+    }
+}
