@@ -22,7 +22,7 @@ processes:
       /start.sh: |
         rm -f /tmp/held
         if [ $((${number} + 1)) = ${nodes} ]; then export BAO_RAFT_RETRY_JOIN_AS_NON_VOTER=true; fi
-        /bin/bao server -config=/openbao.hcl &
+        bao server -config=/openbao.hcl &
         echo $! >/tmp/server
         wait $! && status=0 || status=$?
         [ -e /tmp/held ] || exit $status

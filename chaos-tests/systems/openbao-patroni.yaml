@@ -14,7 +14,7 @@ processes:
       api: [nodes, clients]
     # Started again where it ends, as by the service file of its packages: an HAProxy that has just begun sends it to any database, and closes the
     # connection when it has looked.
-    command: [/bin/sh, -c, until /bin/bao server -config=/openbao.hcl; do sleep 5; done]
+    command: [/bin/sh, -c, until bao server -config=/openbao.hcl; do sleep 5; done]
     files:
       /openbao.hcl: |
         storage "postgresql" {

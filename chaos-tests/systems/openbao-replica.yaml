@@ -12,7 +12,7 @@ processes:
     ports:
       cluster: nodes
       api: [nodes, clients]
-    command: [/bin/bao, server, -config=/openbao.hcl]
+    command: [bao, server, -config=/openbao.hcl]
     files:
       /openbao.hcl: |
         storage "postgresql" {

@@ -52,7 +52,7 @@ processes:
           while sleep $EVERY; do /bin/sh /fetch.sh; done >/dev/null 2>&1 &
         fi
         while true; do
-          /bin/bao server -config=/tmp/openbao.hcl &
+          bao server -config=/tmp/openbao.hcl &
           echo $! >/tmp/server
           wait $! && status=0 || status=$?
           [ -e /tmp/held ] || exit $status

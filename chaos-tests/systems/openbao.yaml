@@ -13,7 +13,7 @@ processes:
       cluster: nodes
       # nodes dial it to join
       api: [nodes, clients]
-    command: [/bin/bao, server, -config=/openbao.hcl]
+    command: [bao, server, -config=/openbao.hcl]
     files:
       /openbao.hcl: |
         storage "raft" {

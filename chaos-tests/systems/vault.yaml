@@ -15,7 +15,7 @@ processes:
       # nodes dial it to join
       api: [nodes, clients]
     # it does not make the folder itself
-    command: [/bin/sh, -c, "mkdir -p ${data} && exec /bin/vault server -config=/vault.hcl"]
+    command: [/bin/sh, -c, "mkdir -p ${data} && exec vault server -config=/vault.hcl"]
     files:
       /vault.hcl: |
         storage "raft" {
@@ -37,6 +37,8 @@ processes:
         disable_mlock = true
         log_level = "trace"
         log_format = "json"
+    # The program in the image of 2.0.1 does not start without it, even with disable_mlock.
+    capabilities: [IPC_LOCK]
 
 lists:
   others: {of: others, each: 'retry_join { leader_api_addr = "http://${at.api}" }', between: "\n  "}

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.experiment.Machine;
 import dev.longhaul.chaos.experiment.SystemTry;
+import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.chaos.scenario.SystemChoice;
@@ -51,8 +52,8 @@ final class SystemsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         properties.keySet().stream().filter(name -> !PROPERTIES.contains(name)).findFirst().ifPresent(name -> {
-            throw new IllegalArgumentException(
-                    "'systems' has no property -D" + name + "; it takes -D" + String.join(", -D", PROPERTIES));
+            throw new BadChoice(name, properties.get(name),
+                    "'systems' takes only -D" + String.join(", -D", PROPERTIES));
         });
         // etcd stands for any product: the choice of images is the same for all of them.
         images = selection("etcd").images();

@@ -39,6 +39,9 @@ final class LikeDescriptor {
         for (Fields change : own.has(CHANGE) ? own.list(CHANGE, 1, MOST, List.of("from", "to")) : List.<Fields>of()) {
             String from = change.text("from");
             if (!text.contains(from)) {
+                text = EarlierText.containing(from, text);
+            }
+            if (!text.contains(from)) {
                 throw change.errorAt("from", from, "'" + from + "' stands nowhere in the descriptor of " + other);
             }
             text = text.replace(from, Forms.whole(change, "to"));
