@@ -8,7 +8,7 @@ tried: yes
 # that of the power of most machines. 'commitlog_sync: batch' in place of both lines has it wait.
 processes:
   cassandra:
-    images: ["longhaul/cassandra:5.0.9"]
+    images: ["cassandra:5.0.9", "longhaul/cassandra:5.0.9"]
     build: cassandra
     ports: {storage: nodes, cql: clients}
     command: [/bin/sh, /start.sh]
@@ -17,6 +17,9 @@ processes:
         # Nodes tell each other addresses, not names, and one has to be right for all of them. So 127.0.1.N is node N everywhere: its own at itself, and
         # elsewhere the beginning of the link there.
         ${links}
+        # Longhaul's earlier image has the jars in /cassandra.
+        lib=/opt/cassandra/lib
+        [ -d $lib ] || lib=/cassandra
         for package in java.io java.lang java.lang.module java.lang.reflect java.math java.nio java.util java.util.concurrent \
           java.util.concurrent.atomic jdk.internal.loader jdk.internal.math jdk.internal.misc jdk.internal.module jdk.internal.ref \
           jdk.internal.reflect jdk.internal.util jdk.internal.util.jar sun.nio.ch; do
@@ -25,11 +28,29 @@ processes:
         exec java "$@" --add-exports java.management.rmi/com.sun.jmx.remote.internal.rmi=ALL-UNNAMED \
           --add-exports java.rmi/sun.rmi.registry=ALL-UNNAMED --add-exports java.rmi/sun.rmi.server=ALL-UNNAMED \
           --add-opens jdk.management/com.sun.management.internal=ALL-UNNAMED \
-          -javaagent:$(echo /cassandra/jamm-*.jar) -Djdk.attach.allowAttachSelf=true -Dio.netty.tryReflectionSetAccessible=true \
+          -javaagent:$(echo $lib/jamm-*.jar) -Djdk.attach.allowAttachSelf=true -Dio.netty.tryReflectionSetAccessible=true \
           -Xms512m -Xmx512m -XX:+UseSerialGC -Djava.net.preferIPv4Stack=true \
           -Dcassandra.config=file:///cassandra.yaml -Dcassandra.storagedir=${data} -Dcassandra.logdir=${data}/log \
           -Dlogback.configurationFile=/logback.xml -Dcassandra.skip_wait_for_gossip_to_settle=0 -Dcassandra-foreground=yes \
-          -cp '/cassandra/*' org.apache.cassandra.service.CassandraDaemon
+          -cp "$lib/*" org.apache.cassandra.service.CassandraDaemon
+      /relay.pl: |
+        # relay.pl FROM TO: forwards TCP connections. The official image has no socat, but every Debian or Ubuntu image has Perl.
+        use IO::Socket::INET;
+        use Socket qw(IPPROTO_TCP TCP_NODELAY);
+        $SIG{CHLD} = $SIG{PIPE} = 'IGNORE';
+        my $server = IO::Socket::INET->new(LocalAddr => $ARGV[0], Listen => 64, ReuseAddr => 1) or die "cannot listen on $ARGV[0]: $!";
+        while (1) {
+          my $from = $server->accept or next;
+          next if fork // 1;
+          close $server;
+          my $to = IO::Socket::INET->new($ARGV[1]) or exit;
+          $_->setsockopt(IPPROTO_TCP, TCP_NODELAY, 1) for $from, $to;
+          # One process for each direction. The first that ends closes both.
+          ($from, $to) = ($to, $from) if fork // exit;
+          while (sysread $from, my $bytes, 65536) { print $to $bytes or last }
+          shutdown $_, 2 for $from, $to;
+          exit;
+        }
       /cassandra.yaml: |
         cluster_name: ${run}
         num_tokens: 1
@@ -60,7 +81,7 @@ processes:
 lists:
   links:
     of: others
-    each: "socat TCP-LISTEN:${port.storage},bind=127.0.1.${number},backlog=64,reuseaddr,nodelay,fork TCP:${at.storage},nodelay &"
+    each: "perl /relay.pl 127.0.1.${number}:${port.storage} ${at.storage} &"
     between: "\n"
   seeds: {of: all, each: "127.0.1.${number}:${port.storage}", between: ","}
 

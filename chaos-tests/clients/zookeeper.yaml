@@ -6,10 +6,11 @@ tried: yes
 
 processes:
   zookeeper:
-    images: ["longhaul/zookeeper:3.9.5"]
+    images: ["zookeeper:3.9.5", "longhaul/zookeeper:3.9.5"]
     build: zookeeper
     ports: {quorum: nodes, election: nodes, client: clients}
-    command: [java, -cp, "/conf:/zookeeper/*", org.apache.zookeeper.server.quorum.QuorumPeerMain, /conf/zoo.cfg]
+    # The official image has the jars in lib/ of its working directory; Longhaul's earlier image has them in /zookeeper.
+    command: [java, -cp, "/conf:lib/*:/zookeeper/*", org.apache.zookeeper.server.quorum.QuorumPeerMain, /conf/zoo.cfg]
     files:
       /data/myid: "${number}"
       # What is chosen with -Dtimeouts stands after the usual tick, and counts.

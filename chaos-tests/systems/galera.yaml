@@ -6,7 +6,7 @@ tried: yes
 
 processes:
   mariadb:
-    images: ["longhaul/galera:10.11"]
+    images: ["mariadb:10.11", "longhaul/galera:10.11"]
     build: galera
     ports: {gcs: nodes, ist: nodes, sst: nodes, sql: clients}
     command: [/bin/sh, /start.sh]

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
+import org.testcontainers.images.PullPolicy;
 import org.testcontainers.images.RemoteDockerImage;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
@@ -192,7 +193,8 @@ public final class PodSet implements AutoCloseable {
      */
     static RemoteDockerImage present(String image) {
         return new RemoteDockerImage(DockerImageName.parse(image))
-                .withImageNameSubstitutor(ImageNameSubstitutor.noop());
+                .withImageNameSubstitutor(ImageNameSubstitutor.noop())
+                .withImagePullPolicy(name -> ImageSource.mayPull(image) && PullPolicy.defaultPolicy().shouldPull(name));
     }
 
     /** Readiness is awaited by whoever needs it: images without a shell cannot be asked from inside. */

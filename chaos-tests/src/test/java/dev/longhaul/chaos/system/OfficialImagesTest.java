@@ -28,7 +28,8 @@ class OfficialImagesTest {
             String first = kind.images().get(0);
             if (!kind.isOwnNode() && !first.equals("longhaul/patroni:4.1.5")) {
                 assertFalse(first.startsWith("longhaul/"), first);
-                List<String> row = List.of(kind.build().orElseThrow(), first, kind.images().get(kind.images().size() - 1));
+                List<String> row = List.of(kind.build().orElseThrow(), first,
+                        kind.images().get(kind.images().size() - 1));
                 assertTrue(table.stream().anyMatch(line -> List.of(line.split(" +")).containsAll(row)), row.toString());
             }
             String started = kind.command() + " " + kind.files();
