@@ -33,7 +33,7 @@ public final class AvailabilityAssert extends AbstractAssert<AvailabilityAssert,
                 + " of n = " + actual.n() + " windows of 100 ms, run " + directory);
     }
 
-    /** The longest row of windows without one, as long as it was observed; zero if there was none. */
+    /** The longest outage, from one acknowledged write to the next, as long as it was observed; zero if there was none. */
     public TimeAssert longestOutage() {
         worked();
         long longest = LongStream.concat(outages.observed(), outages.censored()).max().orElse(0);

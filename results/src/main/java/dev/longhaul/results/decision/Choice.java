@@ -61,6 +61,19 @@ public record Choice(CellResult cell, Effort effort, Interruptions interruptions
                 : longest(served(fault), writes);
     }
 
+    /**
+     * How long clients could not write, or read, after this fault: one time for each trial, that of the region that waited longest in it. A fixed region
+     * would lack the trials in which it was cut off itself. Where nobody leads, the trials are those of the worst node.
+     */
+    public Optional<Sample> downtime(TrialKind fault, boolean writes) {
+        Interruptions trials = cell.leaderless()
+                ? interruptions.worst(fault, writes).map(worst -> interruptions.only(worst.nodes()))
+                        .orElse(interruptions)
+                : interruptions;
+        return Optional.of(trials.times(fault, writes)).filter(times -> !times.isEmpty())
+                .or(() -> worst(fault, writes).map(gap -> sample(gap, writes)));
+    }
+
     /** Of the regions that were lost and returned, the one whose clients then waited longest for their first write, or read. */
     public Optional<Gap> returned(boolean writes) {
         return longest(returns.stream(), writes);

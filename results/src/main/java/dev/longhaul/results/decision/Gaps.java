@@ -3,6 +3,7 @@ package dev.longhaul.results.decision;
 import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.Wait;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;

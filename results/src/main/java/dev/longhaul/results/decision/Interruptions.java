@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.longhaul.results.decision.Interruption.Clients;
 import dev.longhaul.results.measure.Analysis;
@@ -76,6 +77,14 @@ public record Interruptions(List<Interruption> trials) {
     /** A time for each trial with this fault that tells one: of these clients the region that waited longest. */
     public Sample times(TrialKind fault, Clients clients, boolean writes) {
         return trials.stream().filter(trial -> trial.fault() == fault).map(trial -> trial.longest(clients, writes))
+                .reduce(Sample.EMPTY, Sample::plus);
+    }
+
+    /** The same of all clients that a majority could serve. */
+    public Sample times(TrialKind fault, boolean writes) {
+        return trials.stream().filter(trial -> trial.fault() == fault)
+                .map(trial -> Outage.longest(trial.gaps().stream().filter(gap -> !gap.apart()).toList(),
+                        gap -> Stream.of(Choice.sample(gap, writes))))
                 .reduce(Sample.EMPTY, Sample::plus);
     }
 

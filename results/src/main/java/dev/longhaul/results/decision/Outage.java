@@ -24,7 +24,8 @@ public record Outage(TrialKind fault, Sample writes, Sample all) {
                 : Optional.of(new Outage(served.get(0).fault(), longest(served, gap -> Stream.of(gap.writes())), all));
     }
 
-    private static Sample longest(List<Gap> gaps, Function<Gap, Stream<Sample>> of) {
-        return gaps.stream().flatMap(of).max(Comparator.comparingLong(Sample::longest)).orElse(Sample.EMPTY);
+    static Sample longest(List<Gap> gaps, Function<Gap, Stream<Sample>> of) {
+        return gaps.stream().flatMap(of).filter(times -> !times.isEmpty())
+                .max(Comparator.comparingLong(Sample::longest)).orElse(Sample.EMPTY);
     }
 }

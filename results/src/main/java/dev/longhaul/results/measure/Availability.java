@@ -7,7 +7,7 @@ import dev.longhaul.results.record.TrialKind;
  * end: see {@link ServedWindows}.
  *
  * @param windows in service, of all whole windows
- * @param outages lengths of the runs of windows out of service, ns; those still open at the end are censored
+ * @param outages lengths of the {@link WriteOutage}s, ns; those still open at the end are censored
  * @param trials that had a client there
  */
 public record Availability(TrialKind kind, String client, Proportion windows, Sample outages, int trials) {

@@ -46,11 +46,11 @@ final class ClientLoad {
     /** {@link ServedWindows} in the span for each client that meant to write in it; operations from before it count where they end in it. */
     static SortedMap<String, Windows> windows(ClusterRun run, Span span) {
         SortedMap<String, Windows> result = new TreeMap<>();
-        List<Operation> under = run.underWay(span).stream().filter(o -> !run.lateness.excuses(o)).toList();
+        List<Operation> under = run.underWay(new Span(span.from() - WriteOutage.IDLE, span.to()));
         for (String client : byClient(run, span).keySet()) {
             ServedWindows service = ServedWindows.of(under.stream().filter(o -> o.client().equals(client)).toList(),
                     span,
-                    run.usualWrite(client));
+                    run.usualWrite(client), run.lateness);
             result.put(client, new Windows(service.hits(), service.windows(), service.outages()));
         }
         return result;

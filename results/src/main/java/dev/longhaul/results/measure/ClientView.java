@@ -1,7 +1,7 @@
 package dev.longhaul.results.measure;
 
 /**
- * What clients saw of operations that overlap a time: numbers of operations.
+ * What clients saw in a time: numbers of operations that were answered in it, or that waited in it and were never answered.
  *
  * @param acknowledged operations that succeeded
  * @param refused certainly not done
@@ -17,13 +17,24 @@ public record ClientView(long acknowledged, long refused, long unknown, long sta
      * How operations ended that went through the log: numbers.
      *
      * @param local reads of local state that were answered
+     * @param writes those of the acknowledged operations that were writes
      */
-    public record Outcomes(long acknowledged, long refused, long unknown, long local) {
+    public record Outcomes(long acknowledged, long refused, long unknown, long local, long writes) {
         public static final Outcomes NONE = new Outcomes(0, 0, 0, 0);
+
+        /** With no write among the acknowledged operations. */
+        public Outcomes(long acknowledged, long refused, long unknown, long local) {
+            this(acknowledged, refused, unknown, local, 0);
+        }
+
+        /** Those of the acknowledged operations that were linearizable reads. */
+        public long reads() {
+            return acknowledged - writes;
+        }
 
         Outcomes plus(Outcomes other) {
             return new Outcomes(acknowledged + other.acknowledged, refused + other.refused, unknown + other.unknown,
-                    local + other.local);
+                    local + other.local, writes + other.writes);
         }
     }
 

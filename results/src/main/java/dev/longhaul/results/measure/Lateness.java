@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** What of a client's waiting is its own: it was behind its schedule, or the harness as a whole stood still. */
 public final class Lateness {
+    static final Lateness NONE = new Lateness();
+
     /** A request begun on time that was not answered for so long was kept waiting by the system, ns. */
     private static final long PATIENCE = 1_000_000_000;
     /** Shorter stalls of the harness are ordinary, ns. */
@@ -59,6 +61,13 @@ public final class Lateness {
     public boolean excuses(Operation operation) {
         return operation.outcome() != Operation.Outcome.OK && stretches(operation.cluster(), operation.client())
                 .anyMatch(late -> late.contains(operation.t()));
+    }
+
+    /** When the client was ready to send an operation: when it was due, unless the client was late before sending it. */
+    long ready(Operation operation) {
+        return stretches(operation.cluster(), operation.client())
+                .filter(late -> late.from() < operation.invoked() && late.to() > operation.t())
+                .mapToLong(late -> Math.min(late.to(), operation.invoked())).max().orElse(operation.t());
     }
 
     private Stream<Span> stretches(String cluster, String client) {

@@ -3,9 +3,10 @@ package dev.longhaul.results.measure;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
@@ -18,10 +19,17 @@ import dev.longhaul.results.record.Operation.Outcome;
 public final class ServedWindows {
     private final boolean[] out;
     private final boolean[] acknowledged;
+    private final List<Operation> writes;
+    private final List<Span> waits = new ArrayList<>();
+    private final Span span;
+    private final Lateness lateness;
 
-    private ServedWindows(int windows) {
-        out = new boolean[windows];
-        acknowledged = new boolean[windows];
+    private ServedWindows(List<Operation> writes, Span span, Lateness lateness) {
+        this.writes = writes;
+        this.span = span;
+        this.lateness = lateness;
+        out = new boolean[(int) (span.length() / Availability.WINDOW)];
+        acknowledged = new boolean[out.length];
     }
 
     /**
@@ -29,17 +37,30 @@ public final class ServedWindows {
      * @param usual {@link #usual} of that client
      */
     public static ServedWindows of(Collection<Operation> operations, Span span, long usual) {
-        ServedWindows service = new ServedWindows((int) (span.length() / Availability.WINDOW));
-        List<Operation> writes = operations.stream().filter(Operation::writes).toList();
-        for (Operation write : writes) {
+        return of(operations, span, usual, Lateness.NONE);
+    }
+
+    /** The same for a client that may have been behind its schedule. Pass the writes before the span, too. */
+    public static ServedWindows of(Collection<Operation> operations, Span span, long usual, Lateness lateness) {
+        ServedWindows service = new ServedWindows(
+                operations.stream().filter(o -> o.writes() && !lateness.excuses(o)).toList(), span, lateness);
+        for (Operation write : service.writes) {
             int window = service.window(write.end() - span.from());
             if (write.outcome() == Outcome.OK && window >= 0 && window < service.out.length) {
                 service.acknowledged[window] = true;
             }
         }
-        for (Operation write : writes) {
-            if (write.outcome() != Outcome.OK || write.end() - write.invoked() > usual + Availability.WINDOW) {
-                service.waited(write.invoked() - span.from(), write.end() - span.from());
+        for (Operation write : service.writes) {
+            // A client that finds no node to send to holds its writes, so the wait begins before "sent".
+            // The second limit leaves one window for lateness that is too short to be recorded.
+            long ready = lateness.ready(write);
+            if (write.outcome() != Outcome.OK || write.end() - write.invoked() > usual + Availability.WINDOW
+                    || write.end() - ready > usual + 2 * Availability.WINDOW) {
+                long from = Math.max(ready, span.from());
+                if (from <= write.end()) {
+                    service.waits.add(new Span(from, write.end()));
+                    service.waited(from - span.from(), write.end() - span.from());
+                }
             }
         }
         service.join();
@@ -91,18 +112,32 @@ public final class ServedWindows {
         return out.length;
     }
 
-    /** Runs of windows out of service, ns; censored where no write was acknowledged any more. */
+    /** The lengths of the {@link WriteOutage}s, ns; censored where no write was acknowledged any more. */
     public Sample outages() {
-        List<Long> ended = new ArrayList<>();
-        long run = 0;
+        return WriteOutage.lengths(each());
+    }
+
+    /** The longest outage; empty where all windows were in service. */
+    public Optional<WriteOutage> longest() {
+        return each().stream().max(Comparator.comparingLong(WriteOutage::length));
+    }
+
+    /** One outage for each run of windows out of service. */
+    private List<WriteOutage> each() {
+        List<WriteOutage> outages = new ArrayList<>();
         for (int i = 0; i < out.length; i++) {
-            run += out[i] ? Availability.WINDOW : 0;
-            if (run > 0 && acknowledged[i]) {
-                ended.add(run);
-                run = 0;
+            int first = i;
+            while (i < out.length && out[i]) {
+                i++;
+            }
+            if (i > first) {
+                Span run = new Span(span.from() + first * Availability.WINDOW, span.from() + i * Availability.WINDOW);
+                Span waited = waits.stream().filter(wait -> wait.from() < run.to() && wait.to() >= run.from())
+                        .reduce((a, b) -> new Span(Math.min(a.from(), b.from()), Math.max(a.to(), b.to())))
+                        .orElseThrow();
+                WriteOutage.around(writes, run, waited, span.to(), lateness).ifPresent(outages::add);
             }
         }
-        return Sample.of(ended.stream().mapToLong(Long::longValue),
-                run > 0 ? LongStream.of(run) : LongStream.empty());
+        return outages;
     }
 }

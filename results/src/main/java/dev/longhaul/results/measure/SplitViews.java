@@ -8,8 +8,9 @@ import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.ClientView.Outcomes;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
 
-/** What clients saw of operations that overlap times with two leaders. */
+/** What nodes answered while two of them were leaders, and what they left unanswered. */
 final class SplitViews {
     private final ClusterRun run;
     private final List<Violation> violations;
@@ -28,11 +29,12 @@ final class SplitViews {
         long[] all = new long[Outcome.values().length];
         long[] old = new long[all.length];
         long local = 0;
+        long writes = 0;
         for (Operation operation : run.underWay(new Span(duals.get(0).from(), duals.get(duals.size() - 1).to()))) {
             boolean inside = false;
             boolean atOld = false;
             for (DualLeader dual : duals) {
-                if (overlap(dual, operation.t(), operation.end())) {
+                if (inside(dual, operation)) {
                     inside = true;
                     atOld |= old(dual).contains(operation.node());
                 }
@@ -41,6 +43,7 @@ final class SplitViews {
             boolean asksLocally = operation.op().equals("stale_get");
             old[operation.outcome().ordinal()] += atOld && !asksLocally ? 1 : 0;
             local += atOld && asksLocally && operation.outcome() == Outcome.OK ? 1 : 0;
+            writes += atOld && operation.writes() && operation.outcome() == Outcome.OK ? 1 : 0;
         }
         long stale = count(duals, Violation.Kind.STALE_READ);
         long staleLocal = count(duals, Violation.Kind.STALE_LOCAL_READ);
@@ -49,7 +52,22 @@ final class SplitViews {
         int unknown = Outcome.UNKNOWN.ordinal();
         return new ClientView(all[ok], all[refused], all[unknown], stale + staleLocal,
                 count(duals, Violation.Kind.LOST_WRITE), staleLocal,
-                new Outcomes(old[ok], old[refused], old[unknown], local));
+                new Outcomes(old[ok], old[refused], old[unknown], local, writes));
+    }
+
+    /**
+     * An answer counts where the node gave it inside the window: a request that merely waited through the window may have been answered by a
+     * follower afterwards. A request without an answer counts where it waited in the window.
+     */
+    private boolean inside(DualLeader dual, Operation operation) {
+        if (operation.outcome() == Outcome.UNKNOWN) {
+            return overlap(dual, operation.t(), operation.end());
+        }
+        long back = run.world.clientLinks().stream()
+                .filter(link -> link.client().equals(operation.client()) && link.node() == operation.node())
+                .mapToLong(ClientLinkRecord::back).findFirst().orElse(0);
+        long answered = Math.max(operation.invoked(), operation.end() - back);
+        return answered >= dual.from() && answered < dual.to();
     }
 
     /** The nodes that led, but not in the highest term. */

@@ -46,11 +46,11 @@ final class ClientWords {
                 all.stream().map(again -> LineText.text(again)).toList(), true);
     }
 
-    /** The first write that was begun after the fault and confirmed, where none had been for longer than anybody is used to. */
+    /** The first write that was due after the fault and confirmed, where none had been for longer than anybody is used to. */
     private Optional<Operation> again(FaultRecord fault, String client) {
         List<Operation> own = scene.writes.stream()
                 .filter(o -> o.client().equals(client) && o.outcome() == Outcome.OK).toList();
-        Optional<Operation> first = own.stream().filter(o -> o.invoked() >= fault.inEffect())
+        Optional<Operation> first = own.stream().filter(o -> o.t() >= fault.inEffect())
                 .min(Comparator.comparingLong(Operation::end));
         if (first.isEmpty() || !scene.span.contains(first.get().end())) {
             return Optional.empty();

@@ -6,11 +6,11 @@ import dev.longhaul.results.chart.SwimLanes;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.chart.Timeline;
 import dev.longhaul.results.measure.Availability;
-import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.ServedWindows;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.WriteOutage;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.TrialKind;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 
 /** One trial as its clients saw it: each write over time round the fault. */
 final class ClientTimeline {
@@ -37,7 +36,7 @@ final class ClientTimeline {
     private final long from;
     private final long to;
     private String worst = "";
-    private long longest = -1;
+    private WriteOutage longest;
 
     /** @param cluster all writes of its cluster, which tell what one usually takes */
     private ClientTimeline(TrialResult trial, List<Operation> writes, List<Operation> cluster, Lateness lateness) {
@@ -75,9 +74,7 @@ final class ClientTimeline {
         byClient.forEach((client, operations) -> clients.add(client(client, operations, data)));
         String what = faultWords(trial.trial().kind());
         String title = Words.cell(trial.trial().cell()) + ", " + what + ": "
-                + (longest <= 0
-                        ? "writes were served throughout in every region" + outside()
-                        : "no write of " + worst + " was acknowledged for " + Numbers.duration(longest) + outside());
+                + (longest == null ? "writes were served throughout in every region" : outage()) + outside();
         String alternative = "Latency of each write over time and, beneath, when writes were served per client "
                 + "region, in trial " + trial.trial().trial() + ".";
         String id = "timeline-" + Facts.slug(trial.trial().cell().world());
@@ -88,6 +85,14 @@ final class ClientTimeline {
                 trial.trial().trial());
     }
 
+    /** Other figures count from the fault, so the title also states when the outage ended on that scale. */
+    private String outage() {
+        return "no write of " + worst + " was acknowledged for " + (longest.over() ? "" : "over ")
+                + Numbers.duration(longest.length()) + (longest.over()
+                        ? ", until " + Numbers.duration(longest.to() - fault.inEffect()) + " after the fault"
+                        : "");
+    }
+
     private String outside() {
         return trial.cutOffClients().isEmpty()
                 ? ""
@@ -95,14 +100,17 @@ final class ClientTimeline {
     }
 
     private Timeline.Client client(String name, List<Operation> operations, Table data) {
-        long usual = ServedWindows.usual(cluster.stream().filter(o -> o.client().equals(name)).toList());
-        List<Operation> telling = operations.stream().filter(o -> !lateness.excuses(o)).toList();
-        ServedWindows whole = ServedWindows.of(telling, new Span(from, Math.min(to, from + MOST)), usual);
-        long gap = longest(ServedWindows.of(telling, new Span(fault.inEffect(), Math.min(to, fault.inEffect() + MOST)),
-                usual).outages());
+        List<Operation> all = cluster.stream().filter(o -> o.client().equals(name)).toList();
+        long usual = ServedWindows.usual(all);
+        List<Operation> begun = all.stream().filter(o -> o.t() < to).toList();
+        ServedWindows whole = ServedWindows.of(begun, new Span(from, Math.min(to, from + MOST)), usual, lateness);
+        Optional<WriteOutage> outage = ServedWindows
+                .of(begun, new Span(fault.inEffect(), Math.min(to, fault.inEffect() + MOST)), usual, lateness)
+                .longest();
+        long gap = outage.map(WriteOutage::length).orElse(0L);
         boolean inside = trial.cutOffClients().contains(name);
-        if (gap > longest && !inside) {
-            longest = gap;
+        if (gap > (longest == null ? 0 : longest.length()) && !inside) {
+            longest = outage.orElseThrow();
             worst = name;
         }
         long good = operations.stream().filter(o -> o.outcome() == Operation.Outcome.OK).count();
@@ -110,14 +118,12 @@ final class ClientTimeline {
         boolean[] served = whole.served();
         data.row(shown, Table.Cell.of(Numbers.count(operations.size()), operations.size()),
                 Table.Cell.of(Numbers.count(good), good), share(served),
-                Table.Cell.of(Numbers.milliseconds(gap), gap));
+                Table.Cell.of(
+                        (outage.filter(one -> !one.over()).isPresent() ? "over " : "") + Numbers.milliseconds(gap),
+                        gap));
         return new Timeline.Client(shown, operations.stream()
                 .map(o -> new Timeline.Dot(o.t(), o.end() - o.t(), o.outcome() == Operation.Outcome.OK)).toList(),
                 served);
-    }
-
-    private static long longest(Sample outages) {
-        return LongStream.concat(outages.observed(), outages.censored()).max().orElse(0);
     }
 
     private static Table.Cell share(boolean[] windows) {

@@ -25,7 +25,8 @@ final class ClientsSection {
         html.add("h3", "Round the loss of a leader", "id", "client-timelines");
         html.add("p",
                 "Availability is the share of 100 ms windows in service: a window is out of service where a write waited longer than "
-                        + "usual, or failed, and none was acknowledged. A client in each region sends at its rate, whatever comes back. Each picture is one trial, the middle one by its time to leader at the recommended setting "
+                        + "usual, or failed, and none was acknowledged. An outage lasts from the last acknowledged write before such windows to the first one after them. "
+                        + "A client in each region sends at its rate, whatever comes back. Each picture is one trial, the middle one by its time to leader at the recommended setting "
                         + "(else at the slowest measured): a dot is a write at its latency, a cross one that was not acknowledged, the strips "
                         + "beneath show when writes were served. A client in the region of a leader that is cut off, with no other "
                         + "node there, is cut off with it: nobody can serve it."

@@ -82,9 +82,9 @@ final class DecisionCost {
     private String price(Choice choice) {
         List<WriteLatency> writes = places.of(choice);
         String dies = choice.cell().leaderless() ? "one of its nodes dies" : "its active node dies";
-        String back = choice.worst(TrialKind.KILL, true).map(
-                gap -> (works(choice, TrialKind.KILL) ? "Somebody" : "Nobody")
-                        + " has to act when " + dies + ": writes are back after " + Words.about(gap.writes()))
+        String back = choice.downtime(TrialKind.KILL, true).map(
+                times -> (works(choice, TrialKind.KILL) ? "Somebody" : "Nobody")
+                        + " has to act when " + dies + ": writes are back after " + Words.about(times))
                 .orElse("What happens when " + dies + " was not measured");
         if (works(choice, TrialKind.REGION_LOSS)) {
             back += ". Somebody has to act when a whole region is lost";

@@ -8,6 +8,7 @@ import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.Lost;
 import dev.longhaul.results.decision.Outage;
 import dev.longhaul.results.decision.Question;
+import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.WorldWrites;
@@ -77,8 +78,8 @@ final class DecisionFields {
     }
 
     private Field service(Choice choice, TrialKind fault) {
-        Optional<Gap> writes = choice.worst(fault, true);
-        Optional<Gap> reads = choice.worst(fault, false);
+        Optional<Sample> writes = choice.downtime(fault, true);
+        Optional<Sample> reads = choice.downtime(fault, false);
         List<String> late = late(choice.served(fault).toList());
         if (writes.isEmpty() && reads.isEmpty()) {
             return Field.open(fault == TrialKind.REGION_LOSS && !stretched
@@ -86,14 +87,15 @@ final class DecisionFields {
                     : "not measured", late);
         }
         List<String> small = new ArrayList<>();
-        small.add(reads.map(gap -> "no reads for " + DecisionWords.typical(gap.reads())
+        small.add(reads.map(times -> "no reads for " + DecisionWords.typical(times)
                 + (ownState.contains(choice.cell().cell()) ? "; one may return an old value" : ""))
                 .orElse("reads not measured"));
-        small.add(DecisionWords.seen(
-                Stream.concat(writes.stream().map(Gap::writes), reads.stream().map(Gap::reads)).toList(),
-                choice.service(fault)));
-        Unserved.without(choice, fault).ifPresent(small::add);
         List<Outage> trials = choice.outages(fault);
+        List<Sample> shown = Stream.concat(writes.stream(), reads.stream()).toList();
+        boolean part = shown.stream().allMatch(times -> times.n() < trials.size());
+        small.add(DecisionWords.seen(shown, choice.service(fault))
+                + (part ? " (" + trials.size() + " trials in all)" : ""));
+        Unserved.without(choice, fault).ifPresent(small::add);
         Status status = choice.service(fault, goals);
         small.addAll(judged(status, trials));
         small.addAll(late);
@@ -103,7 +105,7 @@ final class DecisionFields {
                     .add("its own clients write " + DecisionWords.typical(gap.writes()) + " after its return"));
         }
         return new Field(status, trials.size(),
-                writes.map(gap -> "no writes for " + DecisionWords.typical(gap.writes()))
+                writes.map(times -> "no writes for " + DecisionWords.typical(times))
                         .orElse("writes not measured"),
                 small);
     }
@@ -174,11 +176,8 @@ final class DecisionFields {
                             + Certainty.still(failures, "show it")));
         }
         long lost = all.stream().mapToLong(s -> s.seen().lost()).sum();
-        long old = all.stream().map(s -> s.seen().atOldLeader())
-                .mapToLong(seen -> seen.acknowledged() + seen.local()).sum();
         long stale = all.stream().mapToLong(s -> s.seen().staleReads()).sum();
-        List<String> small = new ArrayList<>(
-                List.of("the old one served " + (old == 0 ? "nobody" : Words.count(old, "request", "requests"))));
+        List<String> small = new ArrayList<>(List.of(answered(all)));
         if (lost > 0) {
             small.add(Words.count(lost, "write", "writes") + " lost in it");
         }
@@ -186,6 +185,19 @@ final class DecisionFields {
             small.add(Words.count(stale, "read", "reads") + " of an old value");
         }
         return Field.open("up to " + Numbers.duration(windows.longest()), small);
+    }
+
+    /** "the stale leader served 0 writes, 0 linearizable reads and 2 local reads". */
+    private static String answered(List<SplitBrain> all) {
+        List<ClientView.Outcomes> old = all.stream().map(split -> split.seen().atOldLeader()).toList();
+        long writes = old.stream().mapToLong(ClientView.Outcomes::writes).sum();
+        long reads = old.stream().mapToLong(ClientView.Outcomes::reads).sum();
+        long local = old.stream().mapToLong(ClientView.Outcomes::local).sum();
+        return writes + reads + local == 0
+                ? "the stale leader served no request"
+                : "the stale leader served " + Words.list(List.of(Words.count(writes, "write", "writes"),
+                        Words.count(reads, "linearizable read", "linearizable reads"),
+                        Words.count(local, "local read", "local reads")));
     }
 
     private Field writes(Choice choice) {

@@ -4,6 +4,7 @@ import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Choice.Status;
 import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
@@ -86,7 +87,7 @@ final class DecisionTitle {
     }
 
     private static String after(Choice choice) {
-        return choice.worst(TrialKind.KILL, true).map(gap -> "after " + DecisionWords.typical(gap.writes()))
+        return choice.downtime(TrialKind.KILL, true).map(times -> "after " + DecisionWords.typical(times))
                 .orElse("after a time that was not measured") + slower(choice);
     }
 
@@ -96,7 +97,7 @@ final class DecisionTitle {
         if (back(choice, slowest) <= MUCH_SLOWER * back(choice, TrialKind.KILL)) {
             return "";
         }
-        return " but " + DecisionWords.typical(choice.worst(slowest, true).orElseThrow().writes())
+        return " but " + DecisionWords.typical(choice.downtime(slowest, true).orElseThrow())
                 + (slowest == TrialKind.CUT_OFF ? " if cut off" : " if a region is lost");
     }
 
@@ -130,7 +131,7 @@ final class DecisionTitle {
 
     /** The median time without writes; 0 where none was seen to end. */
     private static long back(Choice choice, TrialKind fault) {
-        return choice.worst(fault, true).flatMap(gap -> gap.writes().median())
+        return choice.downtime(fault, true).flatMap(Sample::median)
                 .filter(median -> fault == TrialKind.KILL || !median.beyond()).map(median -> median.value()).orElse(0L);
     }
 }

@@ -3,7 +3,6 @@ package dev.longhaul.results.report;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Choice.Status;
-import dev.longhaul.results.decision.Gap;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.RegionTraffic;
@@ -116,14 +115,14 @@ final class DecisionWords {
     static Prose summary(RunHeader run, Choice choice) {
         Prose prose = new Prose().strong(new ChoiceNames(run).of(choice.cell().cell())).text(": ");
         boolean any = choice.cell().leaderless();
-        Optional<Gap> killed = choice.worst(TrialKind.KILL, true);
-        Optional<Gap> cut = choice.worst(TrialKind.CUT_OFF, true);
-        killed.ifPresent(gap -> prose.text("no writes for ").figure(typical(gap.writes()), "losing")
-                .text((any ? " after a node is killed (" : " after its leader is killed (") + seen(gap.writes())
+        Optional<Sample> killed = choice.downtime(TrialKind.KILL, true);
+        Optional<Sample> cut = choice.downtime(TrialKind.CUT_OFF, true);
+        killed.ifPresent(times -> prose.text("no writes for ").figure(typical(times), "losing")
+                .text((any ? " after a node is killed (" : " after its leader is killed (") + seen(times)
                         + worst(choice, TrialKind.KILL) + ")"));
-        cut.ifPresent(gap -> prose.text(killed.isPresent() ? ", " : "no writes for ")
-                .figure(typical(gap.writes()), "losing")
-                .text((any ? " after one is cut off (" : " after it is cut off (") + seen(gap.writes())
+        cut.ifPresent(times -> prose.text(killed.isPresent() ? ", " : "no writes for ")
+                .figure(typical(times), "losing")
+                .text((any ? " after one is cut off (" : " after it is cut off (") + seen(times)
                         + worst(choice, TrialKind.CUT_OFF) + ")"));
         if (killed.isEmpty() && cut.isEmpty()) {
             prose.text("what a lost " + (any ? "node" : "leader") + " costs was not measured");

@@ -48,6 +48,6 @@ final class MetricsClients {
 
     static ObjectNode outcomes(ClientView.Outcomes o) {
         return JsonNodeFactory.instance.objectNode().put("acknowledged", o.acknowledged()).put("refused", o.refused())
-                .put("unknown", o.unknown()).put("local", o.local());
+                .put("unknown", o.unknown()).put("local", o.local()).put("writes", o.writes()).put("reads", o.reads());
     }
 }

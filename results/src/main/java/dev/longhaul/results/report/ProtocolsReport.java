@@ -212,9 +212,7 @@ public final class ProtocolsReport {
     /** Of both runs: the longest that a region which could be served had to wait, once for each trial. */
     private Optional<Sample> lost(Cell cell) {
         return runs.stream().flatMap(run -> Optional.ofNullable(run.losses().get(cell)).stream())
-                .flatMap(losses -> losses.trials().stream()).filter(trial -> trial.fault() == TrialKind.KILL)
-                .flatMap(trial -> trial.gaps().stream().filter(gap -> !gap.apart()).map(Gap::writes)
-                        .filter(sample -> !sample.isEmpty()).max(Comparator.comparingLong(Sample::longest)).stream())
+                .map(losses -> losses.times(TrialKind.KILL, true)).filter(times -> !times.isEmpty())
                 .reduce(Sample::plus);
     }
 

@@ -107,7 +107,8 @@ final class SplitBrains {
             return;
         }
         Table table = new Table("world", "timeouts, ms", "trial", "old leader", "lasted, ms",
-                "acknowledged / refused / unknown there", "stale reads", "lost writes", "local reads there",
+                "writes acknowledged there", "linearizable reads there", "refused / unknown there", "stale reads",
+                "lost writes", "local reads there",
                 "local reads, stale");
         for (At at : all.subList(0, Math.min(WINDOWS, all.size()))) {
             ClientView seen = at.window.seen();
@@ -115,15 +116,15 @@ final class SplitBrains {
             table.row(at.clients.cell().world(), facts.name(at.clients.cell()), at.window.trial(),
                     at.window.old().map(l -> old(facts, at.clients.cell(), l)).orElse("both of one term"),
                     Table.Cell.of(Numbers.milliseconds(at.window.window().length()), at.window.window().length()),
-                    old.acknowledged() + " / " + old.refused() + " / " + old.unknown(),
+                    count(old.writes()), count(old.reads()), old.refused() + " / " + old.unknown(),
                     count(seen.staleReads() - seen.staleLocal()), count(seen.lost()), count(old.local()),
                     count(seen.staleLocal()));
         }
         html.add("h3", "What clients saw in each window", "id", "split-brain-windows");
         html.add("p",
-                "There: what the leader that had been replaced answered, and what it never answered of clients that could reach "
-                        + "no other node, as far as it overlaps the window. What it acknowledged it may only have done before the window or after "
-                        + "it: stale reads through the log and lost writes must be none. What reads of one node’s own state told stands apart."
+                "There: what the stale leader answered inside the window, and the requests to it that waited in the window and were never "
+                        + "answered (unknown). An answer after the window is not counted. Stale linearizable reads and lost writes are violations. "
+                        + "Local reads do not guarantee freshness and are counted separately."
                         + (all.size() > WINDOWS
                                 ? " The " + WINDOWS + " longest of " + Numbers.count(all.size()) + " windows."
                                 : ""));

@@ -118,9 +118,9 @@ class GoldenRunTest {
         List<Availability> kill = cell.availability().stream().filter(a -> a.kind() == TrialKind.KILL).toList();
         assertEquals(List.of("a", "b"), kill.stream().map(Availability::client).toList());
         assertEquals(Proportion.of(18, 20), kill.get(0).windows());
-        assertEquals(Sample.of(LongStream.of(200 * MS)), kill.get(0).outages());
+        assertEquals(Sample.of(LongStream.of(250 * MS)), kill.get(0).outages());
         assertEquals(Proportion.of(1, 20), kill.get(1).windows());
-        assertEquals(Sample.of(LongStream.of(700 * MS), LongStream.of(1200 * MS)), kill.get(1).outages());
+        assertEquals(Sample.of(LongStream.of(750 * MS), LongStream.of(1202 * MS)), kill.get(1).outages());
     }
 
     @Test

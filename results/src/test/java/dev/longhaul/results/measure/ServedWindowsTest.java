@@ -29,17 +29,17 @@ class ServedWindowsTest {
     }
 
     @Test
-    void writesThatWaitedForALeaderAreAnOutageFromTheFirstToTheFirstAcknowledgement() {
+    void writesThatWaitedForALeaderAreAnOutageBetweenTwoAcknowledgements() {
         List<Operation> writes = new ArrayList<>(List.of(write(0, 5 * MS, Outcome.OK), write(100 * MS, 5 * MS,
                 Outcome.OK), write(300 * MS, 5 * MS, Outcome.OK), write(1010 * MS, 1995 * MS, Outcome.OK)));
-        assertEquals(Sample.of(LongStream.of(2000 * MS)), service(writes).outages());
+        assertEquals(Sample.of(LongStream.of(2700 * MS)), service(writes).outages());
     }
 
     @Test
     void refusalsWithoutAnAcknowledgedWriteBetweenThemAreOneOutage() {
         List<Operation> writes = List.of(write(1000 * MS, MS, Outcome.REFUSED), write(1500 * MS, MS, Outcome.REFUSED),
                 write(1700 * MS, MS, Outcome.OK));
-        assertEquals(Sample.of(LongStream.of(600 * MS)), service(writes).outages());
+        assertEquals(Sample.of(LongStream.of(701 * MS)), service(writes).outages());
     }
 
     @Test
@@ -47,8 +47,15 @@ class ServedWindowsTest {
         ServedWindows service = ServedWindows.of(
                 List.of(write(0, MS, Outcome.OK), write(250 * MS, 5000 * MS, Outcome.UNKNOWN)),
                 new Span(0, 500 * MS), MS);
-        assertEquals(Sample.of(LongStream.empty(), LongStream.of(300 * MS)), service.outages());
+        assertEquals(Sample.of(LongStream.empty(), LongStream.of(499 * MS)), service.outages());
         assertArrayEquals(new boolean[]{true, true, false, false, false}, service.served());
+    }
+
+    @Test
+    void theTimeInWhichAClientIsIdleIsNoOutage() {
+        List<Operation> writes = List.of(write(0, MS, Outcome.OK), write(5000 * MS, 300 * MS, Outcome.REFUSED),
+                write(9000 * MS, MS, Outcome.OK));
+        assertEquals(Sample.of(LongStream.of(300 * MS)), service(writes).outages());
     }
 
     @Test

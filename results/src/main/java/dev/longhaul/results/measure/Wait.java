@@ -1,31 +1,32 @@
-package dev.longhaul.results.decision;
+package dev.longhaul.results.measure;
 
-import dev.longhaul.results.measure.Lateness;
-import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Operation;
 import java.util.List;
 import java.util.function.LongBinaryOperator;
 import java.util.stream.LongStream;
+import org.apiguardian.api.API;
 
 /**
- * The longest that a client waited in one trial.
+ * The longest that a client waited in one trial, from the fault on: the figure that a recovery time objective limits.
  *
  * @param least what its requests prove, ns
  * @param most the same with what the client was late itself, ns
  * @param over whether it was served in the end
  */
-record Wait(long least, long most, boolean over) {
+@API(status = API.Status.INTERNAL)
+public record Wait(long least, long most, boolean over) {
     private static final Wait NONE = new Wait(-1, -1, true);
     /** What began so shortly before the end may just not have been answered yet. */
     private static final long IN_FLIGHT = 1_000_000_000;
 
     /**
-     * From the begin, and from each later moment at which an operation was due, until one that was due then or later was acknowledged.
+     * From the begin, and from each later moment at which an operation was due, until one that was due then or later
+     * was acknowledged.
      *
      * @param meant operations that were due between {@code from} and {@code to}, by that time; at least one
      * @param own what of a wait between two moments is the client's own
      */
-    static Wait longest(List<Operation> meant, long from, long to, LongBinaryOperator own) {
+    public static Wait longest(List<Operation> meant, long from, long to, LongBinaryOperator own) {
         long served = Long.MAX_VALUE;
         Wait observed = NONE;
         Wait censored = NONE;
@@ -50,16 +51,18 @@ record Wait(long least, long most, boolean over) {
     }
 
     /** Whether it says more of the client than of the system. */
-    boolean untold() {
+    public boolean untold() {
         return Lateness.hides(most, most - least);
     }
 
-    Sample sample() {
+    /** The wait as a sample of one; empty where it is {@link #untold}. */
+    public Sample sample() {
         LongStream time = LongStream.of(least);
         return untold() ? Sample.EMPTY : over ? Sample.of(time) : Sample.of(LongStream.empty(), time);
     }
 
-    long late() {
+    /** How much longer the wait may have been, ns. */
+    public long late() {
         return untold() ? 0 : most - least;
     }
 }
