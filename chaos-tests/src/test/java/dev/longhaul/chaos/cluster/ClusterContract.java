@@ -184,6 +184,7 @@ public abstract class ClusterContract {
         }
     }
 
+    @Tag("long")
     @Test
     void aNodeComesBackUnderItsAddressWithWhatWasWritten() {
         int leader = awaitLeader();

@@ -11,10 +11,12 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What becomes of a trial that is under way when the time of its run is over. */
+@Tag("long")
 @Timeout(180)
 @NeedsLinux
 class EndOfTimeIT {

@@ -19,10 +19,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node reaches its peers over its links or not at all. */
+@Tag("long")
 @Timeout(120)
 class LinksOnlyIT {
     private static final long SECOND = 1_000_000_000;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** However a harness ends, no process, socket, file, container or network of it is left; one of its nodes was paused. */
+@Tag("long")
 @Timeout(180)
 @NeedsLinux
 class NothingLeftIT {

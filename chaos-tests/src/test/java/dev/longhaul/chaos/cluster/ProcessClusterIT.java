@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real processes over embedded links. */
@@ -24,6 +25,7 @@ class ProcessClusterIT extends ClusterContract {
         return SharedBackend.ofProcesses();
     }
 
+    @Tag("long")
     @Test
     void aKilledNodeIsBackByAProcessThatHadStartedBefore() {
         RealCluster cluster = (RealCluster) cluster();

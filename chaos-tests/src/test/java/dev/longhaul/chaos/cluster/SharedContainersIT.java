@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters of a run that keeps spare processes, one after the other in the same containers. */
+@Tag("long")
 class SharedContainersIT {
     private static final long MILLI = 1_000_000;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
