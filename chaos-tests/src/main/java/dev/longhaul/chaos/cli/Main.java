@@ -21,7 +21,7 @@ import picocli.CommandLine.TypeConversionException;
         RunCommand.class, RunCommand.Decision.class, RunCommand.Chaos.class, ReportCommand.class, RecheckCommand.class,
         CompareCommand.class, ProtocolsCommand.class, PlayCommand.class,
         AgreeCommand.class, CheckCommand.class, AdviseCommand.class, DistanceCommand.class,
-        RegionsCommand.class, SystemsCommand.class, StepsCommand.class,
+        DoctorCommand.class, RegionsCommand.class, SystemsCommand.class, StepsCommand.class,
         FuzzCommand.class, ReplayCommand.class, SweepCommand.class, PublishedCommand.class,
         HelpCommand.class}, synopsisSubcommandLabel = "COMMAND")
 public final class Main {

@@ -22,6 +22,8 @@ public final class Engine {
     public static final String LABEL = "dev.longhaul.run";
     /** Environment variable with the run's label in each process of the run. */
     public static final String RUN = "LONGHAUL_RUN";
+    /** What the message begins with if the socket of an engine exists and this user may not use it. */
+    public static final String NO_PERMISSION = "no permission for the engine's socket ";
     /** Label of what belongs to one cluster; its value is the cluster's name, with a part of the run's label. */
     static final String CLUSTER_LABEL = "dev.longhaul.cluster";
 
@@ -95,7 +97,7 @@ public final class Engine {
     static String unreachable(String dockerHost, Throwable failure) {
         File socket = new File(dockerHost.replaceFirst("^unix://", ""));
         return socket.exists() && !socket.canWrite()
-                ? "no permission for the engine's socket " + socket
+                ? NO_PERMISSION + socket
                         + ": join the group docker (sudo usermod -aG docker $USER), then log in again"
                 : "no container engine answers (" + reason(failure) + "); start Docker, or point DOCKER_HOST at one";
     }

@@ -1,6 +1,8 @@
 package dev.longhaul.chaos.engine;
 
 import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -39,8 +41,14 @@ public final class Host {
     /** The text of a file below {@code /proc}; empty on other systems, or if the file is gone or unreadable. */
     public static Optional<String> readProc(String path) {
         Optional<Path> file = proc(path);
-        try {
-            return file.isEmpty() ? Optional.empty() : Optional.of(Files.readString(file.get()));
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        // Files.readString begins with a read of one byte, after which a numeric sysctl reports its end.
+        try (Reader reader = Files.newBufferedReader(file.get())) {
+            StringWriter text = new StringWriter();
+            reader.transferTo(text);
+            return Optional.of(text.toString());
         } catch (IOException unreadable) {
             return Optional.empty();
         }

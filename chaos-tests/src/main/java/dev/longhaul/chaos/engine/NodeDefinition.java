@@ -6,11 +6,10 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.LogConfig;
 import java.util.List;
 import java.util.Map;
-import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 
 /** The container that runs one {@link Launch} in the network namespace of a pod. */
-final class NodeDefinition extends GenericContainer<NodeDefinition> {
+final class NodeDefinition extends UnreapedContainer {
     /** A node that logs without end must not fill the engine's disk. */
     private static final LogConfig LOG = new LogConfig(LogConfig.LoggingType.JSON_FILE, Map.of("max-size", "512m"));
 

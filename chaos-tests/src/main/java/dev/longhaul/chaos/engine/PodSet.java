@@ -141,7 +141,7 @@ public final class PodSet implements AutoCloseable {
     }
 
     /** Attached to all networks before it starts: ports published by then stay as they are. */
-    private final class Gateway extends GenericContainer<Gateway> {
+    private final class Gateway extends UnreapedContainer {
         Gateway(String image) {
             super(present(image));
             withCommand("-host=0.0.0.0");
@@ -176,8 +176,8 @@ public final class PodSet implements AutoCloseable {
     private GenericContainer<?> startPod(int node) {
         boolean hasShell = !images.node().supervisable().isEmpty();
         GenericContainer<?> pod = hasShell
-                ? new GenericContainer<>(present(images.node().name())).withCreateContainerCmdModifier(PodHelper::runIn)
-                : new GenericContainer<>(present(images.toxiproxy().name())).withCommand("-host=127.0.0.1");
+                ? new UnreapedContainer(present(images.node().name())).withCreateContainerCmdModifier(PodHelper::runIn)
+                : new UnreapedContainer(present(images.toxiproxy().name())).withCommand("-host=127.0.0.1");
         described(pod, networks.get(node), networks.get(node).pod(), List.of(peerName(node), realName(node)),
                 shape.published().get(node).stream().map(port -> port == REST ? REST : port(port, node)).toList())
                 .start();

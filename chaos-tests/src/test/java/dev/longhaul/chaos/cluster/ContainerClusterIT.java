@@ -34,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +57,17 @@ class ContainerClusterIT extends ClusterContract {
 
     private ContainerClusterPlace place() {
         return (ContainerClusterPlace) ((RealCluster) cluster()).place();
+    }
+
+    @Test
+    void theShutdownHookOfTestcontainersFindsNoContainerOfTheRun() {
+        String run = ((RealBackend) cluster().backend()).label();
+        var containers = DockerClientFactory.instance().client().listContainersCmd()
+                .withLabelFilter(Map.of(Engine.LABEL, run)).exec();
+        assertTrue(containers.size() > 3, containers::toString);
+        containers.forEach(container -> assertFalse(
+                container.getLabels().containsKey(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL),
+                container::toString));
     }
 
     /** All pairs at once, for a dial that gets no answer takes two seconds. */

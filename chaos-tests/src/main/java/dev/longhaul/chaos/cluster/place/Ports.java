@@ -1,11 +1,13 @@
 package dev.longhaul.chaos.cluster.place;
 
+import static dev.longhaul.chaos.cluster.PortRange.FIRST;
+import static dev.longhaul.chaos.cluster.PortRange.LAST;
+
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.PortRange;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +18,6 @@ import java.util.Optional;
  * this machine takes the port of a node that has not started yet or was killed. The kernel releases the reservation when the harness dies.
  */
 public final class Ports {
-    private static final int FIRST = 20_000;
-    private static final int LAST = 29_999;
     private static final Map<Integer, DatagramSocket> HELD = new HashMap<>();
     private static int next = FIRST + (int) (ProcessHandle.current().pid() * 97 % (LAST - FIRST + 1));
 
@@ -38,12 +38,11 @@ public final class Ports {
 
     /** Takes this port, unless a harness holds it or a program listens on it. */
     static synchronized boolean take(int port) {
-        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        // The probe must not listen: a child process that starts now holds a copy of it for some milliseconds.
-        try (Socket probe = new Socket()) {
-            probe.setReuseAddress(true);
-            probe.bind(address);
-            HELD.put(port, new DatagramSocket(address));
+        if (!PortRange.isFree(port)) {
+            return false;
+        }
+        try {
+            HELD.put(port, new DatagramSocket(port, InetAddress.getLoopbackAddress()));
             return true;
         } catch (IOException inUse) {
             return false;

@@ -1,0 +1,29 @@
+package dev.longhaul.chaos.cli;
+
+import dev.longhaul.chaos.experiment.Doctor;
+import dev.longhaul.chaos.experiment.ExitCode;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code longhaul doctor}: whether this machine is ready for a run. */
+@Command(name = "doctor", mixinStandardHelpOptions = true, description = DoctorCommand.PURPOSE)
+final class DoctorCommand implements Callable<Integer> {
+    static final String PURPOSE = "Checks Java, the container engine, permissions, images, ports and host load."
+            + " The exit code is 2 if a check fails, and 0 after warnings.";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--runs", paramLabel = "DIR", description = "The directory for runs (${DEFAULT-VALUE}).")
+    private Path runs = Path.of("results/runs");
+
+    @Override
+    public Integer call() throws InterruptedException {
+        boolean ready = Doctor.examine(runs, spec.commandLine().getOut()::println);
+        return (ready ? ExitCode.AS_WANTED : ExitCode.UNKNOWN).code();
+    }
+}
