@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** A log in a run directory that cannot fill the disk: a file that would be longer than 4 MiB begins anew. */
 public final class CappedLog {
@@ -18,6 +19,21 @@ public final class CappedLog {
     /** @param file empty as long as nothing is kept */
     CappedLog(Supplier<Optional<Path>> file) {
         this.file = file;
+    }
+
+    /** Replaces the text that is in the file. */
+    synchronized void rewrite(UnaryOperator<String> change) {
+        file.get().filter(path -> length > 0).ifPresent(path -> {
+            try {
+                String before = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
+                String after = change.apply(before);
+                if (!after.equals(before)) {
+                    length = Files.size(Files.writeString(path, after));
+                }
+            } catch (IOException lost) {
+                // As in add(), the run itself reports a disk that fails.
+            }
+        });
     }
 
     /** Adds a line. A disk that takes no more loses it: the run itself tells of that. */

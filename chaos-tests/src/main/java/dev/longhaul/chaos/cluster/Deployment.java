@@ -6,10 +6,12 @@ import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
 import dev.longhaul.results.record.ManualStep;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * One cluster of a {@link SystemUnderTest}, from before its start to its end. Whatever was agreed at its set-up stays in here. Methods may be called
@@ -23,6 +25,24 @@ public interface Deployment {
      * @throws RuntimeException if it cannot be had
      */
     default void begin(RunNotes notes) {
+    }
+
+    /**
+     * Once, before any process starts: has the output of the processes kept, if the system supports that.
+     *
+     * @param run the run directory; empty if there is none
+     */
+    default void keepLogs(Optional<Path> run, String cluster) {
+    }
+
+    /** Takes the output of the next start of a process, line by line. */
+    default Consumer<String> log(int process) {
+        return line -> {};
+    }
+
+    /** Lines to append to the failure of a process: its errors, and the path of its log. Empty if no log is kept. */
+    default Optional<String> explain(int process) {
+        return Optional.empty();
     }
 
     /** Whether {@link #begin} and {@link #clients} start processes. */

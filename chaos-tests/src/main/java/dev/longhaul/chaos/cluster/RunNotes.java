@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** What a run keeps beside its lines: facts that its figures are to be read with, and what programs that ask its nodes have printed. */
@@ -18,6 +19,16 @@ public final class RunNotes {
     /** From now on files are kept in this run directory; before, nothing is. */
     public void keepIn(Path run) {
         directory = Optional.of(run);
+    }
+
+    /** The run directory; empty if nothing is kept. */
+    public Optional<Path> directory() {
+        return directory;
+    }
+
+    /** Removes secrets that programs printed before they were known. */
+    public void redactPrinted(UnaryOperator<String> redaction) {
+        printed.values().forEach(log -> log.rewrite(redaction));
     }
 
     /**

@@ -42,7 +42,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
     /** The property that names the directory. */
     static final String PROPERTY = "add";
     private static final Pattern NUMBERED = Pattern.compile("[ct](\\d{1,9})");
-    private static final List<String> BESIDE = List.of("schedules", "documented.json");
+    private static final List<String> BESIDE = List.of("schedules", "logs", "documented.json");
 
     /** @throws BadChoice if there is no run that can be read */
     static EarlierTrials read(Path directory) {

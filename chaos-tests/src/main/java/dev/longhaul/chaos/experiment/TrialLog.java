@@ -201,10 +201,16 @@ final class TrialLog {
 
     /** Another system than Longhaul's own did not do what it has to: what was measured of it stays, and the run goes on. */
     void notMeasured(Cell cell, String why) {
-        String line = why.strip().replaceAll("\\s*\\R\\s*", " | ");
-        console.line(String.format(Locale.ROOT, "     %-32s NOT MEASURED: %s", cell.label(), line));
+        console.line(String.format(Locale.ROOT, "     %-32s NOT MEASURED: %s", cell.label(),
+                why.strip().replaceAll("\\R", "\n            ")));
         unmeasured = true;
-        ended(cell, line);
+        ended(cell, oneLine(why));
+    }
+
+    /** Keeps only the first of the quoted log lines, which are indented by four spaces under a title. */
+    static String oneLine(String why) {
+        return why.strip().replaceFirst("(?s)\n  [^\n]*:\n    ([^\n]*).*?(\n  Full log|$)", ": $1$2")
+                .replaceAll("\\s*\\R\\s*", " | ");
     }
 
     /** Whether there was such a system. */

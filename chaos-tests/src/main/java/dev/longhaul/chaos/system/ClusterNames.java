@@ -3,14 +3,12 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.results.record.Timeouts;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +24,6 @@ final class ClusterNames {
     static final String SECRET = "secret.";
     static final String CERTIFICATE = "tls.certificate";
     static final String KEY = "tls.key";
-    private static final String HIDDEN = "(secret)";
     private static final Pattern NODE = Pattern.compile("(?<![A-Za-z0-9.-])n(\\d{1,4})(?![A-Za-z0-9-])");
 
     private final SystemDescriptor system;
@@ -34,6 +31,7 @@ final class ClusterNames {
     private final String run;
     private final Optional<Timeouts> timeouts;
     private final Map<String, String> secrets = new ConcurrentHashMap<>();
+    private final Set<String> everKept = ConcurrentHashMap.newKeySet();
 
     /**
      * @param run a name that no other cluster has
@@ -53,6 +51,7 @@ final class ClusterNames {
     void keep(NodeCertificate made) {
         secrets.put(CERTIFICATE, made.certificate());
         secrets.put(KEY, made.key());
+        everKept.addAll(List.of(made.certificate(), made.key()));
     }
 
     /** How nodes call each other. */
@@ -68,6 +67,7 @@ final class ClusterNames {
 
     /** Remembers a secret that the cluster has told. */
     void keep(String name, String secret) {
+        everKept.add(secret);
         secrets.put(SECRET + name, secret);
     }
 
@@ -78,17 +78,12 @@ final class ClusterNames {
 
     /** The text, with every secret in it hidden. */
     String withoutSecrets(String text) {
-        return withoutSecrets(text, secrets.values());
+        return redaction().apply(text);
     }
 
-    static String withoutSecrets(String text, Collection<String> secrets) {
-        String shown = text;
-        for (String secret : secrets) {
-            shown = secret.isEmpty()
-                    ? shown
-                    : shown.replace(secret, HIDDEN).replace(URLEncoder.encode(secret, StandardCharsets.UTF_8), HIDDEN);
-        }
-        return shown;
+    /** Hides every secret that the cluster has had so far, including replaced ones. */
+    Redaction redaction() {
+        return new Redaction(everKept);
     }
 
     /** How many processes there are, with those beside the nodes. */

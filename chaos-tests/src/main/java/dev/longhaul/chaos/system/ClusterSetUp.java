@@ -114,15 +114,15 @@ final class ClusterSetUp {
             Thread.sleep(PAUSE_MILLIS);
         }
         throw new SystemFailure(system.name() + " " + trouble + ": " + ClusterNames.node(node) + " did not answer "
-                + asked
+                + names.withoutSecrets(asked.toString())
                 + " as its descriptor wants within "
                 + BigDecimal.valueOf(step.within(), 9).stripTrailingZeros().toPlainString() + " s; the last was "
-                + last);
+                + names.withoutSecrets(last));
     }
 
     /** An answer for people, without secrets. */
     String shown(HttpAnswer answer) {
-        String body = names.withoutSecrets(answer.body().replaceAll("\\s+", " ").strip());
+        String body = names.withoutSecrets(answer.body()).replaceAll("\\s+", " ").strip();
         return "status " + answer.status()
                 + (body.isEmpty() ? "" : " " + body.substring(0, Math.min(MOST_SHOWN, body.length())));
     }

@@ -37,6 +37,6 @@ public record Contact(SystemDescriptor system, List<InetSocketAddress> nodes, Su
 
     /** A text for people, with every secret in it hidden. */
     public String shown(String text) {
-        return ClusterNames.withoutSecrets(text, secrets.get().values());
+        return new Redaction(secrets.get().values()).apply(text);
     }
 }

@@ -19,6 +19,7 @@ import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Timeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
@@ -46,6 +48,8 @@ final class DescribedDeployment implements Deployment {
     private final Leaderships leaderships = new Leaderships();
     private final Set<Watch.Running> running = ConcurrentHashMap.newKeySet();
     private final Map<Integer, DescribedWatch> lives = new ConcurrentHashMap<>();
+    private volatile Optional<ClusterLogs> logs = Optional.empty();
+    private volatile Optional<RunNotes> notes = Optional.empty();
     private volatile boolean usable;
 
     /** One whose nodes are asked without TLS. */
@@ -80,8 +84,37 @@ final class DescribedDeployment implements Deployment {
     }
 
     @Override
-    public void begin(RunNotes notes) {
-        connector.begin(notes);
+    public void begin(RunNotes given) {
+        notes = Optional.of(given);
+        connector.begin(given);
+    }
+
+    @Override
+    public void keepLogs(Optional<Path> run, String cluster) {
+        logs = Optional.of(new ClusterLogs(names,
+                run.map(at -> at.resolve("logs").resolve(cluster + "-" + ClusterLogs.fileName(system.name())))));
+    }
+
+    @Override
+    public Consumer<String> log(int process) {
+        return logs.map(kept -> kept.nextStart(process)).orElse(line -> {});
+    }
+
+    @Override
+    public Optional<String> explain(int process) {
+        return logs.map(kept -> kept.explain(process));
+    }
+
+    /** Adds what the logs say. A mistake in the descriptor only gets their location: its cause is not in them. */
+    private SystemFailure explained(SystemFailure failure) {
+        return logs.map(kept -> failure instanceof DescriptorFailure
+                ? new DescriptorFailure(failure.getMessage() + kept.location())
+                : new SystemFailure(failure.getMessage() + cause(kept), failure.getCause())).orElse(failure);
+    }
+
+    private String cause(ClusterLogs kept) {
+        return IntStream.range(0, nodes.size()).filter(node -> life(node).filter(DescribedWatch::hasEnded).isPresent())
+                .mapToObj(kept::explain).findFirst().orElseGet(kept::explain);
     }
 
     @Override
@@ -167,7 +200,11 @@ final class DescribedDeployment implements Deployment {
 
     @Override
     public void rehearse() {
-        new DescriptorProof(this, nodes.size()).first();
+        try {
+            new DescriptorProof(this, nodes.size()).first();
+        } catch (SystemFailure failure) {
+            throw explained(failure);
+        }
     }
 
     @Override
@@ -180,6 +217,8 @@ final class DescribedDeployment implements Deployment {
         try {
             setUp.run(() -> running.stream().allMatch(Watch.Running::alive));
             usable = true;
+        } catch (SystemFailure failure) {
+            throw explained(failure);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new SystemFailure("interrupted while setting up " + system.name(), interrupted);
@@ -329,5 +368,7 @@ final class DescribedDeployment implements Deployment {
     @Override
     public void end() {
         connector.close();
+        logs.ifPresent(ClusterLogs::write);
+        notes.ifPresent(kept -> kept.redactPrinted(names.redaction()::apply));
     }
 }

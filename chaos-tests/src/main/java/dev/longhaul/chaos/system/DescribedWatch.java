@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Follows one life of a node: its log on the life's own thread, and, for what no log says, polls on another. */
@@ -21,10 +22,13 @@ final class DescribedWatch implements Watch {
 
     private static final long STEADY_WITHIN = 60_000_000_000L;
     private static final long LOOK_MILLIS = 100;
+    private static final long DRAIN_SECONDS = 2;
 
     private final DescribedDeployment cluster;
     private final int node;
     private final CountDownLatch steady = new CountDownLatch(1);
+    private final CountDownLatch logEnded = new CountDownLatch(1);
+    private volatile Optional<Running> followed = Optional.empty();
     private volatile Supplier<ClockOffset> wallClock = ClockOffset::local;
     private volatile ClockOffset clock;
     /** The coarsest stamp of its log, ns. */
@@ -41,6 +45,7 @@ final class DescribedWatch implements Watch {
     public long follow(Running process, Told told) throws InterruptedException {
         NodeStory life = new NodeStory(node, cluster.leaderships(), told);
         story = Optional.of(life);
+        followed = Optional.of(process);
         wallClock = process::wallClock;
         Thread asking = new Thread(() -> ask(process, told, life), "longhaul-polls-" + ClusterNames.node(node));
         asking.setDaemon(true);
@@ -52,11 +57,13 @@ final class DescribedWatch implements Watch {
             LongAdder printed = new LongAdder();
             AtomicBoolean flooded = new AtomicBoolean();
             Thread following = Thread.currentThread();
+            Consumer<String> kept = cluster.log(node);
             try {
                 process.lines(line -> {
                     printed.add(line.length());
                     if (printed.sum() <= MOST_PRINTED) {
                         log.ifPresent(reader -> reader.read(line).forEach(sign -> logged(sign, life, told)));
+                        kept.accept(line);
                     } else if (flooded.compareAndSet(false, true)) {
                         following.interrupt();
                     }
@@ -69,6 +76,7 @@ final class DescribedWatch implements Watch {
             }
             return System.nanoTime();
         } finally {
+            logEnded.countDown();
             asking.interrupt();
             asking.join();
         }
@@ -80,6 +88,19 @@ final class DescribedWatch implements Watch {
         clock = wallClock.get();
         long gap = cluster.system().roles().polls().stream().mapToLong(Poll::every).max().orElse(0);
         told.clock(clock.offset(), clock.error() + Math.max(gap, stamps));
+    }
+
+    /** Whether its process has ended; if so, waits briefly until its last lines have been read. */
+    boolean hasEnded() {
+        if (followed.map(Running::alive).orElse(true)) {
+            return false;
+        }
+        try {
+            logEnded.await(DRAIN_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException hurry) {
+            Thread.currentThread().interrupt();
+        }
+        return true;
     }
 
     /** What was read of it last; empty before its life is followed. */

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.system;
 
-/** A system cannot be started, set up or read; the message says which, where, and what would help, in one line without secrets. */
+/** A system cannot be started, set up or read; the message says which, where, and what would help, without secrets. Lines after the first quote logs. */
 public sealed class SystemFailure extends RuntimeException permits DescriptorFailure {
     private static final long serialVersionUID = 1L;
 

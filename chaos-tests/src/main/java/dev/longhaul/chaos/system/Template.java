@@ -100,6 +100,11 @@ public record Template(String text, List<Part> parts) {
         return new Template(text, List.copyOf(quoted));
     }
 
+    /** A value in every spelling. */
+    static Stream<String> spellings(String value) {
+        return SPELLINGS.values().stream().map(spelling -> spelling.apply(value));
+    }
+
     /** The names that it uses. */
     Stream<String> names() {
         return parts.stream().filter(Part.Name.class::isInstance).map(part -> ((Part.Name) part).name());

@@ -99,7 +99,8 @@ public final class ClusterNode implements Life.Listener {
         } catch (ClusterFailure e) {
             journal.fail(e);
         } catch (RuntimeException e) {
-            journal.fail(new ClusterFailure("node " + id + " of " + cluster + " did not start: " + e.getMessage(), e));
+            journal.fail(new ClusterFailure("node " + id + " of " + cluster + " did not start: "
+                    + deployment.shown(String.valueOf(e.getMessage())), e));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {
@@ -129,8 +130,7 @@ public final class ClusterNode implements Life.Listener {
         } else if (born.body().alive() && !isTheSystems()) {
             journal.fail(new ClusterFailure(
                     "node " + id + " of " + cluster + " did not answer within "
-                            + deployment.startsWithin() / 1_000_000_000 + " s; it printed: "
-                            + printed()));
+                            + deployment.startsWithin() / 1_000_000_000 + " s" + output()));
         }
     }
 
@@ -210,6 +210,11 @@ public final class ClusterNode implements Life.Listener {
         journal.publish(new Down(moment - backend.origin(), cluster, journal.trial(), id));
     }
 
+    /** The end of a failure's message. */
+    private String output() {
+        return deployment.explain(id).orElseGet(() -> "; it printed: " + printed());
+    }
+
     String printed() {
         return deployment.shown(place.printed(id));
     }
@@ -252,7 +257,7 @@ public final class ClusterNode implements Life.Listener {
         dead(ended, at);
         String how;
         try {
-            how = ended.body().end() + "; it printed: " + printed();
+            how = ended.body().end() + output();
         } catch (RuntimeException unknown) {
             how = "nobody knows what: " + unknown.getMessage();
         }

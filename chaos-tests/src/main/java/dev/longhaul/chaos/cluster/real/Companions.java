@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** What the system of one cluster has beside its nodes: it runs before them, and is lost with its region until that comes back. */
@@ -52,8 +53,10 @@ final class Companions {
         }
 
         private void read() {
+            Consumer<String> kept = deployment.log(number);
             try {
                 body.lines(line -> {
+                    kept.accept(line);
                     if (deployment.isReady(number, line)) {
                         ready.countDown();
                     }
@@ -64,7 +67,7 @@ final class Companions {
                 fail("cannot be followed: " + unread.getMessage());
             }
             if (!killed && !closing) {
-                fail("ended by itself; it printed: " + deployment.shown(place.printed(number)));
+                fail("ended by itself" + output(number));
             }
         }
 
@@ -79,6 +82,10 @@ final class Companions {
             body.kill();
             body.awaitDeath();
         }
+    }
+
+    private String output(int number) {
+        return deployment.explain(number).orElseGet(() -> "; it printed: " + deployment.shown(place.printed(number)));
     }
 
     private String name(int number) {
@@ -111,8 +118,7 @@ final class Companions {
             journal.check();
             if (System.nanoTime() > deadline) {
                 throw new ClusterFailure(name(process.number) + " did not say within " + READY_WITHIN / 1_000_000_000
-                        + " s that it can be used; it printed: "
-                        + deployment.shown(place.printed(process.number)));
+                        + " s that it can be used" + output(process.number));
             }
         }
     }

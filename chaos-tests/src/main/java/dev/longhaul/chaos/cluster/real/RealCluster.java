@@ -117,6 +117,7 @@ public final class RealCluster extends RealTimeCluster {
         }
         deployment = system.deploy(new ClusterGround(world().nodes().size(), Optional.of(layout), place, links),
                 options, streams());
+        deployment.keepLogs(backend.notes().directory(), id());
         if (deployment.asksByPrograms()) {
             inTurn(() -> deployment.begin(backend.notes()));
         }
@@ -139,7 +140,9 @@ public final class RealCluster extends RealTimeCluster {
             throw new ClusterFailure("of the nodes of " + id() + " these did not answer within "
                     + (START_WITHIN + deployment.startsWithin()) / 1_000_000_000 + " s, or did not become steady: "
                     + IntStream.range(0, nodes.size()).filter(node -> !seen.node(node).up())
-                            .mapToObj(node -> "node " + node).collect(Collectors.joining(", ")));
+                            .mapToObj(node -> "node " + node).collect(Collectors.joining(", "))
+                    + IntStream.range(0, nodes.size()).filter(node -> !seen.node(node).up()).boxed().findFirst()
+                            .flatMap(deployment::explain).orElse(""));
         }
     }
 

@@ -1,0 +1,70 @@
+package dev.longhaul.chaos.system;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Picks the lines of a log that most likely explain a failure. */
+final class LogExcerpt {
+    /** A severity of error or worse, as common log formats write it, or an exception. */
+    private static final Pattern SEVERE = Pattern
+            .compile("\\b(ERROR|ERR|FATAL|FTL|PANIC|SEVERE|CRITICAL|ALERT|EMERG)\\b"
+                    + "|(?i:^(error|fatal|panic)\\b|\\b(level|severity|s)\"?[:=] ?\"?(error|fatal|panic|e|f)\\b)"
+                    + "|[a-zA-Z](Exception|Error)(:|$)");
+    private static final Pattern SUSPECT = Pattern.compile("(?i)\\b(error|fail(ed|ure)?|cannot|can't|could not|unable"
+            + "|denied|invalid|unknown|unrecognized|not (found|defined|permitted)|no such)\\b");
+    /** Colour codes, and whatever else would steer a terminal. */
+    private static final Pattern CONTROL = Pattern.compile("\\e\\[[\\d;]*[a-zA-Z]|[\\p{Cc}&&[^\\t]]");
+    private static final int MOST_ERRORS = 6;
+    private static final int LAST_LINES = 3;
+    private static final int MOST_LINE = 400;
+
+    private final List<String> lines;
+    private final UnaryOperator<String> redaction;
+
+    LogExcerpt(List<String> lines, UnaryOperator<String> redaction) {
+        this.lines = lines.stream().map(line -> CONTROL.matcher(line).replaceAll("").strip())
+                .filter(line -> !line.isEmpty()).toList();
+        this.redaction = redaction;
+    }
+
+    /** The error lines, then the last lines; each begins with a line break. */
+    String text() {
+        if (lines.isEmpty()) {
+            return "\n  It printed nothing.";
+        }
+        List<String> severe = matching(SEVERE);
+        List<String> errors = bothEnds(severe.isEmpty() ? matching(SUSPECT) : severe);
+        List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream()
+                .filter(line -> !errors.contains(line)).toList();
+        return section("Error lines:", errors) + section("Last lines:", last);
+    }
+
+    /** The lines with a severity of error or worse, under a title; empty if there are none. */
+    String severe(String title) {
+        return section(title, bothEnds(matching(SEVERE)));
+    }
+
+    private List<String> matching(Pattern pattern) {
+        return lines.stream().filter(line -> pattern.matcher(line).find()).distinct().toList();
+    }
+
+    /** The first errors are often the cause, and the last ones what ended the process. */
+    private static List<String> bothEnds(List<String> errors) {
+        int half = MOST_ERRORS / 2;
+        return errors.size() <= MOST_ERRORS
+                ? errors
+                : Stream.of(errors.subList(0, half), List.of("(" + (errors.size() - MOST_ERRORS) + " more)"),
+                        errors.subList(errors.size() - half, errors.size())).flatMap(List::stream).toList();
+    }
+
+    private String section(String title, List<String> chosen) {
+        return chosen.isEmpty()
+                ? ""
+                : chosen.stream().map(redaction)
+                        .map(line -> line.length() <= MOST_LINE ? line : line.substring(0, MOST_LINE) + "...")
+                        .collect(Collectors.joining("\n    ", "\n  " + title + "\n    ", ""));
+    }
+}
