@@ -14,6 +14,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,8 +38,11 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--model", paramLabel = "MODEL", description = "register, cas-register, versioned-register, counter, lock, mutex, key-value or list; told from the operations unless given.")
     private String model;
 
-    @Option(names = "--initial", paramLabel = "VALUE", description = "The value before the first operation, such as 42; any: each key began with one of its own; of a register nil unless given.")
+    @Option(names = "--initial", paramLabel = "VALUE", description = "The value before the first operation, such as 42; any: each key began with one of its own; nil: each began empty.")
     private String initial;
+
+    @Option(names = "--assume", paramLabel = "QUESTION=ANSWER", description = "Settles how the file is read, such as write-value=invoked; repeatable. An UNKNOWN verdict names the question that is open.")
+    private List<String> assume = new ArrayList<>();
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "60s", description = "For each file, after which its verdict is UNKNOWN (${DEFAULT-VALUE}).")
     private Duration budget = Duration.ofSeconds(60);
@@ -60,13 +64,14 @@ final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        HistoryCheck check = new HistoryCheck(format == null ? null : format(format),
-                new ObjectOfHistory(model == null ? null : model(), initial), budget, sequential, picture,
+        Reading reading = new Reading(format == null ? null : format(format),
+                new ObjectOfHistory(model == null ? null : model(), initial), Reading.assumptions(assume));
+        HistoryCheck check = new HistoryCheck(reading, files, budget, sequential, picture,
                 spec.commandLine().getOut());
         boolean illegal = false;
         boolean unknown = false;
         if (export != null) {
-            export(files.size() == 1 ? files.get(0) : null);
+            export(reading, files.size() == 1 ? files.get(0) : null);
         }
         for (Path file : files) {
             try {
@@ -92,14 +97,14 @@ final class CheckCommand implements Callable<Integer> {
         return Model.of(model).orElseThrow(() -> BadOption.noneOf("--model", model, Model.names()));
     }
 
-    private void export(Path only) throws IOException {
+    private void export(Reading reading, Path only) throws IOException {
         int colon = export.indexOf(':');
         if (only == null || colon < 1 || colon == export.length() - 1) {
             throw new BadOption("--export", export,
                     "it takes one FILE, and a format and a file such as jepsen:out.edn");
         }
         HistoryFormat as = format(export.substring(0, colon));
-        History history = (format == null ? HistoryFormat.guess(only) : format(format)).read(only);
+        History history = reading.read(only);
         Path file = UserPaths.of(export.substring(colon + 1));
         try (Writer out = Files.newBufferedWriter(file)) {
             HistoryWriter.write(key == null ? history : history.of(key), as, out);

@@ -13,17 +13,21 @@ import dev.longhaul.results.history.History;
 import dev.longhaul.results.history.HistoryFormat;
 import dev.longhaul.results.history.NilReads;
 import dev.longhaul.results.history.Op;
+import dev.longhaul.results.history.Recording;
 import dev.longhaul.results.record.FileFailure;
 import dev.longhaul.results.report.ContradictionPicture;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Checks one file after the other and tells what it found. */
 final class HistoryCheck {
-    private final HistoryFormat format;
-    private final ObjectOfHistory object;
+    private final Reading reading;
+    private final SiblingLogs siblings;
     private final Duration budget;
     private final boolean sequential;
     private final Path picture;
@@ -31,13 +35,12 @@ final class HistoryCheck {
     private boolean drawn;
 
     /**
-     * @param format null to tell it from each file
      * @param picture null for none
      */
-    HistoryCheck(HistoryFormat format, ObjectOfHistory object, Duration budget, boolean sequential, Path picture,
+    HistoryCheck(Reading reading, List<Path> files, Duration budget, boolean sequential, Path picture,
             PrintWriter out) {
-        this.format = format;
-        this.object = object;
+        this.reading = reading;
+        this.siblings = new SiblingLogs(reading, files);
         this.budget = budget;
         this.sequential = sequential;
         this.picture = picture;
@@ -47,9 +50,9 @@ final class HistoryCheck {
     Answer file(Path file) throws IOException {
         long begin = System.nanoTime();
         try {
-            HistoryFormat spelling = format == null ? HistoryFormat.guess(file) : format;
-            History written = spelling.read(file);
-            History history = written;
+            HistoryFormat format = reading.formatOf(file);
+            Recording recording = Recording.of(file, format);
+            History history = recording.read(format, reading.assumed());
             if (history.operations().isEmpty()) {
                 line(file, Answer.UNKNOWN, 0, begin);
                 out.println("    no operation to check" + beside(history));
@@ -60,22 +63,7 @@ final class HistoryCheck {
                 out.println("    no operation has an end that tells what came of it, so there is nothing to check");
                 return Answer.UNKNOWN;
             }
-            int operations = history.operations().size();
-            history = object.begun(history);
-            Model model = object.of(history);
-            Limits limits = Limits.ofTime(budget);
-            Linearization found = Linearizability.check(history, model, limits);
-            line(file, found.answer(), operations, begin);
-            found.unanswered().stream().limit(3).forEach(key -> out.println("    " + key.text()));
-            if (found.contradiction().isPresent()) {
-                explain(history, model, found.contradiction().get(), limits);
-                if (spelling != HistoryFormat.LONGHAUL) {
-                    tellOfSortedLines(written, spelling.readSorted(file), limits);
-                }
-            } else if (found.answer() == Answer.OK) {
-                NilReads.remark(history).ifPresent(line -> out.println("    " + line));
-            }
-            return found.answer();
+            return verdict(file, recording, history, begin);
         } catch (OutOfMemoryError e) {
             line(file, Answer.UNKNOWN, 0, begin);
             out.println("    the history itself does not fit into the heap of "
@@ -84,15 +72,54 @@ final class HistoryCheck {
         }
     }
 
-    /** Merged logs that were sorted by time have the events of one millisecond in an order that says nothing. */
-    private void tellOfSortedLines(History asWritten, History sorted, Limits limits) throws IOException {
-        if (!asWritten.operations().equals(sorted.operations())) {
-            History begun = object.begun(sorted);
-            if (Linearizability.check(begun, object.of(begun), limits).answer() == Answer.OK) {
-                out.println(
-                        "    it is linearizable if lines with the same time may stand in any order: were logs merged and "
-                                + "sorted by time? Join them by cat instead, or record finer times");
+    private Answer verdict(Path file, Recording recording, History written, long begin) throws IOException {
+        Limits limits = Limits.ofTime(budget);
+        long searching = System.nanoTime();
+        History history = reading.object().begun(written, limits);
+        Model model = reading.object().of(history);
+        Linearization found = Linearizability.check(history, model, limits);
+        Answer answer = found.answer() == Answer.ILLEGAL && reading.unordered()
+                ? SequentialConsistency.check(history, model, limits)
+                : found.answer();
+        if (answer == Answer.ILLEGAL) {
+            Doubts doubts = new Doubts(recording, reading, written, limits, searching);
+            List<String> open = new ArrayList<>(siblings.doubt(file, written).stream().toList());
+            open.addAll(doubts.lines(found.contradiction().orElseThrow()));
+            answer = open.isEmpty() ? answer : Answer.UNKNOWN;
+            line(file, answer, written.operations().size(), begin);
+            if (open.isEmpty()) {
+                illegal(history, model, found, doubts.likelier(), limits);
+            } else {
+                open.forEach(doubt -> out.println("    " + doubt));
+                out.println("    The default reading has this contradiction:");
+                explain(history, model, found.contradiction().orElseThrow(), limits);
             }
+            return answer;
+        }
+        line(file, answer, written.operations().size(), begin);
+        found.unanswered().stream().limit(3).forEach(key -> out.println("    " + key.text()));
+        if (answer == Answer.OK) {
+            NilReads.remark(history).ifPresent(line -> out.println("    " + line));
+        }
+        return answer;
+    }
+
+    private void illegal(History history, Model model, Linearization found, Optional<Doubts.Likelier> likelier,
+            Limits limits) throws IOException {
+        Optional<Contradiction> better = likelier.isEmpty()
+                ? Optional.empty()
+                : Linearizability.check(likelier.get().history(), likelier.get().model(), limits).contradiction();
+        Contradiction shown = better.or(found::contradiction).orElseThrow();
+        if (better.isPresent()) {
+            out.println("    Every plausible reading is illegal. This one fits best: " + likelier.get().options());
+            explain(likelier.get().history(), likelier.get().model(), shown, limits);
+        } else {
+            found.unanswered().stream().limit(3).forEach(key -> out.println("    " + key.text()));
+            explain(history, model, shown, limits);
+        }
+        if (picture != null && !drawn) {
+            FileFailure.write(picture, ContradictionPicture.of(shown).file());
+            drawn = true;
         }
     }
 
@@ -113,15 +140,10 @@ final class HistoryCheck {
         Provenance.lines(history, found).forEach(line -> out.println("    " + line));
         found.piece().stream().map(Op::process).distinct().filter(history.names()::containsKey)
                 .forEach(process -> out.println("    process " + process + " is " + history.names().get(process)));
-        object.otherwise(history, limits).ifPresent(line -> out.println("    " + line));
         if (sequential) {
             Answer answer = SequentialConsistency.check(history, model, limits);
             out.println("    sequentially consistent: "
                     + (answer == Answer.OK ? "yes" : answer == Answer.ILLEGAL ? "no" : "not known within the budget"));
-        }
-        if (picture != null && !drawn) {
-            FileFailure.write(picture, ContradictionPicture.of(found).file());
-            drawn = true;
         }
     }
 }

@@ -1,8 +1,7 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.results.check.CheckResult.Answer;
+import dev.longhaul.results.check.linearizability.InitialValues;
 import dev.longhaul.results.check.linearizability.Limits;
-import dev.longhaul.results.check.linearizability.Linearizability;
 import dev.longhaul.results.check.linearizability.Model;
 import dev.longhaul.results.history.FirstValues;
 import dev.longhaul.results.history.History;
@@ -10,7 +9,6 @@ import dev.longhaul.results.history.HistoryFormatException;
 import dev.longhaul.results.history.Keyword;
 import dev.longhaul.results.history.Op.Function;
 import dev.longhaul.results.history.Values;
-import java.util.Optional;
 
 /**
  * The object that a history is of: what the command line says, and else what the operations tell.
@@ -22,21 +20,23 @@ record ObjectOfHistory(Model named, String initial) {
     private static final String ANY = "any";
 
     /** The history with what its keys began with, if that is left to it. */
-    History begun(History history) throws HistoryFormatException {
+    History begun(History history, Limits limits) throws HistoryFormatException {
         if (!ANY.equals(initial)) {
             return history;
         }
         Model model = named == null ? Model.guess(history) : named;
         if (!model.functions().contains(Function.WRITE) && !model.functions().contains(Function.ADD)
-                || model.name().equals("versioned-register")) {
+                && !model.functions().contains(Function.APPEND) || model.name().equals("versioned-register")) {
             throw new BadOption("--initial", initial, "model " + model.name() + " does not know it; cas-register does");
         }
-        return FirstValues.written(history);
+        // Where no values fit, the likeliest ones let the explanation show the real contradiction.
+        return InitialValues.written(history, model, limits).orElseGet(
+                () -> model.name().equals("list") ? history : FirstValues.written(history));
     }
 
     Model of(History history) throws HistoryFormatException {
         Model model = named == null ? Model.guess(history) : named;
-        return initial == null || ANY.equals(initial)
+        return initial == null || ANY.equals(initial) || value(history) == null
                 ? model
                 : model.beginningWith(value(history)).orElseThrow(() -> new BadOption("--initial", initial,
                         "model " + model.name() + " does not begin with such a value"));
@@ -53,23 +53,5 @@ record ObjectOfHistory(Model named, String initial) {
         boolean texts = history.operations().stream()
                 .anyMatch(op -> initial.equals(op.result()) || initial.equals(op.argument()));
         return texts || value instanceof Keyword && !initial.startsWith(":") ? initial : value;
-    }
-
-    /** What to try of a history that is illegal only because the model that was told from it asks for more than another. */
-    Optional<String> otherwise(History history, Limits limits) throws HistoryFormatException {
-        return named != null ? Optional.empty() : switch (Model.guess(history).name()) {
-            case "lock" -> as("mutex", "as a mutex, which anybody may release,", history, limits);
-            case "versioned-register" -> as("cas-register", "if versions may leave out numbers,", history, limits);
-            default -> Optional.empty();
-        };
-    }
-
-    private static Optional<String> as(String name, String condition, History history, Limits limits)
-            throws HistoryFormatException {
-        Model model = Model.of(name).orElseThrow();
-        boolean known = history.operations().stream().allMatch(op -> model.functions().contains(op.function()));
-        return known && Linearizability.check(history, model, limits).answer() == Answer.OK
-                ? Optional.of(condition + " it is linearizable: --model " + name)
-                : Optional.empty();
     }
 }

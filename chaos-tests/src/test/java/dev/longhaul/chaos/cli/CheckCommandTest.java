@@ -149,7 +149,8 @@ class CheckCommandTest {
     @Test
     void aRegisterBeginsWithTheValueThatIsNamed() throws IOException {
         String began = file("began.edn", LEGAL.replace(":write, :value 1", ":cas, :value [42 1]"));
-        assertEquals(1, check(began));
+        assertEquals(2, check(began));
+        assertEquals(1, check("--initial", "nil", began));
         assertTrue(out.contains("no order takes in even the first operation"), out);
         assertTrue(out.contains("nobody wrote 42; if the object began with it, say so: --initial '42'"), out);
         assertEquals(0, check("--initial", "42", began));
@@ -167,7 +168,7 @@ class CheckCommandTest {
                 {:process 0, :type :invoke, :f :read, :value ["b" nil]}
                 {:process 0, :type :ok, :f :read, :value ["b" "old-b"]}
                 """);
-        assertEquals(1, check(warm));
+        assertEquals(2, check(warm));
         assertTrue(out.contains("say so: --initial any, since keys began with different values"), out);
         assertEquals(0, check("--initial", "any", warm));
         assertTrue(out.contains("OK 2 operations"), out);
@@ -183,10 +184,12 @@ class CheckCommandTest {
         String before = String.format(event, 0, "invoke", "write", "0", 1001)
                 + String.format(event, 0, "ok", "write", "0", 1002);
         assertEquals(0, check(file("read-first.jsonl", before + read + write)));
-        assertEquals(1, check(file("write-first.jsonl", before + write + read)));
-        assertTrue(out.contains("it is linearizable if lines with the same time may stand in any order"), out);
+        String tied = file("write-first.jsonl", before + write + read);
+        assertEquals(2, check(tied));
+        assertTrue(out.contains("It is linearizable with: --assume order=times"), out);
+        assertEquals(1, check("--assume", "order=lines", tied));
         assertEquals(1, check(file("later.jsonl", before + write + read.replace("1005", "1006"))));
-        assertFalse(out.contains("same time"), out);
+        assertFalse(out.contains("--assume"), out);
     }
 
     @Test
@@ -204,28 +207,30 @@ class CheckCommandTest {
     }
 
     @Test
-    void aLockThatAnotherReleasedIsIllegalAndToldToBeAMutex() throws IOException {
+    void aLockThatAnotherReleasedNeedsItsModel() throws IOException {
         String lock = file("lock.edn", """
                 {:process 0, :type :invoke, :f :acquire}
                 {:process 0, :type :ok, :f :acquire}
                 {:process 1, :type :invoke, :f :release}
                 {:process 1, :type :ok, :f :release}
                 """);
-        assertEquals(1, check(lock));
-        assertTrue(out.contains("as a mutex, which anybody may release, it is linearizable: --model mutex"), out);
+        assertEquals(2, check(lock));
+        assertTrue(out.contains("It is linearizable with: --model mutex"), out);
+        assertEquals(1, check("--model", "lock", lock));
         assertEquals(0, check("--model", "mutex", lock));
     }
 
     @Test
-    void versionsThatLeaveOutNumbersAreIllegalAndToldToBeWithoutHarmToTheValues() throws IOException {
+    void versionsThatLeaveOutNumbersNeedTheirModel() throws IOException {
         String revisions = file("revisions.edn", """
                 {:process 0, :type :invoke, :f :write, :value [0 [nil 3]]}
                 {:process 0, :type :ok, :f :write, :value [0 [17 3]]}
                 {:process 1, :type :invoke, :f :read, :value [0 [nil nil]]}
                 {:process 1, :type :ok, :f :read, :value [0 [17 3]]}
                 """);
-        assertEquals(1, check(revisions));
-        assertTrue(out.contains("if versions may leave out numbers, it is linearizable: --model cas-register"), out);
+        assertEquals(2, check(revisions));
+        assertTrue(out.contains("It is linearizable with: --model cas-register"), out);
+        assertEquals(1, check("--model", "versioned-register", revisions));
         assertEquals(0, check("--model", "cas-register", revisions));
     }
 

@@ -17,4 +17,10 @@ record Call(int process, HistoryEntry begun, HistoryEntry ended, long invoked, l
     Object answer() {
         return ended == null ? HistoryEntry.ABSENT : ended.value();
     }
+
+    /** A field of its invocation, or else of its completion; null where neither has it. */
+    Object field(String name) {
+        Object value = begun.fields().get(name);
+        return value == null && ended != null ? ended.fields().get(name) : value;
+    }
 }

@@ -20,14 +20,28 @@ record Chronology(List<HistoryEntry> events, Set<Duration> shared) {
     /** This part of a test is more than its lines are ever late. */
     private static final int LITTLE = 100;
 
-    /** @param sorted whether somebody may have sorted the lines by time, and put those of one time in any order */
-    static Chronology of(String source, List<HistoryEntry> written, boolean sorted) throws HistoryFormatException {
+    /** @param order the user's answer to {@link Assumption#ORDER}; null for none */
+    static Chronology of(String source, List<HistoryEntry> written, String order) throws HistoryFormatException {
+        if (order != null && !order.equals("times")) {
+            return new Chronology(written, Set.of());
+        }
         List<HistoryEntry> events = Clocks.agreed(source, SlashedDates.agreed(source, written));
+        if (order == null) {
+            return detected(source, events);
+        }
+        if (events.stream().anyMatch(event -> event.time() == null)) {
+            throw new HistoryFormatException(
+                    source + " lacks comparable times for some events; use --assume order=lines");
+        }
+        return new Chronology(sorted(events, Comparator.comparing(HistoryEntry::time)), shared(events));
+    }
+
+    private static Chronology detected(String source, List<HistoryEntry> events) throws HistoryFormatException {
         boolean timed = events.stream().allMatch(event -> event.time() != null);
         HistoryEntry back = goesBack(events);
         HistoryEntry late = back == null ? joined(events) : back;
         if (late == null) {
-            return timed ? new Chronology(events, sorted ? shared(events) : Set.of()) : byIndex(source, events);
+            return timed ? new Chronology(events, Set.of()) : byIndex(source, events);
         }
         if (timed && back == null) {
             return new Chronology(sorted(events, Comparator.comparing(HistoryEntry::time)), shared(events));

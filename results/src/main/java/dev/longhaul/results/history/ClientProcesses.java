@@ -7,14 +7,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Which processes are clients. Those with a number are. One with a name, such as {@code "0"} or {@code :c0}, is one if it begins or ends an operation that
  * a model knows; else it is the nemesis, or another part of the test.
  */
 final class ClientProcesses {
+    private static final Pattern FAULT = Pattern
+            .compile("nemesis|chaos|fault|start|stop|kill|crash|partition|heal|pause"
+                    + "|resume|isolate|clock|skew|sleep|log|setup|teardown", Pattern.CASE_INSENSITIVE);
+
+    private HistoryEntry unknown;
     private final Map<Object, Integer> named = new LinkedHashMap<>();
     private final Map<String, Integer> others = new TreeMap<>();
     private final List<HistoryEntry> events = new ArrayList<>();
@@ -34,6 +41,9 @@ final class ClientProcesses {
                 events.add(event);
             } else {
                 others.merge(EdnText.of(event.process()), 1, Integer::sum);
+                boolean client = (event.is("invoke") || event.is("ok"))
+                        && !FAULT.matcher(event.process() + " " + event.function()).find();
+                unknown = unknown == null && client ? event : unknown;
             }
         }
     }
@@ -60,6 +70,11 @@ final class ClientProcesses {
         return (event.is("invoke") || event.is("ok") || event.is("fail"))
                 && (Function.of(function) != null || function.equals("txn"))
                 && !event.process().toString().toLowerCase(Locale.ROOT).contains("nemesis");
+    }
+
+    /** The first event that was left out although it is no fault, and may be the operation of a client. */
+    Optional<HistoryEntry> unknown() {
+        return Optional.ofNullable(unknown);
     }
 
     /** What clients did. */

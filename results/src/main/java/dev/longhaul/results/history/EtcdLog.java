@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -27,15 +28,23 @@ final class EtcdLog {
         this.source = source;
     }
 
-    static History of(String source, OperationLines lines) throws HistoryFormatException {
+    static History of(Calls calls, int lines, Map<Assumption, String> assumed) throws HistoryFormatException {
+        String source = calls.source;
         EtcdLog log = new EtcdLog(source);
-        ClientProcesses clients = new ClientProcesses(lines.events());
+        ClientProcesses clients = calls.clients;
         for (HistoryEntry event : clients.events()) {
             log.demandWords(event);
         }
-        Pairing.calls(source, clients, false).forEach(log::add);
+        Readings.applied(requests(calls, assumed), assumed).forEach(log::add);
         return new History(source, HistoryFormat.PORCUPINE_ETCD, log.operations, false, log.failed.size(), 0,
-                new LeftOut(log.failed, clients.others(), lines.others()), clients.names());
+                new LeftOut(log.failed, clients.others(), lines), clients.names());
+    }
+
+    static List<Request> requests(Calls calls, Map<Assumption, String> assumed)
+            throws HistoryFormatException {
+        return calls.inOrder(assumed).stream().map(call -> new Request(call,
+                Function.of(HistoryEntry.word(call.begun().function())), null, call.begun().value(), call.answer()))
+                .toList();
     }
 
     private void demandWords(HistoryEntry event) throws HistoryFormatException {
@@ -52,12 +61,13 @@ final class EtcdLog {
         }
     }
 
-    private void add(Call call) {
-        Function function = Function.of(HistoryEntry.word(call.begun().function()));
-        Object argument = function == Function.READ ? null : call.begun().value();
+    private void add(Request request) {
+        Call call = request.call();
+        Function function = request.function();
+        Object argument = function == Function.READ ? null : request.asked();
         switch (call.outcome()) {
-            case "ok" -> operations.add(returned(call, function, ended(call, function, argument), switch (function) {
-                case READ -> call.answer();
+            case "ok" -> operations.add(returned(call, function, ended(request, argument), switch (function) {
+                case READ -> request.answered();
                 case CAS -> true;
                 default -> Op.UNKNOWN;
             }));
@@ -67,10 +77,9 @@ final class EtcdLog {
     }
 
     /** What counts is the value with which it ended. */
-    private static Object ended(Call call, Function function, Object argument) {
-        return function == Function.WRITE || function == Function.CAS && call.answer() instanceof List
-                ? call.answer()
-                : argument;
+    private static Object ended(Request request, Object argument) {
+        return request.is(Function.WRITE) && request.answered() != HistoryEntry.ABSENT
+                || request.is(Function.CAS) && request.answered() instanceof List ? request.answered() : argument;
     }
 
     private void fail(Call call, Function function, Object argument) {

@@ -2,6 +2,7 @@ package dev.longhaul.results.history;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,9 +19,10 @@ import java.util.stream.Stream;
  * @param reason what a log has behind the value, else empty
  * @param stamp when it was, as far as that is told
  * @param index -1 where there is none
+ * @param fields all others, by name, without times
  */
 record HistoryEntry(Object process, Object type, Object function, Object key, Object value, String reason, Stamp stamp,
-        long index, int line) {
+        long index, int line, Map<String, Object> fields) {
     static final Object ABSENT = new Literal("absent");
 
     /** Jepsen's name first, then that of other loggers. */
@@ -43,7 +45,27 @@ record HistoryEntry(Object process, Object type, Object function, Object key, Ob
                     : "it is no event of a history; Jepsen writes that as history.edn beside its other files");
         }
         return new HistoryEntry(process, map.get(TYPE), first(map, FUNCTION), key(map), orAbsent(map, VALUE),
-                "", Stamp.of(map), map.get(INDEX) instanceof Long index ? index : -1, line);
+                "", Stamp.of(map), map.get(INDEX) instanceof Long index ? index : -1, line, fields(map));
+    }
+
+    private static Map<String, Object> fields(Map<?, ?> map) {
+        Map<String, Object> fields = new HashMap<>(0);
+        map.forEach((name, value) -> {
+            if (name != null && !PROCESS.contains(name) && !FUNCTION.contains(name)
+                    && !List.of(TYPE, VALUE, INDEX).contains(name)
+                    && !Stamp.namesTime(name)) {
+                fields.put(word(name).toLowerCase(Locale.ROOT), value);
+            }
+        });
+        return fields.isEmpty() ? Map.of() : fields;
+    }
+
+    static boolean namesKey(String field) {
+        return KEYS.contains(new Keyword(field));
+    }
+
+    HistoryEntry with(Object newKey, Object newValue) {
+        return new HistoryEntry(process, type, function, newKey, newValue, reason, stamp, index, line, fields);
     }
 
     private static Object first(Map<?, ?> map, List<Keyword> names) {
@@ -81,7 +103,7 @@ record HistoryEntry(Object process, Object type, Object function, Object key, Ob
 
     HistoryEntry at(Moment moment) {
         return new HistoryEntry(process, type, function, key, value, reason, new Stamp(moment, stamp.written()), index,
-                line);
+                line, fields);
     }
 
     boolean is(String typeWord) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** How a file spells its history. */
@@ -76,7 +77,7 @@ public enum HistoryFormat {
      * @throws IOException if it cannot be read; a {@link HistoryFormatException} if it is not of this format
      */
     public History read(Path path) throws IOException {
-        return read(path, false);
+        return Recording.of(path, this).read(this, Map.of());
     }
 
     /**
@@ -85,27 +86,11 @@ public enum HistoryFormat {
      * @throws IOException as {@link #read}
      */
     public History readSorted(Path path) throws IOException {
-        return read(path, true);
-    }
-
-    private History read(Path path, boolean sorted) throws IOException {
-        HistoryFile file = HistoryFile.of(path);
-        String source = path.toString();
-        if (this == LONGHAUL) {
-            return LonghaulHistory.read(file);
-        }
-        String text = file.text();
-        if (this == PORCUPINE_ETCD) {
-            return EtcdLog.of(source, OperationLines.read(source, text));
-        }
-        switch (Syntax.of(text)) {
-            case LINES :
-                OperationLines lines = OperationLines.read(source, text);
-                return JepsenHistory.of(source, lines.events(), lines.others(), this, sorted);
-            case JSON :
-                return JepsenHistory.of(source, JsonEvents.read(source, text), 0, this, sorted);
-            default :
-                return JepsenHistory.of(source, EdnEvents.read(source, text), 0, this, sorted);
+        Recording recording = Recording.of(path, this);
+        try {
+            return recording.read(this, Map.of(Assumption.ORDER, "times"));
+        } catch (HistoryFormatException withoutTimes) {
+            return recording.read(this, Map.of());
         }
     }
 }

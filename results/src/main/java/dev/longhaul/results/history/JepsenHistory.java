@@ -4,6 +4,7 @@ import dev.longhaul.results.history.Op.Function;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -29,30 +30,24 @@ final class JepsenHistory {
     private boolean deletes;
     private WriteAnswers answers;
 
-    private JepsenHistory(String source, HistoryFormat format) {
+    private JepsenHistory(String source, HistoryFormat format, Map<Assumption, String> assumed) {
         this.source = source;
         this.format = format;
-        this.learnt = new LearntValues(source, operations);
+        this.learnt = new LearntValues(source, operations, "completed".equals(assumed.get(Assumption.WRITE_VALUE)));
     }
 
-    /**
-     * @param lines how many of the file tell no event
-     * @param sorted see {@link Chronology#of}
-     */
-    static History of(String source, List<HistoryEntry> events, int lines, HistoryFormat format, boolean sorted)
-            throws HistoryFormatException {
-        JepsenHistory reader = new JepsenHistory(source, format);
-        ClientProcesses clients = new ClientProcesses(events);
+    /** @param lines how many of the file tell no event */
+    static History of(Calls calls, int lines, HistoryFormat format,
+            Map<Assumption, String> assumed) throws HistoryFormatException {
+        String source = calls.source;
+        JepsenHistory reader = new JepsenHistory(source, format, assumed);
+        ClientProcesses clients = calls.clients;
         for (HistoryEntry event : clients.events()) {
             reader.demandWords(event);
         }
-        List<Request> requests = new ArrayList<>();
-        for (Call call : Pairing.calls(source, clients, sorted)) {
-            requests.add(reader.request(call));
-        }
-        List<Request> opened = format == HistoryFormat.JEPSEN
-                ? Tuples.opened(source, LockNames.opened(NamedKeys.opened(requests)))
-                : requests;
+        boolean guessLocks = !assumed.containsKey(Assumption.LOCK_VALUE)
+                && !"value".equals(assumed.get(Assumption.KEY));
+        List<Request> opened = Readings.applied(reader.opened(calls, assumed, guessLocks), assumed);
         opened.forEach(request -> reader.keys.add(request.key()));
         reader.answers = new WriteAnswers(opened);
         reader.deletes = opened.stream().anyMatch(request -> request.function() == Function.DELETE);
@@ -60,6 +55,28 @@ final class JepsenHistory {
         reader.learnt.demandKnown();
         return new History(source, format, reader.operations, false, reader.failed.size(), 0,
                 new LeftOut(reader.failed, clients.others(), lines), clients.names());
+    }
+
+    /** The requests with their keys, before any guess at what the values of locks are. */
+    static List<Request> requests(Calls calls, HistoryFormat format,
+            Map<Assumption, String> assumed) throws HistoryFormatException {
+        return format == HistoryFormat.PORCUPINE_ETCD
+                ? EtcdLog.requests(calls, assumed)
+                : new JepsenHistory(calls.source, format, assumed).opened(calls, assumed, false);
+    }
+
+    private List<Request> opened(Calls calls, Map<Assumption, String> assumed, boolean guessLocks)
+            throws HistoryFormatException {
+        List<Request> requests = new ArrayList<>();
+        for (Call call : FieldReadings.applied(source, calls.inOrder(assumed),
+                assumed)) {
+            requests.add(request(call));
+        }
+        if (format != HistoryFormat.JEPSEN) {
+            return requests;
+        }
+        List<Request> named = NamedKeys.opened(requests);
+        return Tuples.opened(source, guessLocks ? LockNames.opened(named) : named);
     }
 
     private void demandWords(HistoryEntry event) throws HistoryFormatException {
@@ -164,7 +181,8 @@ final class JepsenHistory {
         boolean known = request.answered() != HistoryEntry.ABSENT
                 && (deletes || HistoryEntry.word(request.call().begun().function()).equals("txn")
                         || isTransaction(request.call().begun()));
-        boolean silent = answered == null && format == HistoryFormat.JEPSEN && !known
+        boolean silent = request.answered() == HistoryEntry.ABSENT
+                || answered == null && format == HistoryFormat.JEPSEN && !known
                 || answered instanceof Versioned read && read.version() == null && read.value() == null;
         return request.function() != Function.READ || silent ? Op.UNKNOWN : answered;
     }

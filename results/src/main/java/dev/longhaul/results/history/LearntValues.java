@@ -15,7 +15,9 @@ final class LearntValues {
     private final List<Op> operations;
     private boolean learnt;
 
-    LearntValues(String source, List<Op> operations) {
+    /** @param learnt whether the user said that writes store the values with which they complete */
+    LearntValues(String source, List<Op> operations, boolean learnt) {
+        this.learnt = learnt;
         this.source = source;
         this.operations = operations;
     }
@@ -47,7 +49,8 @@ final class LearntValues {
                 throw new HistoryFormatException(source, open.line(), "has '" + open.text()
                         + "', of which no end is told, and ends tell other values than beginnings",
                         "so nobody knows whether it left what line " + op.line() + " found (" + op.text()
-                                + "), and there is no verdict; let the client record the value that it chose itself");
+                                + "), and there is no verdict; let the client record the value that it chose itself, "
+                                + "or pass --assume write-value=invoked if writes store what they were invoked with");
             }
         }
     }

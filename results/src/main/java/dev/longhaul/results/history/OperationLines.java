@@ -2,6 +2,7 @@ package dev.longhaul.results.history;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -164,6 +165,6 @@ final class OperationLines {
         if (!rest.isEmpty() && (typeBehind(rest, 0) || typeBehind("0 " + rest, 0))) {
             throw new HistoryFormatException(source, number, "has two operations", "put each on a line of its own");
         }
-        return new HistoryEntry(process, type, function, HistoryEntry.ABSENT, value, rest, stamp, -1, number);
+        return new HistoryEntry(process, type, function, HistoryEntry.ABSENT, value, rest, stamp, -1, number, Map.of());
     }
 }

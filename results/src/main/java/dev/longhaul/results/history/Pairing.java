@@ -22,11 +22,11 @@ final class Pairing {
     /**
      * The operations in the order in which they began.
      *
-     * @param sorted see {@link Chronology#of}
+     * @param assumed see {@link Chronology#of}
      */
-    static List<Call> calls(String source, ClientProcesses clients, boolean sorted) throws HistoryFormatException {
+    static List<Call> calls(String source, ClientProcesses clients, String assumed) throws HistoryFormatException {
         Pairing pairing = new Pairing(source);
-        Chronology order = Chronology.of(source, clients.events(), sorted);
+        Chronology order = Chronology.of(source, clients.events(), assumed);
         Duration now = null;
         long place = 0;
         for (HistoryEntry event : order.events()) {

@@ -48,6 +48,10 @@ record Stamp(Moment moment, Object written) {
         }
     }
 
+    static boolean namesTime(Object field) {
+        return NAMES.containsKey(field);
+    }
+
     /** The first time that can be read. */
     static Stamp of(Map<?, ?> event) {
         if (Collections.disjoint(NAMES.keySet(), event.keySet())) {

@@ -52,11 +52,16 @@ final class WriteAnswers {
         Object begun = request.asked();
         Object end = request.answered();
         boolean answer = end == HistoryEntry.ABSENT || end == null || begun != null
-                && (end instanceof Boolean && !(begun instanceof Boolean)
-                        || WORDS.contains(HistoryEntry.word(end).toLowerCase(Locale.ROOT)) || asked.contains(end)
+                && (acknowledges(begun, end) || asked.contains(end)
                         || asked.size() > 1 && answered.size() == 1 || begunAreFound
                         || read.contains(kind(begun)) && !read.contains(kind(end)));
         return answer ? begun : end;
+    }
+
+    /** Whether the value of a completion only says that the operation succeeded. */
+    static boolean acknowledges(Object begun, Object end) {
+        return end instanceof Boolean && !(begun instanceof Boolean)
+                || WORDS.contains(HistoryEntry.word(end).toLowerCase(Locale.ROOT));
     }
 
     private static Class<?> kind(Object value) {

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** Checks histories. */
 public final class Linearizability {
@@ -24,6 +25,28 @@ public final class Linearizability {
      * @throws HistoryFormatException if the model does not know one of its operations
      */
     public static Linearization check(History history, Model model, Limits limits) throws HistoryFormatException {
+        List<KeySearch> parts = searched(history, model, limits);
+        return new Linearization(answer(parts), history.operations().size(), parts.size(), contradiction(parts),
+                unanswered(parts));
+    }
+
+    /**
+     * The answer of a check without the cost of explaining it.
+     *
+     * @param reached how many operations of an illegal key an order takes in
+     */
+    @API(status = API.Status.INTERNAL)
+    public record Progress(Answer answer, int reached) {}
+
+    /** Checks as {@link #check} does. */
+    @API(status = API.Status.INTERNAL)
+    public static Progress decide(History history, Model model, Limits limits) throws HistoryFormatException {
+        List<KeySearch> parts = searched(history, model, limits);
+        return new Progress(answer(parts), parts.stream().filter(part -> part.outcome() == Search.Outcome.ILLEGAL)
+                .mapToInt(KeySearch::reached).min().orElse(0));
+    }
+
+    private static List<KeySearch> searched(History history, Model model, Limits limits) throws HistoryFormatException {
         SearchBudget budget = new SearchBudget(limits);
         List<KeySearch> parts = parts(history, model.startingAs(history), budget);
         int threads = Math.min(parts.size(), Runtime.getRuntime().availableProcessors());
@@ -34,8 +57,7 @@ public final class Linearizability {
         } else {
             Workers.run(parts, threads);
         }
-        return new Linearization(answer(parts), history.operations().size(), parts.size(), contradiction(parts),
-                unanswered(parts));
+        return parts;
     }
 
     private static List<KeySearch> parts(History history, Model model, SearchBudget budget)

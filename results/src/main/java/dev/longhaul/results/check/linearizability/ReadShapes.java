@@ -107,7 +107,7 @@ final class ReadShapes {
                 Object written = shapes.spelled.get(plain(op.result())).iterator().next();
                 throw new HistoryFormatException(history.source(), op.line(),
                         "has '" + op.text() + "', and what is written is " + Values.text(written),
-                        "so there is no verdict; if both mean the same, let the client record them alike"
+                        "so there is no verdict; if both mean the same, pass --assume types=loose"
                                 + (shape(written) == Shape.TEXT || shape(op.result()) == Shape.TEXT
                                         ? ", or compare them as texts: --model key-value"
                                         : ""));
