@@ -88,19 +88,26 @@ final class Doubts {
                     .map(op -> op.argument() == null).distinct().count() > 1;
             return mixed ? search(List.of(ofModelAndFormat()), List.of(), 1) : List.of();
         }
-        List<Change> changes = new ArrayList<>(ofModelAndFormat());
+        List<Change> changes = new ArrayList<>();
+        List<Change> last = new ArrayList<>(ofModelAndFormat());
         List<String> unreadable = new ArrayList<>();
         for (Alternative other : recording.alternatives(history.format(), given.assumed())) {
             Assumption assumption = other.assumption();
             String question = assumption.question() + " Settle it with " + Reading.choices(assumption) + ".";
             if (other.answer() == null) {
                 unreadable.add(at(other.line()) + question);
-            } else if (given.object().named() == null
-                    || assumption != Assumption.REENTRANT && assumption != Assumption.RELEASE) {
-                changes.add(new Change(question, other.line(), "--assume " + assumption.word() + "=" + other.answer(),
-                        reading -> reading.with(assumption, other.answer())));
+                continue;
+            }
+            Change change = new Change(question, other.line(), "--assume " + assumption.word() + "=" + other.answer(),
+                    reading -> reading.with(assumption, other.answer()));
+            if (assumption != Assumption.REENTRANT && assumption != Assumption.RELEASE) {
+                changes.add(change);
+            } else if (given.object().named() == null) {
+                last.add(change);
             }
         }
+        // Another meaning of the values is likelier than another kind of object.
+        changes.addAll(last);
         Map<String, List<Change>> questions = new LinkedHashMap<>();
         changes.forEach(change -> questions.computeIfAbsent(change.question, q -> new ArrayList<>()).add(change));
         List<String> lines = new ArrayList<>();

@@ -108,6 +108,13 @@ class CheckReadingsTest {
     }
 
     @Test
+    void noModelAppendsOrDeletesPartsOfAList() throws IOException {
+        assertEquals(2, check("", file("extend.json", json("0 append [1,2] true; 1 read null [1,2]"))), out);
+        assertEquals(2, check("", file("remove.json",
+                json("0 append 1 1; 0 append 2 2; 0 delete 1 1; 1 read null [2]"))), out);
+    }
+
+    @Test
     void aSharedLockIsNoMutualExclusion() throws IOException {
         String both = "0 acquire - - mode=\"MODE\"; 1 acquire - - mode=\"MODE\"";
         assertEquals(2, check("", file("shared.json", json(both.replace("MODE", "shared")))), out);

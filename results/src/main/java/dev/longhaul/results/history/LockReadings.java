@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 final class LockReadings {
     private static final Pattern LOCK_NAME = Pattern.compile("lock|mutex|res|key|job|table|row|file|/",
             Pattern.CASE_INSENSITIVE);
-    private static final Pattern HOLDER = Pattern.compile("\\d|tok|client|owner|holder|worker|session|proc|node",
+    private static final Pattern HOLDER = Pattern.compile(
+            "\\d|tok|client|owner|holder|worker|session|proc|node|^(alice|bob|carol|charlie|dave|eve)$",
             Pattern.CASE_INSENSITIVE);
     private static final Pattern SHARED = Pattern.compile(
             "shared(?!=false)|(mode|kind)=:?(r|s|read)\\b|permits|capacity|semaphore", Pattern.CASE_INSENSITIVE);

@@ -49,7 +49,8 @@ final class OutcomeReadings {
                 && request.asked() instanceof List<?> pair && pair.indexOf(request.answered()) == 0);
         confirming = requests.stream().filter(request -> request.differs() && (request.is(Function.ACQUIRE)
                 ? !isError(request.answered()) && !request.answered().equals(0L)
-                : request.is(Function.WRITE) && WriteAnswers.acknowledges(request.asked(), request.answered())))
+                : (request.is(Function.WRITE) || request.is(Function.CAS))
+                        && WriteAnswers.acknowledges(request.asked(), request.answered())))
                 .map(Request::function).collect(Collectors.toSet());
     }
 

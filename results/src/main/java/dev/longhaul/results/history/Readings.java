@@ -74,10 +74,13 @@ final class Readings {
         requests.stream().filter(request -> request.locks() && (request.asked() != null || request.key() != null))
                 .findFirst()
                 .ifPresent(lock -> all.add(new Alternative(Assumption.LOCK_VALUE, "holder", lock.line())));
-        // No model removes one element from a list, or grants a lock to several clients.
+        // No model removes one element from a list, appends several at once, or grants a lock to several clients.
         boolean lists = requests.stream().anyMatch(request -> request.is(Function.APPEND));
+        boolean flat = requests.stream().anyMatch(request -> request.is(Function.READ)
+                && request.answered() instanceof List<?> read && !read.stream().allMatch(List.class::isInstance));
         requests.stream()
-                .filter(one -> lists && one.is(Function.DELETE) && one.asked() != null || LockReadings.shares(one))
+                .filter(one -> lists && one.is(Function.DELETE) && one.asked() != null || LockReadings.shares(one)
+                        || flat && one.is(Function.APPEND) && one.asked() instanceof List)
                 .findFirst().ifPresent(one -> all.add(new Alternative(Assumption.UNMODELLED, null, one.line())));
         return all;
     }
