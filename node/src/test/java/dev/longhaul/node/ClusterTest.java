@@ -82,6 +82,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aNodeWhoseDataAreGoneSaysSoWhenItRejoins() throws IOException {
         try (LocalNodes nodes = open()) {
@@ -154,6 +155,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aDirectionThatStopsLeavesTheOthersUntouched() throws IOException {
         try (LocalNodes nodes = open()) {
@@ -224,6 +226,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void concurrentIncrementsAllCount() throws IOException {
         try (LocalNodes nodes = open()) {
@@ -308,6 +311,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void trafficIsCountedPerPeer() throws IOException {
         try (LocalNodes nodes = open()) {

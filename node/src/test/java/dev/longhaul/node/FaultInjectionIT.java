@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The faults that end a node, on a process: how it ends, and that its data directory serves the next start. */
+@Tag("long")
 class FaultInjectionIT {
     @TempDir
     private Path temporary;

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,6 +119,7 @@ class StorageCrashTest {
     }
 
     /** P11: wherever a truncation is cut off, there is no gap, and nothing of the old end behind the new. */
+    @Tag("long")
     @Test
     void aWriteThatIsCutOffAfterAnyByteLeavesTheStateBeforeOrAPartOfTheNext() throws IOException {
         CutDisk whole = new CutDisk(WITHOUT_SYNCS);

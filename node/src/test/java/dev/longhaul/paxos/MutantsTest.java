@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ class MutantsTest {
         return Mutant.all();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("mutants")
     void aMutantIsCaughtWhereItWasCaughtBefore(Mutant mutant) throws Exception {

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 
 /** {@code -Dlonghaul.paxos.seeds=100000} for a long run. */
 class RandomRunTest {
-    private static final int SEEDS = Integer.getInteger("longhaul.paxos.seeds", 1000);
+    private static final int SEEDS = Integer.getInteger("longhaul.paxos.seeds",
+            Boolean.getBoolean("long") ? 1000 : 200);
 
     @Test
     void everyInvariantHoldsUnderFaults() {

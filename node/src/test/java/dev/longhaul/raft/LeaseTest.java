@@ -4,6 +4,7 @@ import static dev.longhaul.raft.TestCluster.MS;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ class LeaseTest {
                 && read.kind() == ReadKind.LEASE;
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"1000,1000", "950,1050", "1050,950", "1000,1100"})
     void noReadIsTooOldWhileClocksDifferByATenth(long slowest, long quickest) {

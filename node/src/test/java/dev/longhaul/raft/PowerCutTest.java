@@ -2,10 +2,12 @@ package dev.longhaul.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Crashes at every place where there can be one, not only at some. */
+@Tag("long")
 class PowerCutTest {
     /** P5, P6, P7 and P23: between two parts of a write, between a write and what waits for it, between two messages. */
     @ParameterizedTest

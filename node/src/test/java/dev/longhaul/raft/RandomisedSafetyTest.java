@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -25,6 +26,7 @@ class RandomisedSafetyTest {
     }
 
     /** One server of each cluster has fixed timeouts. */
+    @Tag("long")
     @TestFactory
     Stream<DynamicTest> safeWithTimeoutsThatFollowTheLinks() {
         return IntStream.range(0, 8).boxed().flatMap(bits -> IntStream.range(0, SEEDS_PER_COMBINATION)

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line on a system that is not Linux and has no container engine. */
+@Tag("long")
 class OtherSystemsTest {
     private static final String NOT_LINUX = "-D" + Host.LINUX + "=false";
     private static final String WINDOWS = "-Dos.name=Windows 11";

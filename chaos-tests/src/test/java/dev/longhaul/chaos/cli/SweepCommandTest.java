@@ -183,6 +183,7 @@ class SweepCommandTest {
         assertEquals(2, sweep());
     }
 
+    @Tag("long")
     @Test
     void aDirectoryOfAnotherSweepIsLeftAlone() throws IOException {
         Path out = swept(GRID.replace("most: 4}", "most: 1}"), "there", 2);

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,7 @@ class WorkloadCheckTest {
         return operations.stream().filter(o -> o.op().equals(op) && o.outcome() == outcome).count();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"kind: mixed|register|put", "kind: register|cas-register|put cas",
             "kind: append|list|append", "kind: counter|counter|add", "kind: lock|lock|acquire release",
@@ -152,6 +154,7 @@ class WorkloadCheckTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"kind: register|put", "kind: append|append", "kind: lock|acquire",
             "kind: counter|add"})

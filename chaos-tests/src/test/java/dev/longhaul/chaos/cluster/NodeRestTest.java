@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -93,6 +94,7 @@ class NodeRestTest {
         assertEquals(Optional.empty(), rest.status(silent, PATIENCE));
     }
 
+    @Tag("long")
     @Test
     void aBodyThatNeverEndsIsGivenUp() throws IOException {
         InetSocketAddress slow = node(caller -> {
@@ -119,6 +121,7 @@ class NodeRestTest {
         assertEquals(Optional.empty(), rest.status(endless, Duration.ofSeconds(30)));
     }
 
+    @Tag("long")
     @Test
     void aProbeOfOneThatIsSilentComesBack() throws IOException {
         InetSocketAddress silent = node(caller -> caller.getInputStream().read());

@@ -13,10 +13,12 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@link Timeouts#toleratedPause()} is what a leader can stand still for, in virtual time. */
+@Tag("long")
 class ToleratedPauseTest {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1000 * MILLI;

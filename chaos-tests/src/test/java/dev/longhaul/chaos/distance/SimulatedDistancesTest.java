@@ -63,6 +63,7 @@ class SimulatedDistancesTest {
     }
 
     /** Half of the heartbeats of 75 ms are lost, each for 200 ms at least. */
+    @Tag("long")
     @Test
     void packetsMayBeLostNowAndThenButNotAllTheTime() throws Exception {
         run(Map.of("cluster", "simulated", "systems", "longhaul", "timeouts", "150-300", "distances", "18"));

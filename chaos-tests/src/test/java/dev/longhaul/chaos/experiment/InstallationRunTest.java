@@ -95,6 +95,7 @@ class InstallationRunTest {
                 chosen, "suites", "TimeToLeader", "trials", "1")));
     }
 
+    @Tag("long")
     @Test
     void faultsAreBroughtAboutByCommandsAndByHandAndClientsWorkAsAlways() throws IOException {
         Properties properties = properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE},"

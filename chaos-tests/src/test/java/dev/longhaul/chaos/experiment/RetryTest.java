@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class RetryTest {
                 .containsOnlyOnce(PlantedFailures.CAUSE);
     }
 
+    @Tag("long")
     @Test
     void theSimulationsRunAlthoughTheHarnessFailed() throws IOException {
         Finished run = new PlantedFailures(Set.of(1, 2), Map.of("timeouts", "8000-12000")).run(runs);

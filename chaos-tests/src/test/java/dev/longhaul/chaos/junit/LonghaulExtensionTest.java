@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ class LonghaulExtensionTest {
         run(Refused.class, "isNoLeader");
     }
 
+    @Tag("long")
     @Test
     void theSameSeedGivesTheSameLines() throws IOException {
         Run first = run(Losses.class, "happen");

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services of a test's own at the nodes, in real time. */
+@Tag("long")
 @Timeout(240)
 class OwnServiceIT {
     private static final String EXAMPLES = "dev.longhaul.chaos.example.";

@@ -10,6 +10,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.DiskModel;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Timeouts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ElectionTrialsTest {
@@ -36,6 +37,7 @@ class ElectionTrialsTest {
                 0.02 * fresh.mean());
     }
 
+    @Tag("long")
     @Test
     void anElectionWithoutRandomnessIsGivenUp() throws InterruptedException {
         SetUp alike = new SetUp(3, 0, new Timeouts(100 * MS, 100 * MS, 50 * MS), MS, MS, DiskModel.OFF, false, false,

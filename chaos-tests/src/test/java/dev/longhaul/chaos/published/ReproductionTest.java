@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +117,7 @@ class ReproductionTest {
         assertFalse(new PublishedPage(List.of(main), List.of(), List.of(), 300, "c").within());
     }
 
+    @Tag("long")
     @Test
     void thePageHasEveryRowAndAPictureOfEveryFigure(@TempDir Path directory) throws Exception {
         List<Reproduction> reproduced = new ArrayList<>();

@@ -42,6 +42,7 @@ class TheoryTest {
         }
     }
 
+    @Tag("long")
     @Test
     void otherSizesOfClustersAreJudgedAgainstTheFormulaAndWhatWasPublished() throws InterruptedException {
         Check right = check(splits("11,5,6,0.1,0.46856"));

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ class SweepPlanTest {
         assertTrue(read(RIGHT).folder(Path.of("x")).toString().matches("x.s-[0-9a-f]{8}"));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
             "title: Right|titel: Right|1:1: titel: unknown key; did you mean 'title'?",

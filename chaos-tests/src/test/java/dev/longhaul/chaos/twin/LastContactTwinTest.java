@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Longhaul's node in the place of OpenBao, Vault and Consul: killed leaders are replaced as late as hashicorp/raft does it. */
+@Tag("long")
 class LastContactTwinTest {
     private static final double SECOND = 1e9;
     private static final int MANY = 20_000;

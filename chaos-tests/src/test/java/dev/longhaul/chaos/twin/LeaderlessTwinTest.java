@@ -13,9 +13,11 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TwinRecord;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Longhaul's node on Paxos: nobody leads, so that each node is lost in turn, and clients tell whether their regions are served again. */
+@Tag("long")
 class LeaderlessTwinTest {
     private static final double MILLI = 1e6;
     private static final int TRIALS = 300;

@@ -39,6 +39,7 @@ class TwinTest {
         return SimulatedCells.result(twin, Map.of());
     }
 
+    @Tag("long")
     @Test
     void theSameArgumentsGiveTheSameFiguresOnAnyThreadAndAnotherSeedGivesOthers() {
         Extent extent = Extent.of(20, HOUR, Clients.NONE).withWrites(1);
@@ -101,6 +102,7 @@ class TwinTest {
                 .allMatch(w -> w.latency().min().orElseThrow() >= w.bound().orElseThrow() * 9 / 10));
     }
 
+    @Tag("long")
     @Test
     void aCellThatNeverElectsEndsSoonAndSaysSo() {
         SimulatedCell twin = measured("us-eu-ap", 50, 100, Extent.of(1000, 96 * HOUR, Clients.NONE), 6);

@@ -23,7 +23,7 @@ final class DeviationPage {
             toxics, and differs on purpose in what follows. `Settings.withStock(true)`, or the flag `-stock`, brings Toxiproxy's
             behaviour back where the table says so.
 
-            This page is written by `DeviationsTest` from what it saw the servers do, and `mvn verify` fails when the embedded
+            This page is written by `DeviationsTest` from what it saw the servers do, and `mvn verify -Dlong=true` fails when the embedded
             server no longer does so. To write it anew, with a Toxiproxy on this machine, here at port 8474:
 
                 mvn verify -pl regions -Dlinks.server=127.0.0.1:8474 -Ddeviations.write

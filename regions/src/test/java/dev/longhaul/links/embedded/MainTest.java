@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -71,6 +72,7 @@ class MainTest {
         assertTrue(out.toString().contains("2.12.0"), out.toString());
     }
 
+    @Tag("long")
     @Test
     void servesItsConfigurationAndStopsCleanlyWhenTold() throws Exception {
         Path config = Files.writeString(directory.resolve("proxies.json"),

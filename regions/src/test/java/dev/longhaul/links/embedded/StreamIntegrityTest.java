@@ -16,6 +16,7 @@ import java.net.Socket;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -48,6 +49,7 @@ class StreamIntegrityTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aSenderIsHeldBackWhenNobodyReads() throws Exception {
         try (ServerSocket upstream = Wire.upstream()) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.stream.LongStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import dev.longhaul.results.measure.Difference.Answer;
@@ -28,6 +29,7 @@ class ComparisonTest {
         }
     }
 
+    @Tag("long")
     @Test
     void manyWritesOfTheSameSpeedAreTheSame() {
         Comparison comparison = Comparison.of(FIRST, Analysis.of(SyntheticRun.of(2)));
@@ -60,6 +62,7 @@ class ComparisonTest {
         assertEquals(Answer.NOT_ENOUGH, means(20, 1));
     }
 
+    @Tag("long")
     @Test
     void meansOfTimeToLeaderAreComparedBesideTheMediansWithTheirN() {
         Comparison comparison = Comparison.of(FIRST, Analysis.of(SyntheticRun.of(2)));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class RunUnderWayTest {
         assertFalse(Files.exists(first), "it is over, and the oldest");
     }
 
+    @Tag("long")
     @Test
     void anotherProcessKeepsItsDirectoryAsLongAsItLives() throws IOException, InterruptedException {
         Path first = directories.reserve(NOON);

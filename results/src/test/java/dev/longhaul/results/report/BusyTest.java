@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import dev.longhaul.results.measure.Analysis;
@@ -45,6 +46,7 @@ class BusyTest {
         assertTrue(files.get("report.md").contains("by up to 2 s"));
     }
 
+    @Tag("long")
     @Test
     void whatWasNotMeasuredIsCalledUnusableNowhere() {
         Map<String, String> files = Report.files(Analysis.of(busy(Runs.WHOLE)));
@@ -53,6 +55,7 @@ class BusyTest {
         assertTrue(files.get("junit.xml").contains("this machine was busy"));
     }
 
+    @Tag("long")
     @Test
     void whatTheTwinsSayThenIsSaidToBeSimulated() {
         String report = Report.files(Analysis.of(busy(Runs.WHOLE).withTwins(SyntheticTwins.with(Runs.WHOLE).twins())))
@@ -62,6 +65,7 @@ class BusyTest {
         assertFalse(report.contains("disagrees"), "a busy machine is no yardstick for a twin");
     }
 
+    @Tag("long")
     @Test
     void aFewTrialsWithALateLinkAreNoBusyMachine() {
         MachineLoad machine = Analysis.of(Runs.WHOLE).machine();

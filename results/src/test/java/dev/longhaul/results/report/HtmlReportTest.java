@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HtmlReportTest {
@@ -102,6 +103,7 @@ class HtmlReportTest {
         assertFalse(text.contains("✓ fits"), "real trials alone never say that a setting fits");
     }
 
+    @Tag("long")
     @Test
     void pageSaysWhatItRanOnAtTheTopAndInItsMethod() {
         String text = text(page(Analysis.of(Runs.on("containers", Map.of("engine", "Docker 20.10.24", "node_image",
@@ -127,6 +129,7 @@ class HtmlReportTest {
         assertFalse(text(PAGE).contains("Configured is what was set"), "not where it was not measured");
     }
 
+    @Tag("long")
     @Test
     void errorsOfAnotherKernelsClockStandBesideTheTimesToWhichTheyMatter() {
         assertTrue(text(PAGE).contains("One kernel, one clock: no error from clocks."));
@@ -158,6 +161,7 @@ class HtmlReportTest {
         assertFalse(title.contains("no write of " + trial.cutOffClients().first()), title);
     }
 
+    @Tag("long")
     @Test
     void aSettingWhoseLossesNobodyServedIsNamedWithHowOftenThatWas() {
         Run real = Runs.unserved(t -> t.kind().takesTheLeader() && t.cell().label().equals("us-eu-ap 800-1200"));

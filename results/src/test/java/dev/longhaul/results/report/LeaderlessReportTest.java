@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LeaderlessReportTest {
@@ -77,6 +78,7 @@ class LeaderlessReportTest {
         assertEquals(3_000_000_000L, others.path("writes").path("max").asLong());
     }
 
+    @Tag("long")
     @Test
     void longhaulsOwnNodeAndOthersWithLeadersHaveTheSameColumns() {
         Map<String, String> own = Report.files(Analysis.of(Runs.WHOLE));

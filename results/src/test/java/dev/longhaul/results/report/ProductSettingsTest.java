@@ -16,6 +16,7 @@ import dev.longhaul.results.record.TrialRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProductSettingsTest {
@@ -58,6 +59,7 @@ class ProductSettingsTest {
         assertTrue(files.get(Report.DECISION).contains("was best for it: <code>" + words + "</code>"));
     }
 
+    @Tag("long")
     @Test
     void whereItIsShippedSoNothingHasToBeSet() {
         Analysis analysis = Analysis.of(product(OTHER));
@@ -68,6 +70,7 @@ class ProductSettingsTest {
         assertTrue(report.contains("it is shipped so, and nothing has to be set."), report);
     }
 
+    @Tag("long")
     @Test
     void ofLonghaulsOwnNodeNobodyIsToldAProductsSetting() {
         assertFalse(Report.files(Analysis.of(Runs.WHOLE)).get("report.md").contains("best for it"));

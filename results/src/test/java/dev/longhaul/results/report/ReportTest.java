@@ -37,6 +37,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
@@ -44,6 +45,7 @@ import org.w3c.dom.Element;
 class ReportTest {
     private static final Map<String, String> FILES = Report.files(Analysis.of(Runs.WHOLE));
 
+    @Tag("long")
     @Test
     void reportIsMadeFromTheDirectoryAloneAndIsTheSameEachTime(@TempDir Path base) throws IOException {
         Path directory = base.resolve("run");
@@ -240,6 +242,7 @@ class ReportTest {
         assertTrue(html.contains("<figure") && html.contains("not enough trials"));
     }
 
+    @Tag("long")
     @Test
     void runsOnTwoBackendsAreNamedByThem(@TempDir Path base) throws IOException {
         Path first = base.resolve("first");

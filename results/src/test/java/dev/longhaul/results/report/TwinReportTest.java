@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -37,6 +38,7 @@ class TwinReportTest {
         assertFalse(TEXT.contains("No simulated twin ran") || TEXT.contains("which did not run"));
     }
 
+    @Tag("long")
     @Test
     void itIsSaidWhetherTwinsHadTheLinksAsAskedOrAsMeasured() {
         assertTrue(TEXT.contains("virtual time over the links as asked, ") && !TEXT.contains("as measured:"), TEXT);
@@ -114,6 +116,7 @@ class TwinReportTest {
         assertTrue(found("<a href=\"#([a-z-]*)\">", PAGE).subList(0, 9).contains("simulated"), "in the contents");
     }
 
+    @Tag("long")
     @Test
     void markdownHasTheTwinsColumns() {
         String text = FILES.get("report.md");
@@ -121,6 +124,7 @@ class TwinReportTest {
         assertFalse(Report.files(Analysis.of(Runs.WHOLE)).get("report.md").contains("p99, simulated"));
     }
 
+    @Tag("long")
     @Test
     void metricsAndSummaryCarryTheTwin() throws IOException {
         JsonNode twin = new ObjectMapper().readTree(FILES.get("metrics.json")).get("cells").get(0).get("twin");
@@ -137,6 +141,7 @@ class TwinReportTest {
         assertTrue(none.get("cells").get(0).get("twin").isNull());
     }
 
+    @Tag("long")
     @Test
     void onlyCellsWithATwinAreSaidToHaveOne() {
         Run some = Runs.TWINS.withTwins(Runs.TWINS.twins().subList(0, 2));

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -62,6 +63,7 @@ class FuzzerTest {
         assertNotEquals(Fuzzer.play(3).hash(), Fuzzer.play(4).hash());
     }
 
+    @Tag("long")
     @Test
     void howManyThreadsPlayDoesNotChangeWhatIsFound() throws InterruptedException {
         Swarm one = Swarm.run(1, Swarm.Bounds.seeds(40), 1, found -> {}, soFar -> {});

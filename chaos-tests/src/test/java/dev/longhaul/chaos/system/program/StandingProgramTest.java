@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,6 +152,7 @@ class StandingProgramTest {
         }
     }
 
+    @Tag("long")
     @Test
     void oneThatTakesNoInputHoldsUpNobodyAndCanBeEnded() throws Exception {
         String large = "{\"key\":\"" + "k".repeat(1 << 20) + "\"}";
