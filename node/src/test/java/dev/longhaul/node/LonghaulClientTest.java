@@ -78,6 +78,7 @@ class LonghaulClientTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aLeaderThatGoesAwayCostsNoWriteAndDoublesNone() throws IOException {
         try (LocalNodes nodes = open();

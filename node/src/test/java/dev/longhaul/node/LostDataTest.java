@@ -112,6 +112,7 @@ class LostDataTest {
     }
 
     /** Each starts when the one before has waited for long, and the first is started twice. */
+    @Tag("long")
     @Test
     void aNewClusterBeginsWhenAllItsMembersAreThere() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, FLAGS, 3)) {

@@ -124,6 +124,7 @@ class MembersTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aLeaderIsRemovedAndTheOthersGoOn() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, FLAGS)) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ class PaxosClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void twoOfThreeGoOnAndAllIsThereAfterRestarts() throws IOException {
         try (LocalNodes nodes = new LocalNodes(directory, 3, "--protocol", "paxos", "--segment-bytes", "65536")) {
@@ -104,6 +106,7 @@ class PaxosClusterTest {
         }
     }
 
+    @Tag("long")
     @Test
     void theClientWorksWithoutSessions() throws IOException {
         try (LocalNodes nodes = new LocalNodes(directory, 3, PAXOS)) {

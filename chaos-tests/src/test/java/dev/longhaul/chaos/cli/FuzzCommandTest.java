@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class FuzzCommandTest {
         assertTrue(err.contains(option + " " + value + ": 1 is the least"), err);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"0,2", "0, 2", "[0, 2]", "0,2,"})
     void stepsToKeepAreAListAsAnyOther(String kept) {

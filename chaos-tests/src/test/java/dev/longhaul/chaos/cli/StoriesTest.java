@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The four stories in {@code results/example}: made by the command that their page names, short, and true to the letter. */
+@Tag("long")
 class StoriesTest {
     private static final Path KEPT = Path.of("../results/example");
     private static final Pattern MOMENT = Pattern.compile("<li data-t=\"(\\d+)\" data-s=\"([\\d.]+)\"><button>"

@@ -102,6 +102,7 @@ class WorkloadCheckTest {
         assertEquals(0, check("check", directory.toString()), () -> "with the model told from the operations: " + told);
     }
 
+    @Tag("long")
     @Test
     void aWorkloadIsChosenForAllTrialsWithFaultsAndARunOfSeveralIsCheckedAsOne() throws IOException {
         Map<String, String> given = Map.of("cluster", "simulated", "regions", "us-eu-ap", "timeouts", "800-1200",

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +122,7 @@ class CopiedInPartTest {
     }
 
     /** The last thing that its nodes do is to start again. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"region", "power_cut"})
     void alsoWhereNodesThatAFaultEndedNeverComeBack(String fault) throws IOException {

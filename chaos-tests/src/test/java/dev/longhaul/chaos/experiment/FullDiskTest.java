@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ class FullDiskTest {
     }
 
     /** The second header is that of the end of the trials, the third that of the end of the run. */
+    @Tag("long")
     @Test
     void atEitherHeaderOfTheEnd() throws IOException {
         for (int which : new int[]{2, 3}) {
@@ -127,6 +129,7 @@ class FullDiskTest {
     }
 
     /** No full disk, but the same for memory: the run is there and is not judged. */
+    @Tag("long")
     @Test
     void aRunTooLargeForMemoryIsUnknownAndWhole() throws IOException {
         int[] headers = {0};

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Public incidents, in virtual time: each shows what was reported, and no longer does with its cure. */
+@Tag("long")
 class IncidentsTest {
     private static final double SECOND = 1e9;
 

@@ -213,6 +213,7 @@ class InstallationRunTest {
     }
 
     /** A primary and one standby, as most have them: who is left leads by its own word. */
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"patroni, database", "postgres-standby, password", "./of-the-page.yaml, password"})
     void databasesAreAskedInSqlWithThePasswordOfTheEnvironment(String like, String secret) throws IOException {

@@ -118,6 +118,7 @@ class SweepPlanTest {
                 read(RIGHT + "election-timer: last-contact\n").extent().timer());
     }
 
+    @Tag("long")
     @Test
     void anotherFileHasAnotherDigest() throws IOException {
         assertEquals(read(RIGHT).digest(), read(RIGHT).digest());

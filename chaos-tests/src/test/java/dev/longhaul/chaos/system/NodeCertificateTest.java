@@ -57,6 +57,7 @@ class NodeCertificateTest {
                 .statusCode();
     }
 
+    @Tag("long")
     @Test
     void clientsBelieveTheNodesThatShowItAndNobodyElseDoes() throws Exception {
         NodeCertificate made = NodeCertificate.of(new TreeSet<>(List.of("127.0.0.1", "localhost", "n0")));

@@ -52,6 +52,7 @@ class TwinTest {
         assertNotEquals(first.kinds(), beside.join().kinds());
     }
 
+    @Tag("long")
     @Test
     void eachKindHasAllItsTrialsAndNothingUnsafeIsFound() {
         SimulatedCell twin = measured("three-az", 150, 300, Extent.of(120, HOUR, Clients.NONE), 3);

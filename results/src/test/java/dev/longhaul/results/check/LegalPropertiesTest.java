@@ -21,6 +21,7 @@ class LegalPropertiesTest {
         return Arbitraries.of("register", "list", "counter", "lock", "mixed");
     }
 
+    @net.jqwik.api.Tag("long")
     @Property(tries = 10_000)
     void noLegalHistoryIsAccused(@ForAll("kinds") String kind, @ForAll long seed) {
         List<Operation> operations = new LegalHistories(kind, new Random(seed)).operations();

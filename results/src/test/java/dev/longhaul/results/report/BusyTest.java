@@ -37,6 +37,7 @@ class BusyTest {
                 .toList();
     }
 
+    @Tag("long")
     @Test
     void aRunOnABusyMachineSaysThatNothingCouldBeMeasuredAndWhatToDo() {
         Map<String, String> files = Report.files(Analysis.of(busy(Runs.WHOLE)));

@@ -46,6 +46,7 @@ class ProductSettingsTest {
                 .toList());
     }
 
+    @Tag("long")
     @Test
     void theBestOfAProductsSettingsIsGivenInItsOwnWords() {
         Analysis analysis = Analysis.of(product(OTHER));
