@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.SystemFiles;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A product that prints its error and then a long shutdown. */
 @Timeout(120)
+@NeedsLinux
 class FailedStartIT {
     private static final String STORE = """
             title: Store

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.junit.service.NodeObject;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Services of a test's own at the nodes, in real time. */
 @Tag("long")
 @Timeout(240)
+@NeedsLinux
 class OwnServiceIT {
     private static final String EXAMPLES = "dev.longhaul.chaos.example.";
     private static final int PATIENCE_MILLIS = 500;

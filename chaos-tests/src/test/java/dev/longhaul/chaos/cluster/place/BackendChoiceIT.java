@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.dockerjava.api.DockerClient;
+import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.cluster.JavaProgram;
 import dev.longhaul.chaos.engine.Engine;
@@ -34,6 +35,7 @@ class BackendChoiceIT {
     }
 
     @Test
+    @NeedsLinux
     void anImageThatCannotBeHadIsNamedWithBothCures() {
         Containers.choice();
         EngineException seen = assertThrows(EngineException.class, () -> BackendChoice.of("containers", NO_SUCH));
@@ -50,6 +52,7 @@ class BackendChoiceIT {
     }
 
     @Test
+    @NeedsLinux
     void withoutAnEngineContainersAreRefusedWithTheCureAndAutoTakesProcesses() {
         Supplier<Engine> none = () -> Engine.find(() -> {
             throw new IllegalStateException(
@@ -66,6 +69,7 @@ class BackendChoiceIT {
     }
 
     @Test
+    @NeedsLinux
     void anEngineThatIsLostWhileItsImagesAreLookedAtIsNoneForAuto() {
         Containers.choice();
         DockerClient real = DockerClientFactory.instance().client();
@@ -80,6 +84,7 @@ class BackendChoiceIT {
     }
 
     @Test
+    @NeedsLinux
     void aHelperContainerThatNobodyNeedsIsNotPulled() throws Exception {
         String cure = "set TESTCONTAINERS_RYUK_DISABLED=true";
         String auto = chosen("auto");
