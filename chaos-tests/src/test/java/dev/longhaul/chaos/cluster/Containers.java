@@ -54,12 +54,15 @@ public final class Containers {
         return Assumptions.abort(why);
     }
 
-    /** Another system, from an image that is there; ends the test where there is none. */
+    /** Another system, from an image that is there or can be built without a pull; ends the test where there is none. */
     public static DescribedSystem system(String name) {
         BackendChoice.Containers here = choice().containers().orElseThrow();
         SystemDescriptor descriptor = SystemFiles.load(name);
         List<String> images = new ArrayList<>();
         for (ProcessKind kind : descriptor.processes()) {
+            if (Images.steps(here.engine(), kind.images()).stream().allMatch(step -> step.startsWith("builds "))) {
+                Images.anyOf(here.engine(), kind.images(), "");
+            }
             images.add(Images.there(here.engine(), kind.images()).map(Images.Image::name)
                     .orElseGet(() -> leftOut("no image of " + kind.name() + "; chaos-tests/images/build "
                             + kind.build().orElse("") + " makes one")));
