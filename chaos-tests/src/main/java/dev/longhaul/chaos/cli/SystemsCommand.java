@@ -137,6 +137,9 @@ final class SystemsCommand implements Callable<Integer> {
                         + told.timing().filter(timing -> timing.timer() != FollowerTimer.RESET)
                                 .map(timing -> "; " + timing.timer().text(timing.usual())).orElse(""),
                 here(system));
+        if (!told.toFetch().isEmpty()) {
+            System.out.println("    needs libraries: a run fetches " + String.join(", ", told.toFetch()));
+        }
         told.missing().ifPresent(what -> System.out.println("    missing: " + what));
     }
 

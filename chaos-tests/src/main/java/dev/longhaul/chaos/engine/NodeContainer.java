@@ -27,12 +27,24 @@ import org.awaitility.core.ConditionTimeoutException;
  *
  * @param hostPid the node's process, where that is visible to the harness: the engine is on this kernel and the harness may signal it
  * @param supervisor the container's first process, where it is one and visible, too
+ * @param logFrom the engine's timestamp from which log lines belong to this life; empty: from the container's start
  */
-public record NodeContainer(DockerClient client, String id, OptionalLong hostPid, Optional<Supervisor> supervisor) {
+public record NodeContainer(DockerClient client, String id, OptionalLong hostPid, Optional<Supervisor> supervisor,
+        Optional<Instant> logFrom) {
     private static final int LINES_SHOWN = 12;
     private static final int CLOCK_READINGS = 3;
     private static final Duration MARKED_WITHIN = Duration.ofSeconds(1);
     private static final Duration EXIT_WITHIN = Duration.ofSeconds(20);
+
+    /** One whose log begins at the start time that the engine reports. */
+    public NodeContainer(DockerClient client, String id, OptionalLong hostPid, Optional<Supervisor> supervisor) {
+        this(client, id, hostPid, supervisor, Optional.empty());
+    }
+
+    /** Docker records a container's start time only after its process has printed its first lines. */
+    NodeContainer loggingFrom(Optional<Instant> first) {
+        return new NodeContainer(client, id, hostPid, supervisor, first);
+    }
 
     /** One whose processes nobody but the engine sees. */
     public static NodeContainer elsewhere(DockerClient client, String id) {
@@ -71,8 +83,23 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
             return supervised(told.get());
         }
         awaitExit(client, id);
+        Optional<Instant> next = afterLastLine();
         client.startContainerCmd(id).exec();
-        return hostPid.isPresent() ? of(client, id, mark, supervised) : elsewhere(client, id);
+        return (hostPid.isPresent() ? of(client, id, mark, supervised) : elsewhere(client, id)).loggingFrom(next);
+    }
+
+    /** Empty if the engine does not say. */
+    private Optional<Instant> afterLastLine() {
+        PrintedLines last = new PrintedLines(Instant.EPOCH, line -> {});
+        try {
+            return client.logContainerCmd(id).withStdOut(true).withStdErr(true).withTimestamps(true)
+                    .withTail(LINES_SHOWN).exec(last).awaitCompletion(2, TimeUnit.SECONDS)
+                            ? Optional.of(last.latest().plusNanos(1))
+                            : Optional.empty();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     /** Has the node stop and its process wait to be another; returns at once, false if it cannot. */
@@ -181,7 +208,8 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
     /** Passes on each line that it prints, from the first since its container was started last; returns when it has ended. */
     public void lines(Consumer<String> told) throws InterruptedException {
         PrintedLines lines = EngineException.translating("reading what container " + id + " prints", () -> {
-            Instant since = Instant.parse(client.inspectContainerCmd(id).exec().getState().getStartedAt());
+            Instant since = logFrom
+                    .orElseGet(() -> Instant.parse(client.inspectContainerCmd(id).exec().getState().getStartedAt()));
             return client.logContainerCmd(id).withStdOut(true).withStdErr(true).withFollowStream(true)
                     .withTimestamps(true).withSince((int) since.getEpochSecond()).exec(new PrintedLines(since, told));
         });

@@ -8,6 +8,7 @@ import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Ports.Binding;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -306,7 +307,7 @@ public final class PodSet implements AutoCloseable {
                     NodeContainer before = lives.get(node);
                     boolean supervised = supervised(launch);
                     NodeContainer life = before == null
-                            ? first(node, launch, supervised)
+                            ? first(node, launch, supervised).loggingFrom(Optional.of(Instant.EPOCH))
                             : before.again(launch.arguments(), mark(), supervised);
                     lives.put(node, life);
                     return life;

@@ -21,6 +21,7 @@ final class PrintedLines extends ResultCallback.Adapter<Frame> {
     private final Instant since;
     private final Consumer<String> told;
     private final Map<StreamType, StringBuilder> begun = new EnumMap<>(StreamType.class);
+    private volatile Instant latest = Instant.EPOCH;
 
     PrintedLines(Instant since, Consumer<String> told) {
         this.since = since;
@@ -42,9 +43,16 @@ final class PrintedLines extends ResultCallback.Adapter<Frame> {
         }
     }
 
+    /** The latest timestamp so far. */
+    Instant latest() {
+        return latest;
+    }
+
     private boolean isOlder(String stamp) {
         try {
-            return Instant.parse(stamp).isBefore(since);
+            Instant at = Instant.parse(stamp);
+            latest = at.isAfter(latest) ? at : latest;
+            return at.isBefore(since);
         } catch (DateTimeParseException notStamped) {
             return false;
         }

@@ -91,6 +91,10 @@ final class DescribedDeployment implements Deployment {
 
     @Override
     public void keepLogs(Optional<Path> run, String cluster) {
+        // The container of a built-in node outlives its starts, so its output cannot be split by start.
+        if (system.nodes().isOwnNode()) {
+            return;
+        }
         logs = Optional.of(new ClusterLogs(names,
                 run.map(at -> at.resolve("logs").resolve(cluster + "-" + ClusterLogs.fileName(system.name())))));
     }

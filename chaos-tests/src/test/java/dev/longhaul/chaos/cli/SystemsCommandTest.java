@@ -29,8 +29,8 @@ class SystemsCommandTest {
                 text.contains(
                         "timeouts as shipped 5000-10000/500 ms; tried; followers wait 5 to 15 s for a leader"),
                 text);
-        assertEquals(SystemFiles.load("galera").missing().isPresent(),
-                text.contains("missing: is asked by jdbc:mariadb"), text);
+        assertEquals(!SystemFiles.load("galera").toFetch().isEmpty(),
+                text.contains("needs libraries: a run fetches org.mariadb.jdbc"), text);
         assertEquals(1 + SystemFiles.names().size(), text.lines().filter(line -> !line.startsWith(" ")).count(), text);
     }
 }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -99,6 +100,17 @@ class NodeContainersIT {
 
         assertThat(start(launch).alive()).isTrue();
         assertThat(first.alive()).as("the earlier life").isFalse();
+    }
+
+    @Test
+    void eachStartDeliversExactlyItsOwnLinesEvenIfItEndsAtOnce() throws InterruptedException {
+        for (int start = 1; start <= 3; start++) {
+            List<String> lines = new CopyOnWriteArrayList<>();
+
+            pods.start(0, shell("echo >>/data/starts; wc -l </data/starts", "")).lines(lines::add);
+
+            assertThat(lines).containsExactly(Integer.toString(start));
+        }
     }
 
     @Test
