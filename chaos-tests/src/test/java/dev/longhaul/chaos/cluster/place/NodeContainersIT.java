@@ -23,10 +23,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Containers as official images have them: without a shell, or with a user who is not root. */
+@Tag("long")
 @Timeout(120)
 class NodeContainersIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
