@@ -64,6 +64,9 @@ final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (picture != null) {
+            Writable.file("--picture", picture);
+        }
         Reading reading = new Reading(format == null ? null : format(format),
                 new ObjectOfHistory(model == null ? null : model(), initial), Reading.assumptions(assume));
         HistoryCheck check = new HistoryCheck(reading, files, budget, sequential, picture,

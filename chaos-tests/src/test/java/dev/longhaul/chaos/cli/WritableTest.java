@@ -31,6 +31,7 @@ class WritableTest {
     @ParameterizedTest
     @ValueSource(strings = {"run --runs", "decision --runs", "chaos --runs", "agree --runs", "distance --runs",
             "sweep sweeps/example.yaml --out", "published --out", "play " + RUN + " --stories",
+            "check " + RUN + " --picture",
             "compare " + RUN + " " + RUN + " --out", "protocols " + RUN + " " + RUN + " --out"})
     void aPlaceThatCannotBeCreatedIsRefusedWithItsOption(String command) throws IOException {
         Path file = Files.createFile(temporary.resolve("file"));
