@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "systems", description = "Lists the systems that -Dsystems takes, and whether they can run here; or checks a descriptor of your own.", mixinStandardHelpOptions = true)
 final class SystemsCommand implements Callable<Integer> {
     private static final int CANNOT_RUN = 2;
-    private static final List<String> PROPERTIES = List.of("links", "image.node", "image.jre", "image.toxiproxy");
+    private static final List<String> PROPERTIES = List.of("regions", "links", "image.node", "image.jre",
+            "image.toxiproxy");
 
     @Parameters(paramLabel = "SYSTEM", arity = "0..*", description = "Names, or paths of descriptors: these alone are looked at, and the exit status is 2 if one of them cannot run.")
     private List<String> named = List.of();
@@ -40,7 +41,7 @@ final class SystemsCommand implements Callable<Integer> {
     @Option(names = "--try", description = "Also starts each in containers, writes, reads, kills its leader, and says line by line what fits: a minute or two.")
     private boolean tries;
 
-    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", description = "-Dlinks, -Dimage.node, -Dimage.jre and -Dimage.toxiproxy, as of 'run'.")
+    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", description = "-Dregions (one world), -Dlinks, -Dimage.node, -Dimage.jre and -Dimage.toxiproxy, as of 'run'.")
     private final Map<String, String> properties = new LinkedHashMap<>();
 
     private Optional<Engine> engine = Optional.empty();
@@ -56,7 +57,7 @@ final class SystemsCommand implements Callable<Integer> {
                     "'systems' takes only -D" + String.join(", -D", PROPERTIES));
         });
         // etcd stands for any product: the choice of images is the same for all of them.
-        images = selection("etcd").images();
+        images = selection("etcd", "single-zone").images();
         try {
             engine = Optional.of(Engine.find());
         } catch (EngineException missing) {
@@ -95,9 +96,10 @@ final class SystemsCommand implements Callable<Integer> {
         return system.descriptor().missing().isEmpty() && (!tries || fits(name, system));
     }
 
-    private Selection selection(String system) {
+    private Selection selection(String system, String world) {
         Map<String, String> chosen = new LinkedHashMap<>(properties);
-        chosen.putAll(Map.of("systems", system, "regions", "single-zone", "cluster", "containers"));
+        chosen.putIfAbsent("regions", world);
+        chosen.putAll(Map.of("systems", system, "cluster", "containers"));
         return new Properties(chosen).selection(1);
     }
 
@@ -116,7 +118,10 @@ final class SystemsCommand implements Callable<Integer> {
     }
 
     private boolean fits(String name, DescribedSystem system) {
-        Selection selection = selection(name);
+        // A process that is placed in a second region needs a world that has one.
+        boolean placed = products(system).stream().flatMap(kind -> kind.regions().stream())
+                .anyMatch(region -> !region.equals("1"));
+        Selection selection = selection(name, placed ? "three-az" : "single-zone");
         Optional<String> missing = provide(selection.images(), system);
         if (missing.isPresent()) {
             System.out.println("    was not tried: " + missing.get());
