@@ -42,12 +42,12 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
     static ClusterChoice of(Place place, ExtensionContext context) {
         LonghaulCluster asked = place.annotation();
         Map<String, String> words = new LinkedHashMap<>();
-        words.put("regions", one(place, "world", asked.world(), "a world"));
-        words.put("systems", one(place, "system", asked.system(), "a system"));
+        words.put("regions", one(place, place.topologyAttribute(), place.topology(), "topology"));
+        words.put("systems", one(place, "system", asked.system(), "system"));
         boolean own = asked.system().equals(Cell.OWN);
         if (own || !asked.timeouts().isEmpty()) {
             words.put("timeouts", one(place, "timeouts", asked.timeouts().isEmpty() ? OWN_TIMEOUTS : asked.timeouts(),
-                    "a setting such as 150-300/50"));
+                    "timeout setting, such as 150-300/50"));
         }
         if (own || !asked.protection().equals(OWN_PROTECTION)) {
             words.put("protection", asked.protection());
@@ -78,7 +78,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
         } catch (BadChoice wrong) {
             throw new ExtensionConfigurationException(told(place, context, wrong), wrong);
         } catch (ProfileException wrong) {
-            throw place.refused("world", '"' + asked.world() + '"', wrong.getMessage(), wrong);
+            throw place.refused(place.topologyAttribute(), '"' + place.topology() + '"', wrong.getMessage(), wrong);
         }
     }
 
@@ -92,7 +92,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
     /** The properties of a run take lists; a test has one cluster. */
     private static String one(Place place, String attribute, String value, String what) {
         if (value.isBlank() || value.contains(",")) {
-            throw place.refused(attribute, '"' + value + '"', "one is needed, " + what, null);
+            throw place.refused(attribute, '"' + value + '"', "specify exactly one " + what, null);
         }
         return value;
     }
@@ -102,7 +102,9 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
         Optional<String> override = context.getConfigurationParameter(PREFIX + name);
         String cure = wrong.cure().replace("-Dsystems", "system").replaceAll("-D(cluster|timeouts|protection)\\b",
                 "$1");
-        String attribute = name.equals("regions") ? "world" : name.equals("systems") ? "system" : name;
+        String attribute = name.equals("regions")
+                ? place.topologyAttribute()
+                : name.equals("systems") ? "system" : name;
         return override.isPresent()
                 ? "configuration parameter " + PREFIX + name + " = " + override.get() + ": " + cure
                 : place.told(attribute, '"' + wrong.value() + '"') + ": " + cure;

@@ -55,17 +55,32 @@ public final class Faults {
         return apply(new Fault.Pause(target));
     }
 
-    /** Holds all links between the target and the others, both ways, and those of clients across that line. */
+    /** Partitions the target from the other nodes and from the clients on their side, in both directions. */
+    public Effect partition(Target target) {
+        return cutOff(target);
+    }
+
+    /** Blocks traffic from the other nodes to the target. The target can still send. */
+    public Effect inboundPartition(Target target) {
+        return deaf(target);
+    }
+
+    /** Blocks traffic from the target to the other nodes. The target can still receive. */
+    public Effect outboundPartition(Target target) {
+        return mute(target);
+    }
+
+    /** The older name of {@link #partition}. */
     public Effect cutOff(Target target) {
         return apply(new Fault.CutOff(target));
     }
 
-    /** The target hears nobody and is heard. */
+    /** The older name of {@link #inboundPartition}. */
     public Effect deaf(Target target) {
         return apply(new Fault.Deaf(target));
     }
 
-    /** The target is heard by nobody and hears. */
+    /** The older name of {@link #outboundPartition}. */
     public Effect mute(Target target) {
         return apply(new Fault.Mute(target));
     }
@@ -107,12 +122,18 @@ public final class Faults {
     }
 
     /**
-     * Plays a schedule (YAML; chaos-tests/FAULTS.md tells how it is written) from its first step to its end, and heals all that it leaves. The workload it
-     * names is started for as long as it lasts, unless clients work already; what it says of world, timeouts, protection and seed is left aside.
+     * Executes a schedule (YAML; see docs/reference/faults.md) and heals the faults that it leaves active. The
+     * schedule's workload runs for its duration, unless clients are already writing. Its topology, timeouts,
+     * protection and seed are ignored.
      *
      * @throws dev.longhaul.regions.ProfileException naming file, line, column and what would be right
      * @throws IllegalStateException if one of its faults did not take effect
      */
+    public void execute(Path file) {
+        play(file);
+    }
+
+    /** The older name of {@link #execute}. */
     public void play(Path file) {
         loads.goOn();
         Schedule schedule = ScheduleReader

@@ -29,8 +29,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Inherited
 @ExtendWith(LonghaulExtension.class)
 public @interface LonghaulCluster {
-    /** Where the nodes and the clients sit: the name of a world, or the path of a YAML file with one of your own. */
-    String world() default "us-eu-ap";
+    /** Where the nodes and the clients are: the name of a topology, or the path of a YAML file. Default: us-eu-ap. */
+    String topology() default "";
+
+    /** The older name of {@link #topology()}. Set only one of the two. */
+    String world() default Place.DEFAULT_TOPOLOGY;
 
     /** How many nodes: the first so many of the world; 0 takes all that it has. */
     int nodes() default 0;

@@ -13,6 +13,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * @param where class, or class and method
  */
 record Place(LonghaulCluster annotation, String where) {
+    static final String DEFAULT_TOPOLOGY = "us-eu-ap";
+
     /** The nearest one: of the method, its class, or a class around that. */
     static Optional<Place> of(ExtensionContext context) {
         Optional<ExtensionContext> at = Optional.of(context);
@@ -35,6 +37,23 @@ record Place(LonghaulCluster annotation, String where) {
         return element instanceof Method method
                 ? method.getDeclaringClass().getName() + "." + method.getName()
                 : ((Class<?>) element).getName();
+    }
+
+    /** The attribute by which the test names its topology, so that errors quote what the user wrote. */
+    String topologyAttribute() {
+        return annotation.topology().isEmpty() ? "world" : "topology";
+    }
+
+    /** @throws ExtensionConfigurationException if {@code topology} and {@code world} name different topologies */
+    String topology() {
+        if (annotation.topology().isEmpty()) {
+            return annotation.world();
+        }
+        if (!annotation.world().equals(DEFAULT_TOPOLOGY) && !annotation.world().equals(annotation.topology())) {
+            throw refused("world", '"' + annotation.world() + '"',
+                    "'world' is the older name of 'topology', which is also set. Remove 'world'.", null);
+        }
+        return annotation.topology();
     }
 
     /** For example {@code @LonghaulCluster(world = "us-eu-pa") on com.example.LeaderLossTest}. */

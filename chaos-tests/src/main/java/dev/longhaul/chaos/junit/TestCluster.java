@@ -39,7 +39,12 @@ public final class TestCluster {
         goingOn = first;
     }
 
-    /** Where it is. */
+    /** The regions of the nodes and the clients, and the latencies between them. */
+    public World topology() {
+        return world();
+    }
+
+    /** The older name of {@link #topology()}. */
     public World world() {
         return cluster.world();
     }

@@ -64,7 +64,7 @@ class ErrorsTest {
 
     @Test
     void twoWorlds() {
-        refused(Worlds.class, "world = \"us-eu-ap,three-az\"", "one is needed");
+        refused(Worlds.class, "world = \"us-eu-ap,three-az\"", "exactly one topology");
     }
 
     @LonghaulCluster(world = "no/such.yaml", cluster = "simulated")
