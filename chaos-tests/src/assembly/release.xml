@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- All that runs without a checkout. Pages and files lie as in the checkout, so that their links hold. -->
+<!-- Everything needed to run without a checkout. Files keep their paths, so that links between them work; PagesTest checks this. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <id>release</id>
   <formats>
@@ -28,12 +28,15 @@
       <includes>
         <include>LICENSE</include>
         <include>README.md</include>
-        <include>node/README.md</include>
+        <include>CONTRIBUTING.md</include>
+        <include>docs/**</include>
+        <include>node/*.md</include>
         <include>node/jvm.options</include>
         <include>regions/*.md</include>
         <include>regions/data/**</include>
         <include>regions/profiles/**</include>
         <include>results/*.md</include>
+        <include>results/agreement/**</include>
         <include>results/example/**</include>
         <include>results/published/**</include>
         <include>chaos-tests/*.md</include>

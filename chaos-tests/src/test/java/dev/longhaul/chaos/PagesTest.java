@@ -15,11 +15,13 @@ import java.io.StringWriter;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,6 +50,25 @@ class PagesTest {
             }
         }
         assertEquals(List.of(), broken);
+    }
+
+    @Test
+    void theReleaseArchiveHasTheDocsAndEveryFileThatTheyLinkTo() throws IOException {
+        List<PathMatcher> includes = Pattern.compile("<include>(.*)</include>")
+                .matcher(Files.readString(Path.of("src/assembly/release.xml"))).results()
+                .map(include -> ROOT.getFileSystem().getPathMatcher("glob:" + include.group(1))).toList();
+        Predicate<Path> shipped = file -> includes.stream()
+                .anyMatch(glob -> glob.matches(ROOT.relativize(Files.isDirectory(file) ? file.resolve("any") : file)));
+        List<Path> pages = pages().stream().filter(shipped).toList();
+        assertTrue(pages.containsAll(List.of(ROOT.resolve("CONTRIBUTING.md"), ROOT.resolve("docs/guides/install.md"))));
+
+        List<String> missing = new ArrayList<>();
+        for (Path page : pages) {
+            LINK.matcher(Files.readString(page)).results().map(link -> link.group(1))
+                    .filter(link -> !link.isEmpty() && !shipped.test(page.resolveSibling(link).normalize()))
+                    .forEach(link -> missing.add(page + ": " + link));
+        }
+        assertEquals(List.of(), missing, "link targets that release.xml does not include");
     }
 
     @Test
@@ -124,8 +145,10 @@ class PagesTest {
                                 .add(name.replace(".package-info", "")));
             }
         }
-        String map = Files.readString(Path.of("SOURCE.md"));
-        String way = map.substring(0, map.indexOf("## Where to begin"));
+        String page = Files.readString(ROOT.resolve("CONTRIBUTING.md"));
+        String map = page.substring(page.indexOf("## Source map"), page.indexOf("## Releases"))
+                .replace("`system.schema.json`", "");
+        String way = map.substring(0, map.indexOf("## Where to start"));
         List<String> named = CODE.matcher(way).results().map(name -> name.group(1)).sorted().toList();
         assertEquals(List.copyOf(there), named);
         assertEquals(List.of(), CODE.matcher(map).results().map(name -> name.group(1))
@@ -154,8 +177,9 @@ class PagesTest {
     }
 
     private static List<Path> pages() throws IOException {
-        try (Stream<Path> files = Files.find(ROOT, 3, (file, is) -> file.toString().endsWith(".md"))) {
-            return files.filter(file -> !file.toString().contains("target")).sorted().toList();
+        try (Stream<Path> files = Stream.concat(Files.walk(ROOT, 3), Files.walk(ROOT.resolve("docs")))) {
+            return files.filter(file -> file.toString().endsWith(".md") && !file.toString().contains("target"))
+                    .distinct().sorted().toList();
         }
     }
 
