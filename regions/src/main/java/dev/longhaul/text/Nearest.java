@@ -13,7 +13,7 @@ public final class Nearest {
     public static String hint(String wrong, Collection<String> right) {
         String best = null;
         int least = Math.max(2, wrong.length() / 3) + 1;
-        for (String word : right) {
+        for (String word : Aliases.WORDS.with(right)) {
             int distance = distance(wrong.toLowerCase(Locale.ROOT), word.toLowerCase(Locale.ROOT));
             if (distance < least) {
                 least = distance;

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.text.Aliases;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.WordList;
 import java.util.Collection;
@@ -17,7 +18,9 @@ public final class Choices {
 
     /** The member of {@code right} that equals {@code word} but for case, '-' and '_'. */
     static String oneOf(String property, String word, List<String> right) {
-        String meant = right.contains("off") && !right.contains(word) ? WordList.onOrOff(word) : word;
+        String meant = right.contains("off") && !right.contains(word)
+                ? WordList.onOrOff(word)
+                : Aliases.WORDS.resolve(word, right);
         return right.stream().filter(choice -> plain(choice).equals(plain(meant))).findFirst()
                 .orElseThrow(() -> new BadChoice(property, word, "no such choice; did you mean '"
                         + nearest(word, right).orElse(right.get(0)) + "'? All of them: " + String.join(", ", right)));

@@ -4,6 +4,7 @@ import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
+import dev.longhaul.text.Aliases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,8 +82,14 @@ public final class FaultGrid {
     /** "slow, delay 50 ms, for 10 s". */
     private static String name(Map<String, Yaml> fields) {
         return fields.entrySet().stream().map(field -> (field.getKey().equals(FAULT) ? "" : field.getKey() + " ")
-                + (field.getValue() instanceof Yaml.Scalar scalar ? scalar.text().strip() : ""))
+                + (field.getValue() instanceof Yaml.Scalar scalar ? released(field.getKey(), scalar) : ""))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** The name is recorded, so an alias gives way to the released word. */
+    private static String released(String key, Yaml.Scalar value) {
+        return Aliases.WORDS.resolve(value.text().strip(),
+                key.equals(FAULT) ? FaultForm.ALL.keySet() : ScheduleReader.TARGETS);
     }
 
     private static Fields step(String file, String path, Yaml.Mapping entry, Map<String, Yaml> fields,

@@ -11,6 +11,7 @@ import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.text.Aliases;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.UserPaths;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public final class ScheduleReader {
     static final List<String> STEP = Stream
             .concat(Stream.of("at", "fault", "for", TARGET, LINKS), Parameter.keys().stream()).toList();
     private static final Pattern TARGET_WORDS = Pattern.compile("(?:[Tt]he )?(\\p{L}+)[ :]*(.*)");
-    private static final List<String> TARGETS = List.of("leader", "follower", "minority", "majority", "all");
+    static final List<String> TARGETS = List.of("leader", "follower", "minority", "majority", "all");
     /** How long a schedule goes on after its last step, unless it says so: there is something to see after a fault, too. */
     private static final long AFTERMATH = 2_000_000_000L;
 
@@ -92,8 +93,9 @@ public final class ScheduleReader {
 
     /** The form of a word, as {@link Fields#word} understands it. */
     static Optional<FaultForm> form(String word) {
+        String name = Aliases.WORDS.resolve(word, FaultForm.ALL.keySet());
         return FaultForm.ALL.values().stream()
-                .filter(form -> form.word().replace("_", "").equalsIgnoreCase(word.strip().replaceAll("[-_]", "")))
+                .filter(form -> form.word().replace("_", "").equalsIgnoreCase(name.strip().replaceAll("[-_]", "")))
                 .findFirst();
     }
 
@@ -222,7 +224,7 @@ public final class ScheduleReader {
 
     private Target target(Fields step, FaultForm form) {
         String text = step.text(TARGET);
-        Optional<Target> parsed = Target.parse(spelled(text));
+        Optional<Target> parsed = Target.parse(Aliases.WORDS.resolve(spelled(text), TARGETS));
         if (parsed.isEmpty()) {
             throw step.error(TARGET, "'" + text + "' is nobody" + Nearest.hint(text, TARGETS) + " (there are "
                     + String.join(", ", TARGETS) + ", node N, region NAME, and client REGION)");

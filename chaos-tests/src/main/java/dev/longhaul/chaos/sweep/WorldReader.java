@@ -44,13 +44,11 @@ final class WorldReader {
 
     List<World> worlds() {
         for (Yaml item : Lists.items(fields, KEY)) {
-            if (!(item instanceof Yaml.Mapping mapping)) {
+            if (!(item instanceof Yaml.Mapping)) {
                 add(item, named(fields, KEY, item));
-            } else if (mapping.fields().containsKey("world")) {
+            } else if (Fields.of(file, KEY, item, EITHER).has("world")) {
                 add(item, placed(Fields.of(file, KEY, item, PLACED)));
             } else {
-                // a key of neither form is told with the nearest of both
-                Fields.of(file, KEY, item, EITHER);
                 made(item);
             }
         }
