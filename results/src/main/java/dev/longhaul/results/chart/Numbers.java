@@ -86,21 +86,21 @@ public final class Numbers {
                 .toPlainString();
     }
 
-    /** A share from 0 to 1 as per cent: 0.4 %, 12 %, 100 %. Never rounds to 0 or 100 what is neither. */
+    /** A share from 0 to 1 as per cent: 0.4%, 12%, 100%. Never rounds to 0 or 100 what is neither. */
     public static String percent(double share) {
         if (Double.isNaN(share)) {
             return "–";
         }
         double percent = share * 100;
         if (percent > 0 && percent < 0.1) {
-            return "< 0.1 %";
+            return "< 0.1%";
         }
         if (percent > 99.9 && percent < 100) {
-            return "> 99.9 %";
+            return "> 99.9%";
         }
         int digits = percent < 10 || percent > 99 ? 1 : 0;
         return new BigDecimal(percent).setScale(digits, RoundingMode.HALF_UP).stripTrailingZeros().toPlainString()
-                + " %";
+                + "%";
     }
 
     /** A ratio: 1.04, 150. */

@@ -88,6 +88,15 @@ public record Interruptions(List<Interruption> trials) {
                 .reduce(Sample.EMPTY, Sample::plus);
     }
 
+    /**
+     * Returns the downtime after a fault, one value for each trial: the longest wait in any client region that could
+     * reach a quorum. In a leaderless system, only the trials that hit the worst node count.
+     */
+    public Sample downtime(TrialKind fault, boolean writes, boolean leaderless) {
+        return worst(fault, writes).filter(any -> leaderless).map(worst -> only(worst.nodes())).orElse(this)
+                .times(fault, writes);
+    }
+
     /** By fault, then whether the region was hit, then its name. */
     public List<OfRegion> regions() {
         Map<List<Object>, OfRegion> regions = new HashMap<>();

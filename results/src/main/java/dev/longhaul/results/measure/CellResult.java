@@ -50,6 +50,11 @@ public record CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Qui
         return cell.protection().equals("none") && verdict.kind().usable();
     }
 
+    /** Returns the time to leader of all leader kills and leader partitions. */
+    public Sample timeToLeader() {
+        return RealFindings.timeToLeader(this);
+    }
+
     /** The recovery of a kind of trial, if it was measured. */
     public Optional<Recovery> recovery(TrialKind kind) {
         return recoveries.stream().filter(r -> r.kind() == kind).findFirst();

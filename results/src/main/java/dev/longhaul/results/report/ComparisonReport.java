@@ -10,6 +10,13 @@ import dev.longhaul.results.measure.Comparison.CellComparison;
 import dev.longhaul.results.measure.Difference;
 import dev.longhaul.results.measure.Distance;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.report.compare.ComparedRuns;
+import dev.longhaul.results.report.page.AtomicFile;
+import dev.longhaul.results.report.page.Figures;
+import dev.longhaul.results.report.page.Html;
+import dev.longhaul.results.report.page.Page;
+import dev.longhaul.results.report.page.VerdictWords;
+import dev.longhaul.results.report.page.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +46,7 @@ public final class ComparisonReport {
      */
     public static Path write(Comparison comparison, Path out) throws IOException {
         Path page = Files.isDirectory(out) ? out.resolve("comparison.html") : out;
-        Report.replace(page, of(comparison));
+        AtomicFile.write(page, of(comparison));
         return page;
     }
 

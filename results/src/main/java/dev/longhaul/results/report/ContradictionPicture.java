@@ -1,7 +1,5 @@
 package dev.longhaul.results.report;
 
-import java.util.List;
-
 import dev.longhaul.results.chart.OperationLanes;
 import dev.longhaul.results.chart.OperationLanes.Bar;
 import dev.longhaul.results.chart.OperationLanes.Part;
@@ -9,6 +7,7 @@ import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.check.linearizability.Contradiction;
 import dev.longhaul.results.history.Op;
+import java.util.List;
 
 /** An illegal history's explaining piece as a picture. */
 public final class ContradictionPicture {

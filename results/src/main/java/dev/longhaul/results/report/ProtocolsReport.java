@@ -15,6 +15,15 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.AtomicFile;
+import dev.longhaul.results.report.page.Backends;
+import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Figures;
+import dev.longhaul.results.report.page.Html;
+import dev.longhaul.results.report.page.Page;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,9 +80,9 @@ public final class ProtocolsReport {
         Path page = Files.isDirectory(out) ? out.resolve("protocols.html") : out;
         ProtocolsReport report = new ProtocolsReport(List.of(Measured.of(shared), Measured.of(own)));
         List<Picture> pictures = new ArrayList<>();
-        Report.replace(page, report.page(pictures));
+        AtomicFile.write(page, report.page(pictures));
         for (Picture picture : pictures) {
-            Report.replace(page.resolveSibling("pictures").resolve("protocols-" + picture.id() + ".svg"),
+            AtomicFile.write(page.resolveSibling("pictures").resolve("protocols-" + picture.id() + ".svg"),
                     picture.file());
         }
         return page;

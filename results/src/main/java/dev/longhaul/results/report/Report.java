@@ -5,12 +5,18 @@ import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.play.FilmPages;
 import dev.longhaul.results.record.FailedTest;
-import dev.longhaul.results.record.FileFailure;
 import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.report.decision.DecisionPage;
+import dev.longhaul.results.report.export.JunitXml;
+import dev.longhaul.results.report.export.MetricsJson;
+import dev.longhaul.results.report.export.SummaryCsv;
+import dev.longhaul.results.report.page.AtomicFile;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.run.Headline;
+import dev.longhaul.results.report.run.HtmlReport;
+import dev.longhaul.results.report.run.MarkdownReport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,9 +53,14 @@ public final class Report {
         Map<String, String> files = files(analysis, Documented.read(directory),
                 FailedTest.read(directory));
         for (Map.Entry<String, String> file : files.entrySet()) {
-            replace(directory.resolve(file.getKey()), file.getValue());
+            AtomicFile.write(directory.resolve(file.getKey()), file.getValue());
         }
         return directory.resolve(PAGE);
+    }
+
+    /** Returns the recommendation in one line, as the title of {@code report.html} gives it. */
+    public static String headline(Analysis analysis) {
+        return Headline.of(new Facts(analysis));
     }
 
     /** All files by name. */
@@ -83,20 +94,5 @@ public final class Report {
         files.put("junit.xml", JunitXml.of(facts));
         files.putAll(VerdictFiles.of(analysis.run(), analysis.safety()));
         return files;
-    }
-
-    /** Whoever reads meanwhile sees the old file or the new one, never half of one. */
-    static void replace(Path file, String text) throws IOException {
-        Files.createDirectories(file.toAbsolutePath().getParent());
-        Path draft = file.resolveSibling("." + file.getFileName() + ".new");
-        try {
-            Files.writeString(draft, text);
-        } catch (IOException full) {
-            if (Files.isRegularFile(draft)) {
-                Files.delete(draft);
-            }
-            throw FileFailure.at(file, full);
-        }
-        Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -14,6 +14,19 @@ import dev.longhaul.results.record.SweepDirectory;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.report.distance.BadLinks;
+import dev.longhaul.results.report.distance.BadLinksPicture;
+import dev.longhaul.results.report.distance.MakersLimit;
+import dev.longhaul.results.report.distance.RoundTripPicture;
+import dev.longhaul.results.report.distance.RoundTripRow;
+import dev.longhaul.results.report.distance.RoundTripWords;
+import dev.longhaul.results.report.distance.SystemsPicture;
+import dev.longhaul.results.report.page.AtomicFile;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Figures;
+import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.Html;
+import dev.longhaul.results.report.page.Page;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,10 +114,10 @@ public final class RoundTripPage {
         List<Picture> pictures = new ArrayList<>();
         String page = new RoundTripPage(simulated, real).page(pictures);
         for (Picture picture : pictures) {
-            Report.replace(directory.resolve("pictures").resolve(picture.id() + ".svg"), picture.file());
+            AtomicFile.write(directory.resolve("pictures").resolve(picture.id() + ".svg"), picture.file());
         }
         Path file = directory.resolve(PAGE);
-        Report.replace(file, page);
+        AtomicFile.write(file, page);
         return file;
     }
 

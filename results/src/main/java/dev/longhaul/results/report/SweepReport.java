@@ -7,6 +7,16 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
+import dev.longhaul.results.report.page.AtomicFile;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Figures;
+import dev.longhaul.results.report.page.Html;
+import dev.longhaul.results.report.page.Page;
+import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.sweep.SweepMaps;
+import dev.longhaul.results.report.sweep.SweepTables;
+import dev.longhaul.results.report.sweep.Swept;
+import dev.longhaul.results.report.sweep.SweptCell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +54,7 @@ public final class SweepReport {
      */
     public static Path write(SweepRecord sweep) throws IOException {
         for (Map.Entry<String, String> file : new SweepReport(sweep).files().entrySet()) {
-            Report.replace(sweep.directory().resolve(file.getKey()), file.getValue());
+            AtomicFile.write(sweep.directory().resolve(file.getKey()), file.getValue());
         }
         return sweep.directory().resolve(PAGE);
     }

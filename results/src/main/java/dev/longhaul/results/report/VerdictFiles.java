@@ -17,6 +17,8 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.AtomicFile;
+import dev.longhaul.results.report.page.Facts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -31,9 +33,9 @@ import java.util.Set;
  * describes format {@value #FORMAT}.
  */
 public final class VerdictFiles {
-    static final int FORMAT = 1;
+    public static final int FORMAT = 1;
     /** Of each check so many violations are told one by one. */
-    static final int TOLD = 100;
+    public static final int TOLD = 100;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private VerdictFiles() {
@@ -42,12 +44,12 @@ public final class VerdictFiles {
     /** Writes them into the directory of the run. */
     public static void write(Run run, Safety safety, Path directory) throws IOException {
         for (Map.Entry<String, String> file : of(run, safety).entrySet()) {
-            Report.replace(directory.resolve(file.getKey()), file.getValue());
+            AtomicFile.write(directory.resolve(file.getKey()), file.getValue());
         }
     }
 
     /** All files by name. */
-    static Map<String, String> of(Run run, Safety safety) {
+    public static Map<String, String> of(Run run, Safety safety) {
         Map<String, String> files = new LinkedHashMap<>();
         files.put("verdicts.json", json(run, safety));
         for (IllegalHistory history : safety.illegal()) {
@@ -60,13 +62,13 @@ public final class VerdictFiles {
     }
 
     /** Where the piece of a history is, without the ending. */
-    static String name(IllegalHistory history) {
+    public static String name(IllegalHistory history) {
         return "contradictions/" + Facts.slug(history.cluster() + "-" + history.trial() + "-"
                 + history.contradiction().key().substring(history.contradiction().key().indexOf('/') + 1));
     }
 
     /** For a person. */
-    static String yes(CheckResult.Answer answer) {
+    public static String yes(CheckResult.Answer answer) {
         return switch (answer) {
             case OK -> "yes";
             case ILLEGAL -> "no";
@@ -75,7 +77,7 @@ public final class VerdictFiles {
     }
 
     /** The verdict on what was examined: safe only where every check of it holds. */
-    static String verdict(CheckResult.Answer answer) {
+    public static String verdict(CheckResult.Answer answer) {
         return switch (answer) {
             case OK -> "safe";
             case ILLEGAL -> "unsafe";
@@ -138,7 +140,7 @@ public final class VerdictFiles {
         return checks;
     }
 
-    static ObjectNode check(CheckResult c) {
+    public static ObjectNode check(CheckResult c) {
         ObjectNode node = NODES.objectNode().put("check", c.name()).put("answer", c.answer().name())
                 .put("examined", c.examined()).put("undecided", c.undecided()).put("violations", c.violations().size());
         return c.remark().isEmpty() ? node : node.put("remark", c.remark());

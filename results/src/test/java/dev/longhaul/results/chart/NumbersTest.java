@@ -34,12 +34,12 @@ class NumbersTest {
 
     @Test
     void sharesNeverRoundToAllOrNothingWhatIsNeither() {
-        assertEquals("0 %", Numbers.percent(0));
-        assertEquals("< 0.1 %", Numbers.percent(0.0001));
-        assertEquals("17 %", Numbers.percent(0.1723));
-        assertEquals("99.5 %", Numbers.percent(0.995));
-        assertEquals("> 99.9 %", Numbers.percent(0.99999));
-        assertEquals("100 %", Numbers.percent(1));
+        assertEquals("0%", Numbers.percent(0));
+        assertEquals("< 0.1%", Numbers.percent(0.0001));
+        assertEquals("17%", Numbers.percent(0.1723));
+        assertEquals("99.5%", Numbers.percent(0.995));
+        assertEquals("> 99.9%", Numbers.percent(0.99999));
+        assertEquals("100%", Numbers.percent(1));
     }
 
     @Test

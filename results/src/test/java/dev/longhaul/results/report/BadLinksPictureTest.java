@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.results.measure.LinkTrouble;
 import dev.longhaul.results.measure.LinkTrouble.What;
 import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.report.distance.BadLinks;
+import dev.longhaul.results.report.distance.BadLinksPicture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +26,9 @@ class BadLinksPictureTest {
         BadLinksPicture far = new BadLinksPicture(List.of(row(18, 0, 0), row(200, 7, 0)));
 
         assertEquals(
-                "Lost packets cost a working leader its place from 60 % on: there was an election in 7 of 100 such minutes"
+                "Lost packets cost a working leader its place from 60% on: there was an election in 7 of 100 such minutes"
                         + " at 200 ms. ‘ping’ tells yours; if they come near that, mend the link or take longer timeouts. Slow links"
-                        + " (1.2 to 4 times the usual delay) cost none its place, even for 60 % of the time.",
+                        + " (1.2 to 4 times the usual delay) cost none its place, even for 60% of the time.",
                 far.words().orElseThrow());
         assertEquals(6, far.picture("x").orElseThrow().data().rows().size());
     }

@@ -3,12 +3,6 @@ package dev.longhaul.results.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-
-import javax.xml.parsers.DocumentBuilderFactory;
-
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.check.linearizability.Contradiction;
 import dev.longhaul.results.check.linearizability.Limits;
@@ -16,6 +10,10 @@ import dev.longhaul.results.check.linearizability.Linearizability;
 import dev.longhaul.results.check.linearizability.Model;
 import dev.longhaul.results.history.History;
 import dev.longhaul.results.history.HistoryFormat;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 

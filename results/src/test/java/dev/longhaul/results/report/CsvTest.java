@@ -2,8 +2,8 @@ package dev.longhaul.results.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.longhaul.results.report.page.Csv;
 import java.util.List;
-
 import org.junit.jupiter.api.Test;
 
 class CsvTest {

@@ -15,6 +15,7 @@ import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.decision.DecisionWords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +54,7 @@ class DecisionPageTest {
         String text = text(quick());
         assertTrue(text.contains("In wide: store keeps your limits"), text);
         assertTrue(
-                text.contains("○ no writes for 2 s no reads for 1.5 s one trial up to 95 % may still miss your limit"),
+                text.contains("○ no writes for 2 s no reads for 1.5 s one trial up to 95% may still miss your limit"),
                 text);
         assertTrue(text.contains("Nobody has to act when its active node dies: writes are back after about 2 s."),
                 text);

@@ -24,10 +24,10 @@ class DecisionTrialsTest {
     void whatWasKeptInFewTrialsHasASignOfItsOwnAndTheExactBound() {
         String once = DecisionPageTest.text(killed(1));
         assertTrue(once.contains("○ no writes for 2 s"), once);
-        assertTrue(once.contains("one trial up to 95 % may still miss your limit"), once);
-        assertTrue(once.contains("○ none of 2 looked for after 1 failure; up to 95 % may still lose some"), once);
-        assertTrue(DecisionPageTest.text(killed(3)).contains("up to 63 % may still miss your limit"));
-        assertTrue(DecisionPageTest.text(killed(9)).contains("up to 28 % may still miss your limit"));
+        assertTrue(once.contains("one trial up to 95% may still miss your limit"), once);
+        assertTrue(once.contains("○ none of 2 looked for after 1 failure; up to 95% may still lose some"), once);
+        assertTrue(DecisionPageTest.text(killed(3)).contains("up to 63% may still miss your limit"));
+        assertTrue(DecisionPageTest.text(killed(9)).contains("up to 28% may still miss your limit"));
         assertFalse(DecisionPageTest.text(killed(58)).contains("✓ no writes"));
         assertTrue(DecisionPageTest.text(killed(59)).contains("✓ no writes for 2 s"));
     }
@@ -42,7 +42,7 @@ class DecisionTrialsTest {
     void neverSeenIsNoNever() {
         Drill drill = killed(3);
         assertTrue(DecisionPageTest.text(drill.leads(0))
-                .contains("never seen in 3 failures; up to 63 % may still show it"), DecisionPageTest.text(drill));
+                .contains("never seen in 3 failures; up to 63% may still show it"), DecisionPageTest.text(drill));
     }
 
     @Test

@@ -2,19 +2,17 @@ package dev.longhaul.results.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.testdata.GoldenRuns;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.record.RunReader;
-import dev.longhaul.results.testdata.GoldenRuns;
 
 /**
  * All that a person reads of the run written by hand, without a twin and with one. What is without one was written before there were twins

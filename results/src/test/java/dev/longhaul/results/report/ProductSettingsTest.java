@@ -13,6 +13,8 @@ import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.decision.ProductSettings;
+import dev.longhaul.results.report.page.Facts;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

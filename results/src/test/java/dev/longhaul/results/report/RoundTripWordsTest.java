@@ -8,6 +8,9 @@ import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.report.distance.MakersLimit;
+import dev.longhaul.results.report.distance.RoundTripRow;
+import dev.longhaul.results.report.distance.RoundTripWords;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -36,7 +39,7 @@ class RoundTripWordsTest {
         assertEquals(
                 "Simulated: from 50 ms on clients wait at least 3 times as long for the next leader as at 1 ms; from 150 ms on a"
                         + " working leader is replaced without need, 2 times a day there; from 300 ms on no leader lasts: nobody"
-                        + " leads for 90 % of the time",
+                        + " leads for 90% of the time",
                 RoundTripWords.finding(List.of(row(1, 0, 0, 1000), row(50, 0, 0, 3500), row(150, 60, 0, 4000),
                         row(300, 9, 0.9, 9000))));
     }

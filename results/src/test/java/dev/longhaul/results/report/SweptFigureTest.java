@@ -3,6 +3,7 @@ package dev.longhaul.results.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.report.sweep.SweptFigure;
 import org.junit.jupiter.api.Test;
 
 class SweptFigureTest {
@@ -14,8 +15,8 @@ class SweptFigureTest {
     void anIntervalIsWrittenWithOneUnitWhereBothEndsHaveIt() {
         assertEquals("1.07–1.27 s", duration(1.1e9, 1.07e9, 1.27e9));
         assertEquals("987 ms–1.34 s", duration(1.1e9, 987e6, 1.34e9));
-        assertEquals("72–75 %", new SweptFigure(0.74, false, 0.72, 0.75, 10).interval(Numbers::percent));
-        assertEquals("< 0.1 % to 5.4 %", new SweptFigure(0.01, false, 0.0002, 0.054, 10).interval(Numbers::percent));
+        assertEquals("72–75%", new SweptFigure(0.74, false, 0.72, 0.75, 10).interval(Numbers::percent));
+        assertEquals("< 0.1% to 5.4%", new SweptFigure(0.01, false, 0.0002, 0.054, 10).interval(Numbers::percent));
         assertEquals("3–8", new SweptFigure(5, false, 3, 8, 10).interval(Numbers::significant));
         assertEquals("0–0 ms", duration(0, 0, 0));
     }

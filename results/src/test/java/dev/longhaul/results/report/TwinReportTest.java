@@ -4,6 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.DelayChange;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TwinRecord;
+import dev.longhaul.results.report.export.SummaryCsv;
+import dev.longhaul.results.testdata.SyntheticTwins;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -11,18 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-
-import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.record.DelayChange;
-import dev.longhaul.results.record.Run;
-import dev.longhaul.results.record.TwinRecord;
-import dev.longhaul.results.testdata.SyntheticTwins;
 
 class TwinReportTest {
     private static final Map<String, String> FILES = Report.files(Analysis.of(Runs.TWINS));
@@ -32,7 +30,7 @@ class TwinReportTest {
     @Test
     void answerTakesItsTailsFromTheTwinAndSaysSo() {
         assertTrue(
-                TEXT.matches("(?s).*; in 2,000 simulated failures 99 % took under \\d[\\d.]* m?s\\..*"));
+                TEXT.matches("(?s).*; in 2,000 simulated failures 99% took under \\d[\\d.]* m?s\\..*"));
         assertTrue(TEXT.contains("; in 4 d of simulated time it never happened."));
         assertTrue(TEXT.contains("simulated twins: the nodes’ own code in virtual time"));
         assertFalse(TEXT.contains("No simulated twin ran") || TEXT.contains("which did not run"));
@@ -64,7 +62,7 @@ class TwinReportTest {
     @Test
     void verdictsNameWhatTheTwinDecidedAndWhereItDisagrees() {
         assertTrue(TEXT.contains("✓ fits"));
-        assertTrue(cell(SyntheticTwins.NERVOUS).contains("7.5 spurious elections a day (5.06–10.7 at 95 %; 30 seen), "
+        assertTrue(cell(SyntheticTwins.NERVOUS).contains("7.5 spurious elections a day (5.06–10.7 at 95%; 30 seen), "
                 + "simulated"), cell(SyntheticTwins.NERVOUS));
         String disagrees = cell(SyntheticTwins.DISAGREES);
         assertTrue(disagrees.matches("(?s).*○ nothing against it in [\\d.]+ s; the twin disagrees.*; kill: "
@@ -95,9 +93,9 @@ class TwinReportTest {
         List<String> curves = FILES.keySet().stream().filter(f -> f.startsWith("pictures/cdf-")).toList();
         assertEquals(6, curves.size());
         for (String picture : curves) {
-            assertTrue(FILES.get(picture).contains("broad and pale: simulated, 1 % to 99 %"), picture);
+            assertTrue(FILES.get(picture).contains("broad and pale: simulated, 1% to 99%"), picture);
         }
-        assertTrue(TEXT.contains("The broad pale lines are simulated, from 1 % to 99 %, n = 1,000 or more each."));
+        assertTrue(TEXT.contains("The broad pale lines are simulated, from 1% to 99%, n = 1,000 or more each."));
     }
 
     @Test

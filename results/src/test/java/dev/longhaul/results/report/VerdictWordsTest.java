@@ -8,6 +8,7 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.report.page.VerdictWords;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -12,6 +12,8 @@ import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.section.ClientTimeline;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 

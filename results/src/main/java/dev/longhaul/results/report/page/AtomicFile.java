@@ -1,0 +1,29 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.record.FileFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import org.apiguardian.api.API;
+
+/** Replaces a file in one step, so that a reader sees the old content or the new, never a part. */
+@API(status = API.Status.INTERNAL)
+public final class AtomicFile {
+    private AtomicFile() {
+    }
+
+    public static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        Path draft = file.resolveSibling("." + file.getFileName() + ".new");
+        try {
+            Files.writeString(draft, text);
+        } catch (IOException full) {
+            if (Files.isRegularFile(draft)) {
+                Files.delete(draft);
+            }
+            throw FileFailure.at(file, full);
+        }
+        Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
+    }
+}

@@ -1,0 +1,184 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.report.Markdown;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+
+/**
+ * A part of a {@link Document}: a sequence of blocks, each with an HTML and a Markdown form. All text is escaped.
+ * Empty content adds no block, and a section without blocks is left out of the page.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Section {
+    private record Block(Consumer<Html> html, Supplier<String> markdown, Section folded) {
+        boolean visible() {
+            return folded == null || !folded.isEmpty();
+        }
+    }
+
+    private final List<Block> blocks = new ArrayList<>();
+    private final String headingTag;
+
+    Section(String headingTag) {
+        this.headingTag = headingTag;
+    }
+
+    /** Adds a subheading. */
+    public Section heading(String text) {
+        return heading("", text);
+    }
+
+    /** Adds a subheading that links can point to. */
+    public Section heading(String id, String text) {
+        return add(true, html -> html.add(headingTag, text, "id", id),
+                () -> ("h2".equals(headingTag) ? "## " : "### ") + Markdown.escape(text) + "\n");
+    }
+
+    /** Adds a paragraph. */
+    public Section text(String text) {
+        return text(Prose.of(text));
+    }
+
+    /** Adds a paragraph. */
+    public Section text(Prose text) {
+        return paragraph(text, "", "");
+    }
+
+    /** Adds a paragraph in small gray type, for a caveat or a legend. */
+    public Section note(String text) {
+        return note(Prose.of(text));
+    }
+
+    /** Adds a paragraph in small gray type, for a caveat or a legend. */
+    public Section note(Prose text) {
+        return paragraph(text, "note", "");
+    }
+
+    /** Adds a yellow banner, for a reason to doubt the figures. */
+    public Section warning(Prose text) {
+        return paragraph(text, "warning", "> ");
+    }
+
+    /** Adds a red banner, for a failure. */
+    public Section error(Prose text) {
+        return paragraph(text, "alert", "> ");
+    }
+
+    private Section paragraph(Prose text, String style, String prefix) {
+        return add(!text.plain().isEmpty(), html -> html.prose("p", text, "class", style),
+                () -> prefix + text.markdown() + "\n");
+    }
+
+    /** Adds a bulleted list. */
+    public Section list(List<Prose> items) {
+        return add(!items.isEmpty(), html -> {
+            html.open("ul");
+            items.forEach(item -> html.prose("li", item));
+            html.close("ul");
+        }, () -> items.stream().map(item -> "- " + item.markdown() + "\n").collect(Collectors.joining()));
+    }
+
+    /** Adds preformatted text, such as a command. */
+    public Section code(String text) {
+        return add(!text.isEmpty(), html -> html.preformatted(text), () -> text.indent(4));
+    }
+
+    /** Adds names and their values, in the order of the map. */
+    public Section facts(Map<String, String> facts) {
+        return add(!facts.isEmpty(), html -> {
+            html.open("dl");
+            facts.forEach((name, value) -> html.add("dt", name).add("dd", value));
+            html.close("dl");
+        }, () -> facts.entrySet().stream()
+                .map(fact -> "- " + Markdown.escape(fact.getKey() + ": " + fact.getValue()) + "\n")
+                .collect(Collectors.joining()));
+    }
+
+    /** Adds a one-line strip of results, such as the safety checks. */
+    public Section strip(List<Value> items) {
+        return add(!items.isEmpty(), html -> {
+            html.open("ul", "class", "strip");
+            for (Value item : items) {
+                html.open("li", "class", item.cssClass());
+                item.html(html, Double.NaN);
+                html.close("li");
+            }
+            html.close("ul");
+        }, () -> items.stream().map(item -> "- " + item.markdown() + "\n").collect(Collectors.joining()));
+    }
+
+    /** Adds a table of headline figures. */
+    public Section grid(Grid grid) {
+        return add(!grid.isEmpty(), grid::html, grid::markdown);
+    }
+
+    /** Adds a sortable table of data. The label is read by screen readers only. */
+    public Section table(String label, Table table) {
+        return add(!table.rows().isEmpty(), html -> Figures.table(html, label, table), () -> Markdown.table(table));
+    }
+
+    /** Adds a chart under its title, with its data collapsed below it. */
+    public Section chart(Picture picture) {
+        return charts(List.of(picture));
+    }
+
+    /** Adds charts, side by side where they are narrow and there is room. */
+    public Section charts(List<Picture> pictures) {
+        return add(!pictures.isEmpty(), html -> {
+            html.open("div", "class", "figures");
+            pictures.forEach(picture -> Figures.picture(html, picture));
+            html.close("div");
+        }, () -> pictures.stream()
+                .map(picture -> "![" + Markdown.escape(picture.title()) + "](" + Document.file(picture) + ")\n")
+                .collect(Collectors.joining("\n")));
+    }
+
+    /** Adds a collapsed table of data. */
+    public Section details(String summary, Table table) {
+        details("", summary).table(summary, table);
+        return this;
+    }
+
+    /** Adds a collapsed part and returns it. A link to its id, or to anything in it, opens it. The id may be empty. */
+    public Section details(String id, String summary) {
+        Section folded = new Section("h3");
+        blocks.add(new Block(html -> {
+            html.open("details", "class", "evidence", "id", id).add("summary", summary);
+            folded.html(html);
+            html.close("details");
+        }, () -> "**" + Markdown.escape(summary) + "**\n\n" + folded.markdown(), folded));
+        return folded;
+    }
+
+    /** Adds HTML of the old writer, until its caller has moved to the methods above. */
+    public Section legacy(Consumer<Html> writer) {
+        return add(true, writer, () -> "");
+    }
+
+    public boolean isEmpty() {
+        return blocks.stream().noneMatch(Block::visible);
+    }
+
+    private Section add(boolean wanted, Consumer<Html> html, Supplier<String> markdown) {
+        if (wanted) {
+            blocks.add(new Block(html, markdown, null));
+        }
+        return this;
+    }
+
+    void html(Html html) {
+        blocks.stream().filter(Block::visible).forEach(block -> block.html().accept(html));
+    }
+
+    String markdown() {
+        return blocks.stream().filter(Block::visible).map(block -> block.markdown().get())
+                .collect(Collectors.joining("\n"));
+    }
+}

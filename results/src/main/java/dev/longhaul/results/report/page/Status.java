@@ -1,0 +1,67 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Pauses;
+import java.util.Locale;
+import org.apiguardian.api.API;
+
+/** The symbols of all pages and of the console. A symbol has the same meaning everywhere and never relies on color. */
+@API(status = API.Status.INTERNAL)
+public enum Status {
+    PASS("✓", "Pass", "Every objective was met, with enough evidence."),
+    PROVISIONAL("○", "Provisional pass", "No objective was missed, but the evidence is too thin to confirm them all."),
+    FRAGILE("△", "Fragile", "The setting passes, but a leader pause shorter than 200 ms can trigger an election."),
+    MISSES_OBJECTIVE("!", "Misses an objective", "The cluster works, but a measured figure exceeds its objective."),
+    FAIL("✕", "Fail", "The cluster cannot keep or elect a leader, or writes do not resume after a failure."),
+    UNSAFE("‼", "Unsafe", "A safety check failed: for example, a write was lost or a term had two leaders."),
+    UNKNOWN("?", "Not enough data", "The run observed too little to rule out chance and host stalls."),
+    CONTROL("◇", "Control", "The nodes ran without Raft's protections, to show their effect. Do not use this setting.");
+
+    private final String symbol;
+    private final String label;
+    private final String meaning;
+
+    Status(String symbol, String label, String meaning) {
+        this.symbol = symbol;
+        this.label = label;
+        this.meaning = meaning;
+    }
+
+    /** Returns the status of a configuration's verdict. */
+    public static Status of(CellResult result) {
+        if (result.showsRisk()) {
+            return CONTROL;
+        }
+        boolean fragile = result.cell().own() && !result.leaderless() && !Pauses.outlived(result.cell().timeouts());
+        return switch (result.verdict().kind()) {
+            case FITS -> fragile ? FRAGILE : PASS;
+            case NOTHING_AGAINST -> fragile ? FRAGILE : PROVISIONAL;
+            case AT_A_COST -> MISSES_OBJECTIVE;
+            case UNFIT -> FAIL;
+            case UNSAFE -> UNSAFE;
+            case NOT_ENOUGH_DATA -> UNKNOWN;
+        };
+    }
+
+    public String symbol() {
+        return symbol;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    /** Returns one sentence for a legend. */
+    public String meaning() {
+        return meaning;
+    }
+
+    /** Returns the symbol and the label: "✓ Pass". */
+    public String text() {
+        return symbol + " " + label;
+    }
+
+    String cssClass() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,116 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.Quantile;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.report.Markdown;
+import java.util.ArrayList;
+import java.util.List;
+import org.apiguardian.api.API;
+
+/** A cell of a {@link Grid}: a figure or label in bold, with optional notes, status, bar and link. */
+@API(status = API.Status.INTERNAL)
+public final class Value {
+    private final String text;
+    private final List<String> notes = new ArrayList<>();
+    private Status status;
+    private double magnitude = Double.NaN;
+    private String link = "";
+    private String figure = "";
+    private boolean highlighted;
+    private boolean missing;
+
+    private Value(String text) {
+        this.text = text;
+    }
+
+    public static Value of(String text) {
+        return new Value(text);
+    }
+
+    /** Returns a grayed-out cell, such as "Not measured". */
+    public static Value missing(String text) {
+        Value value = new Value(text);
+        value.missing = true;
+        return value;
+    }
+
+    /** Returns the median of a sample of times, with a bar. The note gives n and the 95% CI, if n allows one. */
+    public static Value median(Sample sample) {
+        if (sample.isEmpty()) {
+            return missing("Not measured");
+        }
+        Quantile median = sample.median().orElseThrow();
+        String interval = Words.interval(median);
+        return of(Words.middle(sample)).bar(median.value())
+                .note("n = " + Numbers.count(sample.n()) + (interval.isEmpty() ? "" : " · CI " + interval));
+    }
+
+    /** Adds a line of small text; an empty note is ignored. */
+    public Value note(String note) {
+        if (!note.isEmpty()) {
+            notes.add(note);
+        }
+        return this;
+    }
+
+    /** Puts the status symbol before the text, and colors the cell. */
+    public Value status(Status shown) {
+        status = shown;
+        return this;
+    }
+
+    /** Sets the length of the bar, in any unit. A grid that {@link Grid#bars() has bars} scales them. */
+    public Value bar(double length) {
+        magnitude = length;
+        return this;
+    }
+
+    /** Links the text to the element with this id. The document drops the link if no element has the id. */
+    public Value link(String id) {
+        link = id;
+        return this;
+    }
+
+    /** Outlines the cell as the recommendation. */
+    public Value highlight(boolean on) {
+        highlighted = on;
+        return this;
+    }
+
+    /** Names the figure in a {@code data-figure} attribute, so that a test can check it against the raw files. */
+    public Value figure(String name, Cell cell) {
+        figure = name + " " + cell.label();
+        return this;
+    }
+
+    /** Returns the bold text, with its symbol. */
+    public String text() {
+        return status == null ? text : status.symbol() + " " + text;
+    }
+
+    double magnitude() {
+        return magnitude;
+    }
+
+    String cssClass() {
+        return ((status == null ? "" : status.cssClass()) + (highlighted ? " pick" : "") + (missing ? " missing" : ""))
+                .strip();
+    }
+
+    /** Writes the content of the cell. A bar of length {@code full} fills the cell; NaN draws no bar. */
+    void html(Html html, double full) {
+        html.link(link, () -> html.add("b", text(), "data-figure", figure));
+        if (full > 0 && magnitude >= 0) {
+            html.add("span", "", "class", "bar", "style", "width:" + Math.round(100 * magnitude / full) + "%");
+        }
+        notes.forEach(note -> html.raw(" ").add("small", note));
+    }
+
+    String markdown() {
+        String main = Markdown.escape(text());
+        return (highlighted ? "**" + main + "**" : main)
+                + (notes.isEmpty() ? "" : " (" + Markdown.escape(String.join("; ", notes)) + ")");
+    }
+}

@@ -1,0 +1,215 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Quantile;
+import dev.longhaul.results.measure.Rate;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import java.util.List;
+import java.util.Locale;
+import org.apiguardian.api.API;
+
+/** The terms and number formats of all pages: one term for each concept. */
+@API(status = API.Status.INTERNAL)
+public final class Words {
+    /** A cold start can take no time, because a quorum may elect a leader while the last node is still starting. */
+    public static final String BEFORE_LAST_UP = "before the last node started";
+
+    /** The answer to a question about leaders in a leaderless system. */
+    public static final String NO_LEADER = "leaderless";
+
+    /** An error below this share of its figure is not shown. */
+    private static final double NEGLIGIBLE = 0.01;
+    private static final double MILLISECOND = 1e6;
+    /** A smaller sample has no confidence interval, which would include the measurement error. */
+    private static final int LEAST_FOR_INTERVAL = 6;
+
+    private Words() {
+    }
+
+    public static String kind(TrialKind kind) {
+        return switch (kind) {
+            case COLD_START -> "cold start";
+            case KILL -> "leader kill";
+            case CUT_OFF -> "leader partition";
+            case DEAF -> "inbound partition";
+            case MUTE -> "outbound partition";
+            case PAUSE -> "leader pause";
+            case POWER_CUT -> "power loss";
+            case REGION_LOSS -> "region loss";
+            case REFUSE -> "refused connections";
+            case BRIDGE -> "bridge partition";
+            case QUIET -> "steady state";
+            case WRITES -> "write latency";
+            case SCHEDULE -> "schedule";
+            case WITHDRAWAL -> "revocation";
+        };
+    }
+
+    /** Returns the name of a trial kind; a leaderless system loses a node, not its leader. */
+    public static String kind(TrialKind kind, boolean leaderless) {
+        return leaderless ? kind(kind).replace("leader ", "node ") : kind(kind);
+    }
+
+    public static String outcome(TrialRecord.Outcome outcome) {
+        return switch (outcome) {
+            case OK -> "ok";
+            case CENSORED -> "no leader within the time limit";
+            case FAILED_TO_START -> "failed to start";
+            case NOT_HEALED -> "fault not healed";
+            case NOT_RECOVERED -> "no recovery after healing";
+            case HARNESS_FAILED -> "harness failure";
+        };
+    }
+
+    /** Returns the median alone: "1.62 s", or "over 3 s" if the trials ended before it was known. */
+    public static String middle(Sample sample) {
+        return sample.median().map(q -> (q.beyond() ? "over " : "") + Numbers.duration(q.value()))
+                .orElse("not measured");
+    }
+
+    /** Returns the median with its 95% CI in parentheses: "1.62 s (1.1–2.9)". */
+    public static String median(Sample sample) {
+        return sample.median().map(Words::quantile).orElse("not measured")
+                + (sample.n() < LEAST_FOR_INTERVAL ? error(sample) : "");
+    }
+
+    /** Returns a quantile with its 95% CI in parentheses, if it has one. */
+    public static String quantile(Quantile q) {
+        return interval(q).isEmpty()
+                ? (q.beyond() ? "over " : "") + Numbers.duration(q.value())
+                : Numbers.duration(q.value(), q.interval().low(), q.interval().high());
+    }
+
+    /** Returns the 95% CI of a quantile in the quantile's unit, "1.1–2.9 s", or nothing if it has none. */
+    public static String interval(Quantile q) {
+        if (q.beyond() || !Double.isFinite(q.interval().high()) || q.interval().low() <= 0) {
+            return "";
+        }
+        return Numbers.duration(q.value(), q.interval().low(), q.interval().high())
+                .replaceFirst("\\S+ (\\S+) \\((.*)\\)", "$2 $1");
+    }
+
+    /** Returns the longest value: "2.9 s", or "over 10 s" if a trial ended before its value was known. */
+    public static String longest(Sample sample) {
+        return (sample.censoredCount() > 0 ? "over " : "") + Numbers.duration(sample.longest());
+    }
+
+    /** Returns the measurement error of the median and the error of the nodes' clocks, where they matter. */
+    public static String errors(CellResult cell, Sample sample) {
+        double clocks = cell.clockError().orElse(0);
+        boolean matters = sample.median().filter(q -> clocks > Math.min(MILLISECOND, NEGLIGIBLE * q.value()))
+                .isPresent();
+        return (error(sample).isEmpty() ? "" : "," + error(sample))
+                + (matters ? ", clock error ± " + Numbers.duration(clocks) : "");
+    }
+
+    /** Returns the measurement error of the median, " ± 0.1 s", or nothing if it is negligible. */
+    public static String error(Sample sample) {
+        return sample.median().filter(q -> q.error() > NEGLIGIBLE * q.value())
+                .map(q -> " ± " + Numbers.duration(q.error())).orElse("");
+    }
+
+    public static String range(Sample sample) {
+        return sample.min().isEmpty()
+                ? "–"
+                : Numbers.duration(sample.min().get()) + " – " + Numbers.duration(sample.max().orElseThrow());
+    }
+
+    /** Returns the median as a table cell, in milliseconds. */
+    public static Table.Cell milliseconds(Sample sample) {
+        return sample.median().map(
+                q -> Table.Cell.of((q.beyond() ? "over " : "") + Numbers.milliseconds(q.value()), (double) q.value()))
+                .orElse(Table.Cell.of("–", -1));
+    }
+
+    /** Returns the median in milliseconds, or {@code none} for a cold start that took no time. */
+    public static Table.Cell milliseconds(TrialKind kind, Sample sample, String none) {
+        return kind == TrialKind.COLD_START && sample.median().filter(q -> q.value() == 0).isPresent()
+                ? Table.Cell.of(none, 0)
+                : milliseconds(sample);
+    }
+
+    /** Returns the median in milliseconds with its 95% CI, if n allows one: "183 (150–218)". */
+    public static Table.Cell timeToLeader(TrialKind kind, Sample sample) {
+        Table.Cell cell = milliseconds(kind, sample, BEFORE_LAST_UP);
+        return sample.median().map(Quantile::interval).filter(i -> i.bounded() && i.low() > 0)
+                .map(i -> Table.Cell.of(cell.text() + " (" + Numbers.milliseconds(i.low()) + "–"
+                        + Numbers.milliseconds(i.high()) + ")", cell.key()))
+                .orElse(cell);
+    }
+
+    /** Returns the range in milliseconds; a cold start that took no time has only an upper end. */
+    public static Table.Cell rangeMilliseconds(TrialKind kind, Sample sample) {
+        if (kind != TrialKind.COLD_START || sample.min().filter(least -> least == 0).isEmpty()) {
+            return rangeMilliseconds(sample);
+        }
+        long most = sample.max().orElse(0L);
+        return Table.Cell.of(most == 0 ? "–" : "up to " + Numbers.milliseconds(most), most);
+    }
+
+    /** Returns the range of the observed values in milliseconds; a single value has none. */
+    public static Table.Cell rangeMilliseconds(Sample sample) {
+        return sample.min().isEmpty() || sample.n() == 1
+                ? Table.Cell.of("–", -1)
+                : Table.Cell.of(Numbers.milliseconds(sample.min().get()) + "–"
+                        + Numbers.milliseconds(sample.max().orElseThrow()), sample.max().get());
+    }
+
+    /** Returns the name of a configuration: "us-eu-ap 150-300 ms, protection none". */
+    public static String cell(Cell cell) {
+        return cell.world() + " " + Setting.of(cell).text()
+                + ("all".equals(cell.protection()) ? "" : ", protection " + cell.protection());
+    }
+
+    /** Returns the sample size: "9", or "9, 2 timed out". */
+    public static String n(Sample sample) {
+        return Numbers.count(sample.n())
+                + (sample.censoredCount() == 0 ? "" : ", " + Numbers.count(sample.censoredCount()) + " timed out");
+    }
+
+    /** Returns the median for a sentence: "about 2 s", "over 10 s". */
+    public static String about(Sample sample) {
+        return sample.median().map(q -> (q.beyond() ? "over " : "about ") + Numbers.about(q.value()))
+                .orElse("not measured");
+    }
+
+    /** Returns the number of trials: "6 trials, 2 timed out". */
+    public static String atTheEnd(Sample sample) {
+        return count(sample.n(), "trial", "trials")
+                + (sample.censoredCount() == 0 ? "" : ", " + sample.censoredCount() + " timed out");
+    }
+
+    /** Returns a rate: "412 per hour (380–446)", or "none in 12 s". */
+    public static String rate(Rate rate) {
+        if (rate.nanos() == 0) {
+            return "not measured";
+        }
+        if (rate.events() == 0) {
+            return "none in " + Numbers.duration(rate.nanos());
+        }
+        return Numbers.significant(rate.perHour()) + " per hour (" + Numbers.significant(rate.interval().low()) + "–"
+                + Numbers.significant(rate.interval().high()) + ")";
+    }
+
+    /** Returns a number with its noun: "1 trial", "2 trials". */
+    public static String count(long n, String one, String many) {
+        return Numbers.count(n) + " " + (n == 1 ? one : many);
+    }
+
+    /** Returns "a, b and c". */
+    public static String list(List<String> parts) {
+        return parts.size() < 2
+                ? String.join("", parts)
+                : String.join(", ", parts.subList(0, parts.size() - 1)) + " and " + parts.get(parts.size() - 1);
+    }
+
+    /** Capitalizes the first letter. */
+    public static String sentence(String text) {
+        return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    }
+}
