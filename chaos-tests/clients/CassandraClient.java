@@ -30,8 +30,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Speaks to Cassandra for the clients of one region by its own driver, and writes by lightweight transactions alone. The protocol is that of
- * ../CLIENTS.md.
+ * Cassandra client for one region. It uses the Java driver, and writes only with lightweight transactions. The protocol
+ * is described in docs/reference/descriptor.md.
  */
 final class CassandraClient {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -27,8 +27,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Speaks to a key-value bucket of NATS for the clients of one region as applications do: by the vendor's library, on one connection to each server. The
- * protocol is that of ../CLIENTS.md.
+ * NATS key-value client for one region. It uses the Java client library, with one connection to each server. The
+ * protocol is described in docs/reference/descriptor.md.
  */
 final class NatsClient {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -23,8 +23,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Speaks to Longhaul's own node for the clients of one region. For another product change {@link Store}, which is all that knows the node; the rest is
- * the protocol of ../CLIENTS.md. Needs Java 17, and no build: {@code java NodeClient.java}.
+ * Example client program for the built-in node. For another product, replace {@link Store}; the rest implements the
+ * protocol in docs/reference/descriptor.md. It needs Java 17 and no build: {@code java NodeClient.java}.
  */
 final class NodeClient {
     private static final PrintStream ANSWERS = new PrintStream(new FileOutputStream(FileDescriptor.out), true,
@@ -33,12 +33,12 @@ final class NodeClient {
     private NodeClient() {
     }
 
-    /** What became of an operation, as the node says it: here its REST interface, else the vendor's library. */
+    /** Executes operations through the node's REST API. Put your product's client library here. */
     private static final class Store {
         private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         private final List<String> nodes;
 
-        /** Must not wait for the nodes: they may not be there yet. */
+        /** Must not wait for the nodes, which may not be running yet. */
         Store(List<String> nodes) {
             this.nodes = nodes;
         }
@@ -92,7 +92,7 @@ final class NodeClient {
             };
         }
 
-        /** Its documentation says of which answers nothing can have been written; of all others nobody knows. */
+        /** The node documents which responses mean that nothing was written. All others are unknown. */
         private static String notDone(HttpResponse<String> said) {
             return switch (said.statusCode()) {
                 case 307, 503 -> "\"is\":\"not_leader\"" + said.headers().firstValue("Longhaul-Leader")
@@ -101,7 +101,7 @@ final class NodeClient {
             };
         }
 
-        /** Where nobody knows whether the node did it, that has to be said: it may have. */
+        /** Reports the outcome as unknown if the node may have applied the request. */
         static String failed(String operation, Throwable why) {
             Throwable cause = why instanceof CompletionException ? why.getCause() : why;
             boolean sent = !(cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
@@ -112,13 +112,13 @@ final class NodeClient {
         }
     }
 
-    /** As much JSON as the protocol and the node need. A product's library mostly brings a whole reader. */
+    /** Just enough JSON for the protocol and the node. Most client libraries include a full parser. */
     private static final class Line {
         private static final Pattern TEXT = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*+)\"");
         private static final Pattern FIELD = Pattern.compile(TEXT + "\\s*:\\s*(?:" + TEXT + "|(-?\\d+|\\[[^\\]]*]))");
         private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(....)|(.))");
 
-        /** The fields that are texts, numbers and lists. */
+        /** Parses the fields that are strings, numbers or lists. */
         static Map<String, String> read(String line) {
             Map<String, String> fields = new HashMap<>();
             FIELD.matcher(line).results().forEach(field -> fields.put(field.group(1),

@@ -28,8 +28,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Speaks to ZooKeeper for the clients of one region as applications do: by its own library, in one session with each server. The protocol is that of
- * ../CLIENTS.md.
+ * ZooKeeper client for one region. It uses the Java client library, with one session for each server. The protocol is
+ * described in docs/reference/descriptor.md.
  */
 final class ZooKeeperClient {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -1,11 +1,13 @@
-# Cassandra and its lightweight transactions, asked by its own driver: nobody leads. Every key is explained in ../SYSTEMS.md.
-title: Cassandra, lightweight transactions on Paxos
+# Cassandra with lightweight transactions, accessed through the Java driver. There is no leader. Keys:
+# docs/reference/descriptor.md.
+title: Cassandra with lightweight transactions (Paxos)
 version: 5.0.9
 licence: Apache-2.0
 tried: yes
 
-# A node answers before a write is on its disk, which it syncs every 10 s, as it is shipped: what was acknowledged outlives the end of processes, and not
-# that of the power of most machines. 'commitlog_sync: batch' in place of both lines has it wait.
+# By default, a node acknowledges a write before syncing it, and syncs every 10 s. Acknowledged writes survive process
+# crashes, but not a power loss on most nodes. To sync each write, replace both commitlog_sync lines with
+# 'commitlog_sync: batch'.
 processes:
   cassandra:
     images: ["cassandra:5.0.9", "longhaul/cassandra:5.0.9"]
@@ -14,8 +16,8 @@ processes:
     command: [/bin/sh, /start.sh]
     files:
       /start.sh: |
-        # Nodes tell each other addresses, not names, and one has to be right for all of them. So 127.0.1.N is node N everywhere: its own at itself, and
-        # elsewhere the beginning of the link there.
+        # Nodes gossip IP addresses, which must be valid on every node. Node N is therefore 127.0.1.N everywhere. On the
+        # other nodes, that address is a relay to the link to node N.
         ${links}
         # Longhaul's earlier image has the jars in /cassandra.
         lib=/opt/cassandra/lib
@@ -54,7 +56,7 @@ processes:
       /cassandra.yaml: |
         cluster_name: ${run}
         num_tokens: 1
-        # A new cluster has no data to take over, and its nodes start at once.
+        # A new cluster has no data to stream, and all its nodes start together.
         auto_bootstrap: false
         partitioner: org.apache.cassandra.dht.Murmur3Partitioner
         endpoint_snitch: SimpleSnitch
@@ -68,7 +70,7 @@ processes:
         native_transport_port: ${port.cql}
         commitlog_sync: periodic
         commitlog_sync_period: 10000ms
-        # cassandra_latest.yaml has it, for new clusters. The older one takes four round trips for a write.
+        # cassandra_latest.yaml sets v2 for new clusters. The older variant needs four round trips per write.
         paxos_variant: v2
       /logback.xml: |
         <configuration>
@@ -85,7 +87,7 @@ lists:
     between: "\n"
   seeds: {of: all, each: "127.0.1.${number}:${port.storage}", between: ","}
 
-# A node that is lost needs no successor. What it alone was doing is answered after so long.
+# There are no elections. A request that depends on a failed node gets its response after this time.
 timeouts: {usual: 2 s}
 
 ready: {ask: PROGRAM ready, within: 3 min}
@@ -94,14 +96,15 @@ setup:
   - {ask: PROGRAM status, at: each, restart: yes}
 roles: none
 
-# All of a row's writes are conditional ones: plain ones beside them would break their order. Reads are at the level SERIAL, so that a write need not wait
-# until others have it in their tables: it is committed at LOCAL_ONE, as the driver has it. Cassandra compares values and counts no versions.
+# All writes are conditional, because plain writes to the same row would break linearizability. Reads use SERIAL
+# consistency, so writes can commit at the driver's default of LOCAL_ONE. There is no put_if, because Cassandra compares
+# values and has no version numbers.
 clients:
   program: {command: [java, CassandraClient.java]}
   libraries: ["org.apache.cassandra:java-driver-core:4.19.4"]
   vendored: lib/cassandra
   stay: 10 s
-  # Transactions on one row wait for each other, over distance longer than clients leave between them where these share 4 keys.
+  # Transactions on one row run one at a time. With long RTTs and only 4 keys, they would queue.
   keys: many
   operations:
     status: {ask: PROGRAM status}

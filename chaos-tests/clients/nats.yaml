@@ -1,11 +1,12 @@
-# NATS with one key-value bucket, asked by its own client library. Every key is explained in ../SYSTEMS.md.
-title: NATS, messages and key-value buckets on Raft
+# NATS with one key-value bucket, accessed through the Java client. Keys: docs/reference/descriptor.md.
+title: NATS with a key-value bucket on Raft
 version: 2.15.3
 licence: Apache-2.0
 tried: yes
 
-# As it is shipped a server writes to its disk without waiting, and syncs every 2 minutes: what it has acknowledged outlives the end of its process, and
-# not that of the power of most machines. 'sync_interval: always' beside store_dir has it sync each write.
+# By default, a server acknowledges a write before syncing it, and syncs every 2 minutes. Acknowledged writes survive
+# process crashes, but not a power loss on most nodes. To sync each write, add 'sync_interval: always' next to
+# store_dir.
 processes:
   nats:
     images: ["nats:2.15.3", "longhaul/nats:2.15.3"]
@@ -13,7 +14,7 @@ processes:
     ports: {route: nodes, client: clients}
     command: [/nats-server, -c, /nats.conf]
     files:
-      # Servers tell each other where they are reached: that has to be their links, too.
+      # Servers advertise their addresses to each other, so the advertised address must also use the links.
       /nats.conf: |
         server_name: ${node}
         listen: "${listen.client}"
@@ -30,13 +31,14 @@ processes:
 lists:
   others: {of: others, each: '"nats://${at.route}"', between: ", "}
 
-# Followers wait 4 to 9 s. No setting changes that.
+# The election timeout is 4 to 9 s and is not configurable.
 timeouts: {usual: 4 s, spread: 2.25, heartbeat: {usual: 25 %}}
 
 ready: {ask: PROGRAM ready}
 setup: [{ask: PROGRAM create_bucket, at: any}]
 
-# The bucket has a Raft group of its own; another one, _meta_, makes buckets. A follower that was away learns the term without a word in its log.
+# The bucket has its own Raft group, separate from the _meta_ group that creates buckets. A returning follower does not
+# log the new term.
 roles:
   majority: no
   log:
@@ -46,8 +48,8 @@ roles:
       - {text: '^Switching to leader$', role: Leader}
       - {text: '^Switching to follower$', role: Follower}
 
-# An application asks the server that it is connected to, which passes writes on to the leader. A read is answered by any server that has the bucket, and
-# may be older than what the same client has just written.
+# A client uses the server that it is connected to, which forwards writes to the leader. Any replica of the bucket
+# serves reads, so a read can miss the client's own latest write.
 clients:
   program: {command: [java, NatsClient.java]}
   libraries: ["io.nats:jnats:2.21.1", "com.fasterxml.jackson.core:jackson-databind:2.15.2"]

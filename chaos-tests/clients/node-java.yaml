@@ -1,5 +1,5 @@
-# Longhaul's own node, asked by a program: how a product is described whose clients speak neither HTTP nor SQL. Explained in ../CLIENTS.md.
-title: Longhaul's own node, asked by a client in Java
+# An example descriptor that reaches the built-in node through a client program. See docs/guides/add-a-system.md.
+title: The built-in node with a Java client program
 version: "1"
 licence: Apache-2.0
 processes:

@@ -1,6 +1,6 @@
-"""Speaks to Longhaul's own node for the clients of one region.
+"""Example client program for the built-in node. It needs Python 3.9.
 
-For another product change Store, which is all that knows the node; the rest is the protocol of ../CLIENTS.md. Needs Python 3.9.
+For another product, replace Store. The rest implements the protocol in docs/reference/descriptor.md.
 """
 
 import http.client
@@ -16,14 +16,14 @@ Answer = dict[str, Any]
 
 
 class NotSent(Exception):
-    """The node cannot have got the request."""
+    """The request certainly did not reach the node."""
 
 
 class Store:
-    """What became of an operation, as the node says it: here its REST interface, else the vendor's library."""
+    """Executes operations through the node's REST API. Put your product's client library here."""
 
     def __init__(self, region: str, nodes: list[str]) -> None:
-        """Must not wait for the nodes: they may not be there yet."""
+        """Must not wait for the nodes, which may not be running yet."""
         self.nodes = nodes
         self.idle: list[queue.SimpleQueue[http.client.HTTPConnection]] = [queue.SimpleQueue() for _ in nodes]
 
@@ -50,7 +50,7 @@ class Store:
         return self.not_done(response)
 
     def not_done(self, response: http.client.HTTPResponse) -> Answer:
-        """Its documentation says of which answers nothing can have been written; of all others nobody knows."""
+        """The node documents which responses mean that nothing was written. All others are unknown."""
         if response.status in (307, 503):
             leader = int(response.headers.get("Longhaul-Leader", -1))
             return {"is": "not_leader", "leader": leader if leader >= 0 else None}
@@ -70,7 +70,7 @@ class Store:
         return response, text
 
     def connection(self, node: int, seconds: float) -> http.client.HTTPConnection:
-        """One that the node has not closed meanwhile: what is sent on such a one may have been done, or not."""
+        """Returns an open connection. A request sent on a closed one would have an unknown outcome."""
         while True:
             try:
                 connection = self.idle[node].get_nowait()
@@ -89,7 +89,7 @@ class Store:
 
 
 def carry_out(store: Store, request: dict[str, Any]) -> Answer:
-    """Where nobody knows whether the node did it, that has to be said: it may have."""
+    """Reports the outcome as unknown if the node may have applied the request."""
     asked = request["do"]
     operation = {"status": store.status, "put": store.put, "put_if": store.put_if, "get": store.get}.get(asked)
     if operation is None:

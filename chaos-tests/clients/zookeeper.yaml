@@ -1,4 +1,4 @@
-# ZooKeeper as its sample configuration has it, asked by its own client library. Every key is explained in ../SYSTEMS.md.
+# ZooKeeper with its sample configuration, accessed through the Java client. Keys: docs/reference/descriptor.md.
 title: ZooKeeper, a coordination service on Zab
 version: 3.9.5
 licence: Apache-2.0
@@ -13,7 +13,7 @@ processes:
     command: [java, -cp, "/conf:lib/*:/zookeeper/*", org.apache.zookeeper.server.quorum.QuorumPeerMain, /conf/zoo.cfg]
     files:
       /data/myid: "${number}"
-      # What is chosen with -Dtimeouts stands after the usual tick, and counts.
+      # A value from -Dtimeouts follows the default tickTime and overrides it.
       /conf/zoo.cfg: |
         tickTime=2000
         ${timeouts}
@@ -37,7 +37,7 @@ processes:
 lists:
   servers: {of: all, each: "server.${number}=${at.quorum}:${port.election}", between: "\n"}
 
-# Followers leave a leader that is silent for syncLimit ticks, and the leader them. Nothing in it is drawn at random.
+# The leader and its followers drop each other after syncLimit ticks of silence. The timeout is not randomized.
 timeouts:
   usual: 10 s
   shortest: 50 ms
@@ -49,7 +49,7 @@ timeouts:
 
 ready: {ask: PROGRAM status}
 
-# Who has won the vote has LEADING in its log, and serves only when a majority has its state: then its broadcast begins.
+# The election winner logs LEADING, but serves requests only in the broadcast phase, after a quorum has synced.
 roles:
   majority: no
   log:
@@ -59,7 +59,7 @@ roles:
       - {text: '^FOLLOWING$', role: Follower}
       - {text: '^Peer state changed: leading - broadcast$', role: Leader, term: next}
 
-# An application asks the node that it is connected to, which passes writes on. Reads are its own state.
+# A client uses the node that it is connected to, which forwards writes to the leader and serves reads locally.
 clients:
   program: {command: [java, ZooKeeperClient.java]}
   libraries: ["org.apache.zookeeper:zookeeper:3.9.5", "com.fasterxml.jackson.core:jackson-databind:2.15.2"]

@@ -1,3 +1,3 @@
-title: OpenBao with its voters at home, and a copy without a vote in a second region
+title: OpenBao with three voters in one region and a non-voting replica in a second region
 system: openbao-far-copy
 nodes: [1, 1, 1, 2]

@@ -1,2 +1,2 @@
-title: OpenBao in all regions, with its data in one PostgreSQL
+title: OpenBao in all regions, on a single PostgreSQL server
 system: openbao-postgres

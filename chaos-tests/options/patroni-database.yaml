@@ -1,2 +1,2 @@
-title: OpenBao in all regions, with its data in PostgreSQL under Patroni
+title: OpenBao in all regions, on PostgreSQL with Patroni and asynchronous replication
 system: openbao-patroni

@@ -1,3 +1,3 @@
-title: OpenBao at home, and in a second region another cluster that gets a snapshot every 10 s
+title: OpenBao in one region, with a snapshot copied to a second region every 10 s
 system: openbao-snapshots
 nodes: [1, 1, 1, 2]

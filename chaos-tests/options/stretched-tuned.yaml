@@ -1,3 +1,3 @@
-title: One OpenBao cluster over all regions, with the shortest timers that it takes
+title: One OpenBao cluster across all regions, with the shortest supported timeouts
 system: openbao
 timeouts: 1000-2000

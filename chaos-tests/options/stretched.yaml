@@ -1,2 +1,2 @@
-title: One OpenBao cluster over all regions, with its maker's timers
+title: One OpenBao cluster across all regions, with default timeouts
 system: openbao

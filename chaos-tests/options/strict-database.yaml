@@ -1,2 +1,2 @@
-title: OpenBao in all regions, with its data in PostgreSQL under Patroni, each commit in two of them
+title: OpenBao in all regions, on PostgreSQL with Patroni and strict synchronous replication
 system: openbao-patroni-strict

@@ -1,2 +1,2 @@
-title: OpenBao in all regions, with its data in PostgreSQL under Patroni, commits that wait for a standby while there is one
+title: OpenBao in all regions, on PostgreSQL with Patroni and synchronous replication
 system: openbao-patroni-synchronous

@@ -1,3 +1,3 @@
-title: OpenBao in two regions, and in a third one node more so that two are a majority
+title: OpenBao with two nodes in each of two regions, and a tie-breaking node in a third
 system: openbao
 nodes: [1, 1, 2, 2, 3]

@@ -1,5 +1,5 @@
-# patroni/patroni#1915: the primary and its synchronous standby stand in one site, and that is lost.
-title: The leader and its synchronous copy are lost together
+# patroni/patroni#1915: the primary and its synchronous standby are in the same site, and that site is lost.
+title: The primary and its synchronous standby fail together
 world: worlds/two-and-two.yaml
 system: systems/patroni-two-sites.yaml
 workload: {puts: 0.5, rate: 5, timeout: 5s}

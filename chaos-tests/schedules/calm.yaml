@@ -1,3 +1,3 @@
-# Clients at work for 30 s before anything happens: what requests take in calm.
+# Runs the workload for 30 s before the first fault, to measure latency in steady state.
 schedule:
   - {at: 30s, fault: pause, target: follower, for: 1s}

@@ -1,5 +1,5 @@
-# Where do which timeouts hold? longhaul sweep chaos-tests/sweeps/example.yaml
-title: Timeouts against distance, three protections
+# Finds the election timeouts that work in each topology. Run: longhaul sweep chaos-tests/sweeps/example.yaml
+title: Election timeouts by topology, with three protection settings
 
 worlds:
   - single-zone
@@ -8,7 +8,7 @@ worlds:
   - {roundTrip: [20 ms, 100 ms], nodes: 3, like: us-eu-ap}
 
 timeouts: [150-300, 400-600, 800-1200]      # MIN-MAX in ms
-heartbeat: [0.5, 50 ms]                     # a share of MIN, or a time
+heartbeat: [0.5, 50 ms]                     # a fraction of MIN, or a duration
 
 protection: [all, prevote, none]
 

@@ -1,4 +1,4 @@
-# etcd as its maker ships it. Every key is explained in ../SYSTEMS.md.
+# etcd with default settings. Keys: docs/reference/descriptor.md.
 title: etcd, a key-value store on Raft
 version: 3.6.17
 licence: Apache-2.0
@@ -25,12 +25,12 @@ processes:
       - --logger=zap
       - --log-outputs=stderr
 
-# The same text on every node: members are known by a hash of it.
+# This must be identical on every node, because etcd derives member IDs from it.
 lists:
   cluster: {of: all, each: "${node}=http://${at.peer}", between: ","}
 
-# The heartbeat is the tick of all its timing. --election-timeout counts in whole ones, and a follower waits for 1 to 2 times that, less the tick
-# that has begun: 0.9 to 1.9 s as it is shipped.
+# etcd counts --election-timeout in whole heartbeat intervals (ticks). A follower waits 1 to 2 times the timeout, minus
+# the current tick: 0.9 to 1.9 s by default.
 timeouts:
   usual: 1 s
   shortest: 5 ms
@@ -41,7 +41,7 @@ timeouts:
   heartbeat: {usual: 10 %, most: 20 %}
   arguments: ["--heartbeat-interval=${timeout.heartbeat}", "--election-timeout=${timeout.min}"]
 
-# A read through the log: it needs a leader.
+# The health check reads through Raft, so it succeeds only when there is a leader.
 ready: {ask: GET /health}
 
 roles:
@@ -60,7 +60,8 @@ roles:
 clients:
   headers: {Content-Type: application/json}
   operations:
-    # Its leader changes at the election, its term only when the first entry of the term is applied.
+    # The reported leader changes at the election. The reported term changes only when the term's first entry is
+    # applied.
     status:
       ask: POST /v3/maintenance/status
       body: "{}"
@@ -94,14 +95,14 @@ clients:
       answers:
         - {status: 200, has: /kvs/0, is: done, value: /kvs/0/value, coded: base64, version: /kvs/0/mod_revision, term: /header/raft_term}
         - {status: 200, is: absent, term: /header/raft_term}
-    # Its documentation calls this read serializable: the node's own state.
+    # A local read, which etcd calls "serializable".
     stale_get:
       reads: local
       ask: POST /v3/kv/range
       body: '{"key":"${key|base64}","serializable":true}'
       like: get
-  # What stands nowhere is unknown: 503 (timed out) and 504 may still be committed.
+  # Any other response counts as unknown. A write that gets 503 (timed out) or 504 may still commit.
   answers:
-    # The first writes that are answered so are done.
+    # The first writes that get this error are applied anyway.
     - {status: 429, text: space exceeded, is: unknown}
     - {status: [400, 429], is: refused}

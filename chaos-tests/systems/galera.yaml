@@ -1,5 +1,6 @@
-# MariaDB 10.11 with Galera as Debian ships it, and clients that write at any node: nobody leads. Every key is explained in ../SYSTEMS.md.
-title: MariaDB with Galera, written at every node
+# MariaDB 10.11 with Galera and Debian's default settings. There is no leader: clients write to any node. Keys:
+# docs/reference/descriptor.md.
+title: MariaDB with Galera multi-primary replication
 version: "10.11"
 licence: GPL-2.0
 tried: yes
@@ -36,7 +37,7 @@ processes:
         wsrep_node_address = ${at.gcs}
         wsrep_sst_method = rsync
         wsrep_sst_receive_address = ${at.sst}
-        # marked: a read waits until the node has all that was committed before; else it may be answered with an old value
+        # Non-default: a read waits until the node has applied all earlier commits. Otherwise reads can be stale.
         wsrep_sync_wait = 1
       /start.sh: |
         new=
@@ -46,14 +47,14 @@ processes:
           mariadb-install-db --defaults-file=/my.cnf --skip-test-db >/dev/null
           [ ${number} = 0 ] && new='--wsrep-new-cluster --init-file=/init.sql'
         fi
-        # As Debian's service does: it finds where the node was killed, so that it fetches what it has missed, and not all data.
+        # Recover the last position, as Debian's service does, so that the node fetches only the writes it missed.
         at=$(galera_recovery --defaults-file=/my.cnf)
         mariadbd --defaults-file=/my.cnf $new $at &
         wait $!
 lists:
   others: {of: others, each: "${at.gcs}", between: ","}
 secrets: {password: 12}
-# After so long without a word a node is suspected (evs.suspect_timeout).
+# Galera suspects a node that has been silent for this long (evs.suspect_timeout).
 timeouts: {usual: 5 s}
 ready: {ask: SQL select 1}
 setup:
@@ -69,7 +70,7 @@ clients:
   connect: jdbc:mariadb://${address}/kv?user=bench&password=${secret.password}&connectTimeout=2000
   libraries: ["org.mariadb.jdbc:mariadb-java-client:3.5.3"]
   stay: 10 s
-  # A write holds its row for a round trip: over distance 4 rows take fewer writes than clients ask for, and all would time out in the queue.
+  # A write locks its row for one RTT. With long RTTs and only 4 rows, writes would queue and time out.
   keys: many
   operations:
     status:
@@ -80,7 +81,7 @@ clients:
       ask: SQL insert into kv (k, v) values ('${key|sql}', '${value|sql}') on duplicate key update v = values(v), ver = ver + 1
       answers:
         - {status: 200, is: done}
-        # Another node has written the row at the same time: the transaction was rolled back.
+        # Another node wrote the same row concurrently, so this transaction was rolled back.
         - {status: 500, text: '^40001 ', is: refused}
     get:
       reads: linearizable
@@ -90,5 +91,5 @@ clients:
         - {status: 200, has: /0/v, is: done, value: /0/v, version: /0/ver}
         - {status: 200, is: absent}
   answers:
-    # Cut off from most of the others it refuses statements before it begins with them.
+    # A node without a quorum rejects statements before it executes them.
     - {status: 500, text: 'WSREP has not yet prepared node', is: not_leader}

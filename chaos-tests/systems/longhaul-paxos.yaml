@@ -1,12 +1,12 @@
-# Longhaul's own node with --protocol paxos: nobody leads. Every key is explained in ../SYSTEMS.md.
-title: Longhaul's own node, on Paxos without a leader
+# The built-in node with --protocol paxos, which has no leader. Keys: docs/reference/descriptor.md.
+title: The built-in node with leaderless Paxos
 version: 0.1.0-SNAPSHOT
 licence: Apache-2.0
 tried: yes
 
 processes:
   node:
-    # No image: the node of this version, which runs wherever Longhaul's own nodes do. So the command has arguments alone.
+    # This special name selects the built-in node, in a container or as a process. 'command' lists only its arguments.
     images: [longhaul/node]
     ports: {peer: nodes, rest: clients}
     command:
@@ -19,7 +19,7 @@ processes:
 lists:
   peers: {of: all, each: "${number}=${at.peer}", between: ","}
 
-# A node that is lost needs no successor. What waited for it is done by another after so long.
+# There are no elections. After this time, another node takes over the work that was waiting for a failed node.
 timeouts: {usual: 1 s}
 
 ready: {ask: GET /status}
@@ -71,6 +71,6 @@ clients:
         - {status: 200, is: done, value: body}
         - {status: 404, is: absent}
   answers:
-    # It takes no part, or has no room: nothing was done.
+    # The node is not participating or is at capacity, so it did not apply the request.
     - {status: 503, is: not_leader}
     - {status: 4xx, is: refused}

@@ -1,9 +1,9 @@
-# OpenBao on Raft whose last node, far away, has all data but no vote. When the region of the others is lost, somebody makes it a cluster of its
-# own. Every key is explained in ../SYSTEMS.md.
+# OpenBao on Raft storage. The last node is a remote non-voting replica. If the region of the voters is lost, an
+# operator promotes the replica to a single-node cluster. Keys: docs/reference/descriptor.md.
 like: openbao
-title: OpenBao, a secrets manager, on its own Raft storage, with a copy that does not vote
+title: OpenBao on Raft storage, with a non-voting replica
 change:
-  # All are there, and one of them does not vote.
+  # Wait until all nodes have joined, one of them as a non-voter.
   - from: 'sizes: {/data/voters: "${nodes}"}'
     to: |-
       sizes: {/data/servers: "${nodes}"}
@@ -13,9 +13,9 @@ processes:
   openbao:
     command: [/bin/sh, /start.sh]
     environment:
-      # For bao, with which people do the steps below.
+      # For the bao commands in the manual steps below.
       BAO_ADDR: http://127.0.0.1:${port.api}
-      # How they stop the server, and start it again.
+      # Commands that stop and start the server in the manual steps.
       STOP: touch /tmp/held; kill $(cat /tmp/server); while kill -0 $(cat /tmp/server) 2>/dev/null; do sleep 0.1; done
       START: rm /tmp/held
     files:
@@ -29,15 +29,16 @@ processes:
         while [ -e /tmp/held ]; do sleep 0.1; done
         exec /bin/sh /start.sh
       /alone.sh: |
-        # Makes this node a cluster of its own, as the manual says for a quorum that is lost for good. STOP and START are commands, such as
-        # systemctl stop openbao.
+        # Turns this node into a single-node cluster, as OpenBao's manual describes for a permanent loss of quorum. STOP
+        # and START are commands, such as systemctl stop openbao.
         set -e
         eval "$STOP"
         echo '[{"id": "${node}", "address": "${at.cluster}", "non_voter": false}]' >${data}/raft/peers.json
         eval "$START"
         until bao status -format=json | grep '"is_self": true'; do sleep 0.1; done
       /home.sh: |
-        # Gives the lead back as soon as all others vote again. OpenBao remembers that this node is to have no vote.
+        # Transfers leadership back once all other nodes are voters again. OpenBao remembers that this node is a
+        # non-voter.
         set -e
         export BAO_TOKEN=$1
         voters() { bao operator raft list-peers | grep -c 'true *$'; }
@@ -46,28 +47,28 @@ processes:
         until [ "$(voters)" = $((${nodes} - 1)) ] && bao status -format=json | grep '"leader_address": "http'; do sleep 0.2; done
 
 roles:
-  # The far node leads alone while the others, who are more, are lost.
+  # The promoted replica is leader without a quorum of the original nodes.
   majority: no
 
-# What people do, since the system does not. The others elect a new leader by themselves when they lose theirs.
+# Manual recovery steps. If only the leader fails, the voters elect a new leader automatically.
 steps:
-  - step: make the far copy a cluster of its own
+  - step: promote the replica to a single-node cluster
     for: recovery
     after: [region_loss, region_cut_off]
     at: left
     run: [/bin/sh, /alone.sh]
-  # Before they elect a leader: it would take the far one back, and what that has written would be gone.
+  # Otherwise the original nodes could elect a leader, which would reclaim the replica and discard its writes.
   - step: stop the old nodes and delete their data
     for: return
     after: [region_loss, region_cut_off]
     at: lost
     run: [/bin/sh, -c, 'eval "$STOP" && rm -rf ${data}/raft ${data}/vault.db']
-  - step: have them join the far one
+  - step: join the old nodes to the replica's cluster
     for: return
     after: [region_loss, region_cut_off]
     at: lost
     run: [/bin/sh, -c, 'eval "$START"']
-  - step: give the lead back to them
+  - step: transfer leadership back to the original region
     for: return
     after: [region_loss, region_cut_off]
     at: left

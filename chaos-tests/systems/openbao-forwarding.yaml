@@ -1,11 +1,11 @@
-# OpenBao as applications use it: each asks the node of its region, which passes requests on to the active one.
-# Every key is explained in ../SYSTEMS.md.
+# OpenBao as applications typically use it: each client connects to the node in its own region, which forwards requests
+# to the active node. Keys: docs/reference/descriptor.md.
 like: openbao
-title: OpenBao, a secrets manager, on its own Raft storage, whose standbys pass requests on
+title: OpenBao on Raft storage, with request forwarding
 change:
-  # As long as an operation of the clients lasts: requests that outlive theirs pile up behind the lock that OpenBao has for each key.
-  - {from: '# They ask the active node themselves.', to: 'stay: 2 s'}
+  # Match the client timeout. Longer-lived requests would pile up behind OpenBao's per-key lock.
+  - {from: '# Clients send requests directly to the active node.', to: 'stay: 2 s'}
   - {from: ', X-Vault-No-Request-Forwarding: "true"', to: ""}
-  # Whoever passes a write on and hears nothing answers as if it had not tried: 307, or 503 if it was sealed meanwhile. A 307 to a write is taken for
-  # unknown in any case where clients stay.
+  # A standby that forwards a write and gets no reply returns 307, or 503 if it was sealed meanwhile. The write may
+  # still have been applied. With 'stay', a 307 for a write always counts as unknown.
   - {from: "{status: 503, text: sealed, is: not_leader}", to: "{status: 503, text: sealed, is: unknown}"}

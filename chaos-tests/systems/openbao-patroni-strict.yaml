@@ -1,6 +1,6 @@
-# As openbao-patroni-synchronous, but the primary takes no writes while there is no standby to wait for.
+# Like openbao-patroni-synchronous, but the primary accepts no writes unless a synchronous standby is available.
 like: openbao-patroni
-title: OpenBao, a secrets manager, with its data in PostgreSQL under Patroni and a synchronous standby or no writes
+title: OpenBao on PostgreSQL with Patroni and strict synchronous replication
 change:
   - from: "synchronous_mode: false"
     to: "synchronous_mode: true\n            synchronous_mode_strict: true"

@@ -1,5 +1,5 @@
-# As openbao-patroni, with commits that wait for a standby.
+# Like openbao-patroni, but commits wait for a synchronous standby.
 like: openbao-patroni
-title: OpenBao, a secrets manager, with its data in PostgreSQL under Patroni and a synchronous standby
+title: OpenBao on PostgreSQL with Patroni and synchronous replication
 change:
   - {from: "synchronous_mode: false", to: "synchronous_mode: true"}

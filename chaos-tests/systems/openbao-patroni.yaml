@@ -1,6 +1,6 @@
-# OpenBao with its data in a PostgreSQL that Patroni keeps available, reached through an HAProxy beside each OpenBao, as Patroni's manual has it.
-# Every key is explained in ../SYSTEMS.md.
-title: OpenBao, a secrets manager, with its data in PostgreSQL under Patroni
+# OpenBao on PostgreSQL with Patroni. Each OpenBao node connects through its own HAProxy, as in Patroni's manual. Keys:
+# docs/reference/descriptor.md.
+title: OpenBao on PostgreSQL with Patroni and asynchronous replication
 version: 2.7.2
 licence: MPL-2.0
 tried: yes
@@ -12,15 +12,15 @@ processes:
     ports:
       cluster: nodes
       api: [nodes, clients]
-    # Started again where it ends, as by the service file of its packages: an HAProxy that has just begun sends it to any database, and closes the
-    # connection when it has looked.
+    # Restart OpenBao if it exits, as its packaged service does. A newly started HAProxy routes to any database, and
+    # closes the connection after the first health check.
     command: [/bin/sh, -c, until bao server -config=/openbao.hcl; do sleep 5; done]
     files:
       /openbao.hcl: |
         storage "postgresql" {
           connection_url = "postgres://openbao:${secret.database|url}@${database}/postgres?sslmode=disable"
           ha_enabled = "true"
-          # it waits for a database that is not there yet; else it ends
+          # Wait for the database to start instead of exiting.
           max_connect_retries = "0"
         }
         listener "tcp" {
@@ -34,7 +34,7 @@ processes:
         }
         api_addr = "http://${at.api}"
         cluster_addr = "https://${at.cluster}"
-        # marked: standbys would answer reads from the database by themselves
+        # Non-default: otherwise standbys serve reads directly from the database.
         disable_standby_reads = true
         log_level = "info"
         log_format = "json"
@@ -81,7 +81,7 @@ processes:
             postgresql:
               use_pg_rewind: true
               parameters: {max_connections: 500, wal_keep_size: 1GB, log_timezone: UTC, log_line_prefix: "%m [%p] "}
-              # pg_rewind needs the two lines for replication from the node itself
+              # pg_rewind needs both entries to allow replication from the node itself.
               pg_hba:
                 - local all,replication all trust
                 - host all,replication all all scram-sha-256
@@ -119,7 +119,7 @@ processes:
           bind ${listen.sql}
           option httpchk GET /primary
           http-check expect status 200
-          # connections to a primary that is lost are closed: OpenBao would wait for an answer on them until its system's TCP gives up
+          # Close connections to a failed primary. Otherwise OpenBao waits on them until TCP times out.
           default-server inter 3s fall 3 rise 2 on-marked-down shutdown-sessions
           ${databases}
 
@@ -129,13 +129,13 @@ lists:
   stores: {of: etcd, each: '"${at.client}"', between: ", "}
   cluster: {of: etcd, each: "${node}=http://${at.peer}", between: ","}
 
-# Bytes of chance, anew for each cluster.
+# The length of each secret in random bytes. Every cluster gets new secrets.
 secrets: {seal: 32, database: 24}
 
-# No settings: the active node's lock in the database lives for 15 s, and is renewed every 5.
+# Not configurable. The active node's database lock expires after 15 s and is renewed every 5 s.
 timeouts: {usual: 10 s, spread: 1.5, heartbeat: {usual: 50 %}}
 
-# 501 is one that is not initialised, 429 a standby.
+# 501 means that the node is not initialized, and 429 that it is a standby.
 ready: {ask: GET /v1/sys/health, status: [200, 429, 501]}
 
 setup:
@@ -145,7 +145,7 @@ setup:
   - ask: POST /v1/sys/mounts/kv
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"type":"kv","options":{"version":"2"}}'
-  # The others look every 5 s whether there is something to unseal.
+  # Wait for the standbys, which try to unseal every 5 s.
   - at: each
     ask: POST /v1/kv/data/set-up
     headers: {X-Vault-Token: "${secret.token}"}
@@ -156,7 +156,7 @@ roles:
     time: /@timestamp
     message: /@message
     lines:
-      # It counts no terms: each time that a node gets the lock is one.
+      # OpenBao has no terms with this storage backend, so each lock acquisition counts as a new term.
       - {text: '^acquired lock, enabling active operation$', role: Leader, term: next, committed: yes}
       - {text: '^post-unseal setup complete$', after: '^acquired lock, enabling active operation$', active: yes}
       - {text: '^leadership lost, stopping active operation$', role: Follower, active: no}
@@ -164,7 +164,7 @@ roles:
     - {ask: GET /v1/sys/leader, every: 25 ms, leader: /leader_address}
 
 clients:
-  # They ask the active node themselves.
+  # Clients send requests directly to the active node.
   headers: {X-Vault-Token: "${secret.token}", X-Vault-No-Request-Forwarding: "true"}
   operations:
     status:
@@ -183,7 +183,7 @@ clients:
       answers:
         - {status: 200, is: done, version: /data/version}
         - {status: 400, text: check-and-set parameter did not match, is: conflict}
-    # Of the active node alone, whose lock in the database ends before another can have it.
+    # Only the active node serves reads. The active node's database lock expires before another node can acquire it.
     get:
       reads: linearizable
       shipped: local
@@ -191,14 +191,15 @@ clients:
       answers:
         - {status: 200, is: done, value: /data/data/v, version: /data/metadata/version}
         - {status: 404, is: absent}
-  # What stands nowhere is unknown: a 500 that speaks of lost leadership may still be committed.
+  # Any other response counts as unknown. A write that gets a 500 "leadership lost" error may still commit.
   answers:
     - {status: 307, is: not_leader}
     - {status: 500, text: local node not active but active cluster node not found, is: not_leader}
     - {status: 503, text: sealed, is: not_leader}
     - {status: 4xx, is: refused}
 
-# What an application uses at the node of its region, until it is revoked at the active one. A node that cannot tell by itself asks the active one.
+# An application uses a token at the node in its own region until the token is revoked at the active node. A node that
+# cannot validate the token forwards the request to the active node.
 tokens:
   grant:
     ask: POST /v1/auth/token/create

@@ -1,6 +1,6 @@
-# OpenBao with its data in one PostgreSQL, as its maker ships it but for one line of its file that is marked. Every key is explained in
-# ../SYSTEMS.md.
-title: OpenBao, a secrets manager, with its data in one PostgreSQL
+# OpenBao on a single PostgreSQL server, with default settings except the one marked "Non-default". Keys:
+# docs/reference/descriptor.md.
+title: OpenBao on a single PostgreSQL server
 version: 2.7.2
 licence: MPL-2.0
 tried: yes
@@ -18,7 +18,7 @@ processes:
         storage "postgresql" {
           connection_url = "postgres://openbao:${secret.database|url}@${database}/postgres?sslmode=disable"
           ha_enabled = "true"
-          # it waits for a database that is not there yet; else it ends
+          # Wait for the database to start instead of exiting.
           max_connect_retries = "0"
         }
         listener "tcp" {
@@ -32,7 +32,7 @@ processes:
         }
         api_addr = "http://${at.api}"
         cluster_addr = "https://${at.cluster}"
-        # marked: standbys would answer reads from the database by themselves
+        # Non-default: otherwise standbys serve reads directly from the database.
         disable_standby_reads = true
         log_level = "info"
         log_format = "json"
@@ -53,20 +53,20 @@ processes:
           $as_postgres initdb -D ${data} -U openbao --pwfile=/password -A scram-sha-256 -E UTF8 --locale=C -N >/dev/null
           echo 'host all all all scram-sha-256' >>${data}/pg_hba.conf
         fi
-        # each OpenBao keeps up to 128 connections
+        # Every OpenBao node opens up to 128 connections.
         exec $as_postgres postgres -D ${data} -h 0.0.0.0 -p ${port.sql} -k /tmp -c max_connections=500
     ready: database system is ready to accept connections
 
 lists:
   database: {of: postgres, each: "${at.sql}", between: ","}
 
-# Bytes of chance, anew for each cluster.
+# The length of each secret in random bytes. Every cluster gets new secrets.
 secrets: {seal: 32, database: 24}
 
-# No settings: the active node's lock in the database lives for 15 s, and is renewed every 5.
+# Not configurable. The active node's database lock expires after 15 s and is renewed every 5 s.
 timeouts: {usual: 10 s, spread: 1.5, heartbeat: {usual: 50 %}}
 
-# 501 is one that is not initialised, 429 a standby.
+# 501 means that the node is not initialized, and 429 that it is a standby.
 ready: {ask: GET /v1/sys/health, status: [200, 429, 501]}
 
 setup:
@@ -76,7 +76,7 @@ setup:
   - ask: POST /v1/sys/mounts/kv
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"type":"kv","options":{"version":"2"}}'
-  # The others look every 5 s whether there is something to unseal.
+  # Wait for the standbys, which try to unseal every 5 s.
   - at: each
     ask: POST /v1/kv/data/set-up
     headers: {X-Vault-Token: "${secret.token}"}
@@ -87,7 +87,7 @@ roles:
     time: /@timestamp
     message: /@message
     lines:
-      # It counts no terms: each time that a node gets the lock is one.
+      # OpenBao has no terms with this storage backend, so each lock acquisition counts as a new term.
       - {text: '^acquired lock, enabling active operation$', role: Leader, term: next, committed: yes}
       - {text: '^post-unseal setup complete$', after: '^acquired lock, enabling active operation$', active: yes}
       - {text: '^leadership lost, stopping active operation$', role: Follower, active: no}
@@ -95,7 +95,7 @@ roles:
     - {ask: GET /v1/sys/leader, every: 25 ms, leader: /leader_address}
 
 clients:
-  # They ask the active node themselves.
+  # Clients send requests directly to the active node.
   headers: {X-Vault-Token: "${secret.token}", X-Vault-No-Request-Forwarding: "true"}
   operations:
     status:
@@ -114,7 +114,7 @@ clients:
       answers:
         - {status: 200, is: done, version: /data/version}
         - {status: 400, text: check-and-set parameter did not match, is: conflict}
-    # Of the active node alone, whose lock in the database ends before another can have it.
+    # Only the active node serves reads. The active node's database lock expires before another node can acquire it.
     get:
       reads: linearizable
       shipped: local
@@ -122,14 +122,15 @@ clients:
       answers:
         - {status: 200, is: done, value: /data/data/v, version: /data/metadata/version}
         - {status: 404, is: absent}
-  # What stands nowhere is unknown: a 500 that speaks of lost leadership may still be committed.
+  # Any other response counts as unknown. A write that gets a 500 "leadership lost" error may still commit.
   answers:
     - {status: 307, is: not_leader}
     - {status: 500, text: local node not active but active cluster node not found, is: not_leader}
     - {status: 503, text: sealed, is: not_leader}
     - {status: 4xx, is: refused}
 
-# What an application uses at the node of its region, until it is revoked at the active one. A node that cannot tell by itself asks the active one.
+# An application uses a token at the node in its own region until the token is revoked at the active node. A node that
+# cannot validate the token forwards the request to the active node.
 tokens:
   grant:
     ask: POST /v1/auth/token/create

@@ -1,6 +1,6 @@
-# OpenBao with its data in PostgreSQL, and beside it in the second region a replica with an OpenBao of its own, which serves there as soon as
-# somebody promotes it. Every key is explained in ../SYSTEMS.md.
-title: OpenBao, a secrets manager, with its data in PostgreSQL and a replica in a second region
+# OpenBao on PostgreSQL. The second region has a database replica and its own OpenBao node, which becomes active once an
+# operator promotes the replica. Keys: docs/reference/descriptor.md.
+title: OpenBao on PostgreSQL, with a replica in a second region
 version: 2.7.2
 licence: MPL-2.0
 tried: yes
@@ -18,7 +18,7 @@ processes:
         storage "postgresql" {
           connection_url = "postgres://openbao:${secret.database|url}@${database}/postgres?sslmode=disable"
           ha_enabled = "true"
-          # it waits for a database that is not there yet; else it ends
+          # Wait for the database to start instead of exiting.
           max_connect_retries = "0"
         }
         listener "tcp" {
@@ -35,7 +35,7 @@ processes:
         log_level = "info"
         log_format = "json"
 
-  # The first is the primary, in the first region; the second is its replica, in the second one.
+  # The primary runs in the first region, and the replica in the second.
   postgres:
     images: ["postgres:15", "longhaul/postgres:15"]
     build: postgres
@@ -43,18 +43,18 @@ processes:
     ports: {sql: [nodes, postgres]}
     command: [/bin/sh, /start.sh]
     environment:
-      # For psql, with which people do the steps below.
+      # For the psql commands in the manual steps below.
       PGHOST: /tmp
       PGPORT: "${port.sql}"
       PGUSER: openbao
       PGDATABASE: postgres
       PGPASSWORD: ${secret.database}
-      # Whichever of both takes writes.
+      # Connects to whichever server accepts writes.
       PRIMARY: postgres://openbao@${servers}/postgres?target_session_attrs=read-write&connect_timeout=2&application_name=${node}
     files:
       /password: ${secret.database}
       /tables.sql: |
-        -- The replica cannot create what OpenBao looks for at its start.
+        -- Create the tables here, because OpenBao cannot create them on a read-only replica.
         create table if not exists openbao_kv_store (parent_path text collate "C" not null, path text collate "C", key text collate "C",
           value bytea, primary key (path, key));
         create index if not exists openbao_kv_store_idx on openbao_kv_store (parent_path);
@@ -68,13 +68,13 @@ processes:
         if [ ! -s ${data}/PG_VERSION ] && [ ${number} = ${nodes} ]; then
           $as_postgres initdb -D ${data} -U openbao --pwfile=/password -A scram-sha-256 -E UTF8 --locale=C -N -k >/dev/null
           echo 'host all,replication all all scram-sha-256' >>${data}/pg_hba.conf
-          # each OpenBao keeps up to 128 connections; pg_rewind needs the log as it was kept by the file
+          # Each OpenBao node opens up to 128 connections. pg_rewind needs wal_keep_size to be set in this file.
           printf 'max_connections = 500\nwal_keep_size = 1GB\n' >>${data}/postgresql.conf
         elif [ ! -s ${data}/PG_VERSION ]; then
           until $as_postgres pg_basebackup -D ${data} -d "$PRIMARY" -c fast; do sleep 0.2; done
           $as_postgres touch ${data}/standby.signal
         fi
-        # It comes back as what it was: also a primary past which another has been promoted.
+        # A server restarts in its previous role. An old primary stays a primary, even if a standby was promoted.
         $as_postgres postgres -D ${data} -h 0.0.0.0 -p ${port.sql} -k /tmp -c primary_conninfo="$PRIMARY" &
         server=$!
         until psql -v ON_ERROR_STOP=1 -qf /tables.sql || psql -qc 'select from openbao_ha_locks'; do sleep 0.2; done >/dev/null 2>&1
@@ -84,13 +84,13 @@ processes:
         while [ -e /tmp/held ]; do sleep 0.1; done
         exec /bin/sh /start.sh
       /follow.sh: |
-        # Makes this server a standby of the present primary. What it alone has written is gone afterwards.
+        # Turns this server into a standby of the current primary, and discards its unreplicated writes.
         set -e
         as_postgres='setpriv --reuid=postgres --regid=postgres --clear-groups'
         until pg_isready -q; do sleep 0.1; done
         touch /tmp/held
         $as_postgres pg_ctl -D ${data} -m immediate -w stop
-        # pg_rewind takes the primary's timeline from its last checkpoint
+        # pg_rewind reads the primary's timeline from the last checkpoint.
         psql "$PRIMARY" -qc checkpoint
         $as_postgres pg_rewind -D ${data} --source-server="$PRIMARY"
         $as_postgres touch ${data}/standby.signal
@@ -99,17 +99,17 @@ processes:
     ready: ^its tables are there$
 
 lists:
-  # Of a node: the one in its own region; where there is none, the first that answers.
+  # A node uses the database in its own region. If the region has none, the node uses the first that responds.
   database: {of: postgres, near: yes, each: "${at.sql}", between: ","}
   servers: {of: postgres, each: "${at.sql}", between: ","}
 
-# Bytes of chance, anew for each cluster.
+# The length of each secret in random bytes. Every cluster gets new secrets.
 secrets: {seal: 32, database: 24}
 
-# No settings: the active node's lock in the database lives for 15 s, and is renewed every 5.
+# Not configurable. The active node's database lock expires after 15 s and is renewed every 5 s.
 timeouts: {usual: 10 s, spread: 1.5, heartbeat: {usual: 50 %}}
 
-# 501 is one that is not initialised, 429 a standby.
+# 501 means that the node is not initialized, and 429 that it is a standby.
 ready: {ask: GET /v1/sys/health, status: [200, 429, 501]}
 
 setup:
@@ -119,20 +119,20 @@ setup:
   - ask: POST /v1/sys/mounts/kv
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"type":"kv","options":{"version":"2"}}'
-  # The others look every 5 s whether there is something to unseal.
+  # Wait for the standbys, which try to unseal every 5 s.
   - at: each
     ask: POST /v1/kv/data/set-up
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"data":{"v":"${node}"}}'
 
 roles:
-  # The database decides who is active: the node beside the promoted replica is, though most nodes are in the region that is lost.
+  # The database lock decides which node is active, so the node in the second region needs no quorum.
   majority: no
   log:
     time: /@timestamp
     message: /@message
     lines:
-      # It counts no terms: each time that a node gets the lock is one.
+      # OpenBao has no terms with this storage backend, so each lock acquisition counts as a new term.
       - {text: '^acquired lock, enabling active operation$', role: Leader, term: next, committed: yes}
       - {text: '^post-unseal setup complete$', after: '^acquired lock, enabling active operation$', active: yes}
       - {text: '^leadership lost, stopping active operation$', role: Follower, active: no}
@@ -140,7 +140,7 @@ roles:
     - {ask: GET /v1/sys/leader, every: 25 ms, leader: /leader_address}
 
 clients:
-  # They ask the active node themselves.
+  # Clients send requests directly to the active node.
   headers: {X-Vault-Token: "${secret.token}", X-Vault-No-Request-Forwarding: "true"}
   operations:
     status:
@@ -159,7 +159,7 @@ clients:
       answers:
         - {status: 200, is: done, version: /data/version}
         - {status: 400, text: check-and-set parameter did not match, is: conflict}
-    # Of the active node alone, whose lock in the database ends before another can have it.
+    # Only the active node serves reads. The active node's database lock expires before another node can acquire it.
     get:
       reads: linearizable
       shipped: local
@@ -167,14 +167,15 @@ clients:
       answers:
         - {status: 200, is: done, value: /data/data/v, version: /data/metadata/version}
         - {status: 404, is: absent}
-  # What stands nowhere is unknown: a 500 that speaks of lost leadership may still be committed.
+  # Any other response counts as unknown. A write that gets a 500 "leadership lost" error may still commit.
   answers:
     - {status: 307, is: not_leader}
     - {status: 500, text: local node not active but active cluster node not found, is: not_leader}
     - {status: 503, text: sealed, is: not_leader}
     - {status: 4xx, is: refused}
 
-# What an application uses at the node of its region, until it is revoked at the active one. A node that cannot tell by itself asks the active one.
+# An application uses a token at the node in its own region until the token is revoked at the active node. A node that
+# cannot validate the token forwards the request to the active node.
 tokens:
   grant:
     ask: POST /v1/auth/token/create
@@ -192,7 +193,7 @@ tokens:
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"token":"${secret.lent}"}'
 
-# What people do, since the system does not. The end of a node alone needs nothing of it.
+# Manual recovery steps. None is needed if only one node fails.
 steps:
   - step: promote the replica
     for: recovery

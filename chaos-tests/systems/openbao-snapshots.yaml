@@ -1,14 +1,14 @@
-# OpenBao on Raft, and beside it a second cluster: the last node, far away, which is given a snapshot every few seconds and serves nobody until
-# somebody restores it there. Every key is explained in ../SYSTEMS.md.
+# OpenBao on Raft storage. The last node is a remote standby cluster. It fetches a snapshot every few seconds, and
+# serves no requests until an operator restores the snapshot. Keys: docs/reference/descriptor.md.
 like: openbao
-title: OpenBao, a secrets manager, on its own Raft storage, with snapshots for a second cluster
+title: OpenBao on Raft storage, with snapshots copied to a standby cluster
 change:
-  # All but the last join; three of them vote as soon as one can be lost.
+  # All nodes but the last join the cluster. A failure tolerance of 1 means that three of them are voters.
   - from: |
       where: {/data/healthy: "true"}
           sizes: {/data/voters: "${nodes}"}
     to: 'where: {/data/healthy: "true", /data/failure_tolerance: "1"}'
-  # Who fetches snapshots may do nothing else.
+  # Create a user who can only fetch snapshots.
   - from: "- ask: POST /v1/sys/mounts/kv"
     to: |-
       - ask: POST /v1/sys/auth/userpass
@@ -22,10 +22,10 @@ change:
           body: '{"password":"${secret.courier}","token_policies":"courier","token_type":"batch"}'
         - ask: POST /v1/sys/mounts/kv
   - {from: "at: each", to: "at: first"}
-  # Each cluster counts its own terms.
+  # The two clusters number their terms independently.
   - {from: "role: Candidate, term: /term", to: "role: Candidate, term: next"}
   - {from: "role: Leader, term: /term", to: "role: Leader"}
-  # The second one ends when its state has been taken home.
+  # The standby cluster shuts down once its data has been copied back.
   - from: "- {text: '^leadership lost, stopping active operation$', active: no}"
     to: |-
       - {text: '^leadership lost, stopping active operation$', active: no}
@@ -35,12 +35,12 @@ processes:
   openbao:
     command: [/bin/sh, /start.sh]
     environment:
-      # Seconds from one snapshot to the next.
+      # Seconds between snapshots.
       EVERY: "10"
-      # For bao, with which people do the steps below.
+      # For the bao commands in the manual steps below.
       BAO_ADDR: http://127.0.0.1:${port.api}
       BAO_CLIENT_TIMEOUT: 20s
-      # How they stop the server, and start it again.
+      # Commands that stop and start the server in the manual steps.
       STOP: touch /tmp/held; kill $(cat /tmp/server); while kill -0 $(cat /tmp/server) 2>/dev/null; do sleep 0.1; done
       START: rm /tmp/held
     files:
@@ -59,7 +59,7 @@ processes:
           while [ -e /tmp/held ]; do sleep 0.1; done
         done
       /fetch.sh: |
-        # The active node alone has a whole snapshot.
+        # Only the active node can provide a complete snapshot.
         for home in ${homes}; do
           export BAO_ADDR=$home BAO_CLIENT_TIMEOUT=5s
           BAO_TOKEN=$(printf %s '${secret.courier}' | bao write -field=token auth/userpass/login/courier password=-) || continue
@@ -67,18 +67,18 @@ processes:
           bao operator raft snapshot save ${data}/new.snap && mv ${data}/new.snap ${data}/last.snap && break
         done
       /restore.sh: |
-        # Makes a cluster of this node, with the state of the last snapshot: its tokens are valid again, and no others.
+        # Initializes this node as a cluster and restores the last snapshot. Only the snapshot's tokens are then valid.
         set -e
         root=$(bao operator init -recovery-shares=1 -recovery-threshold=1 | sed -n 's/^Initial Root Token: //p')
         until bao status -format=json | grep -q '"is_self": true'; do sleep 0.1; done
         BAO_TOKEN=$root bao operator raft snapshot restore -force ${data}/last.snap
         until BAO_TOKEN=$1 bao token lookup >/dev/null 2>&1; do sleep 0.1; done
       /home.sh: |
-        # Takes the state of this node to the others. It serves nobody meanwhile, so that nothing is written that they would not have. STOP and
-        # START are commands, such as systemctl stop openbao.
+        # Copies this node's data to the original cluster. The node stops first, so that it accepts no writes that the
+        # copy would miss. STOP and START are commands, such as systemctl stop openbao.
         set -e
         export BAO_TOKEN=$1
-        # A standby would say that it has restored it.
+        # Find the active node. A standby would falsely report a successful restore.
         active() {
           for home in ${homes}; do
             ! BAO_ADDR=$home bao status -format=json | grep -q '"is_self": true' || return 0
@@ -92,7 +92,7 @@ processes:
         until BAO_ADDR=$home bao token lookup >/dev/null 2>&1; do sleep 0.1; done
         rm -rf ${data}/raft ${data}/vault.db
         eval "$START"
-        # Until they elect anew they take this node for their leader, as what was restored says.
+        # Force an election. The restored data names this node as the leader.
         BAO_ADDR=$home bao operator step-down
         until active; do sleep 0.2; done
 
@@ -102,17 +102,17 @@ lists:
 secrets: {courier: 24}
 
 roles:
-  # The second cluster has one node.
+  # The standby cluster has only one node.
   majority: no
 
-# What people do, since the system does not. The others elect a new leader by themselves when they lose theirs.
+# Manual recovery steps. If only the leader fails, the voters elect a new leader automatically.
 steps:
-  - step: restore the last snapshot in the second cluster
+  - step: restore the last snapshot in the standby cluster
     for: recovery
     after: [region_loss, region_cut_off]
     at: left
     run: [/bin/sh, /restore.sh, "${secret.token}"]
-  - step: take its state home
+  - step: copy the standby cluster's data back to the original cluster
     for: return
     after: [region_loss, region_cut_off]
     at: left

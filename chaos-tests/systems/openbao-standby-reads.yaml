@@ -1,8 +1,8 @@
-# OpenBao as its maker ships it in this, too: standbys answer reads from their own state, also when they are cut off.
-# Every key is explained in ../SYSTEMS.md.
+# OpenBao with its default read behavior: standbys serve local reads, even during a partition. Keys:
+# docs/reference/descriptor.md.
 like: openbao
-title: OpenBao, a secrets manager, on its own Raft storage, whose standbys answer reads
+title: OpenBao on Raft storage, with standby reads enabled
 change:
   - {from: disable_standby_reads = true, to: ""}
-  - {from: "marked: standbys would answer reads from their own state, also when they are cut off", to: ""}
+  - {from: "Non-default: otherwise standbys serve local reads, even during a partition.", to: ""}
   - {from: "reads: linearizable", to: "reads: local"}

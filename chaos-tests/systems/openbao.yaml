@@ -1,6 +1,6 @@
-# OpenBao on its integrated Raft storage, as its maker ships it but for two lines of its file that are marked.
-# Every key is explained in ../SYSTEMS.md.
-title: OpenBao, a secrets manager, on its own Raft storage, whose standbys answer no reads
+# OpenBao on integrated Raft storage, with default settings except those marked "Non-default". Keys:
+# docs/reference/descriptor.md.
+title: OpenBao on Raft storage, with standby reads disabled
 version: 2.7.2
 licence: MPL-2.0
 tried: yes
@@ -11,7 +11,7 @@ processes:
     build: openbao
     ports:
       cluster: nodes
-      # nodes dial it to join
+      # Nodes also connect to this port to join the cluster.
       api: [nodes, clients]
     command: [bao, server, -config=/openbao.hcl]
     files:
@@ -19,7 +19,7 @@ processes:
         storage "raft" {
           path = "${data}"
           node_id = "${node}"
-          # marked: a new member votes after 1 s instead of 10 to 20
+          # Non-default: a new member becomes a voter after 1 s instead of 10 to 20 s.
           autopilot_reconcile_interval = "1s"
           autopilot_update_interval = "500ms"
           ${timeouts}
@@ -36,7 +36,7 @@ processes:
         }
         api_addr = "http://${at.api}"
         cluster_addr = "https://${at.cluster}"
-        # marked: standbys would answer reads from their own state, also when they are cut off
+        # Non-default: otherwise standbys serve local reads, even during a partition.
         disable_standby_reads = true
         log_level = "trace"
         log_format = "json"
@@ -44,11 +44,12 @@ processes:
 lists:
   others: {of: others, each: 'retry_join { leader_api_addr = "http://${at.api}" }', between: "\n  "}
 
-# Bytes of chance, anew for each cluster.
+# The length of each secret in random bytes. Every cluster gets new secrets.
 secrets: {seal: 32}
 
-# One whole number from 1 to 10 multiplies all its timers. A follower's takes 1 to 2 s times that, runs on through all heartbeats, and looks at the
-# last one when it ends: so it waits for 1 to 3 s times that.
+# performance_multiplier (1 to 10) scales all Raft timers. A follower's timer runs for 1 to 2 s times the multiplier.
+# Heartbeats do not reset the timer: when it fires, the follower checks the age of the last heartbeat. A follower
+# therefore waits 1 to 3 s times the multiplier.
 timeouts:
   usual: 5 s
   shortest: 1 s
@@ -62,7 +63,7 @@ timeouts:
   heartbeat: {usual: 10 %, least: 10 %}
   text: performance_multiplier = ${timeout.steps}
 
-# 501 is one that is not initialised, 429 a standby.
+# 501 means that the node is not initialized, and 429 that it is a standby.
 ready: {ask: GET /v1/sys/health, status: [200, 429, 501]}
 
 setup:
@@ -79,7 +80,7 @@ setup:
   - ask: POST /v1/sys/mounts/kv
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"type":"kv","options":{"version":"2"}}'
-  # The engine is usable at each node a moment later.
+  # Wait until the secrets engine is usable on every node.
   - at: each
     ask: POST /v1/kv/data/set-up
     headers: {X-Vault-Token: "${secret.token}"}
@@ -95,17 +96,17 @@ roles:
       - {text: '^voting for self$', role: Candidate, term: /term}
       - {text: '^election won$', role: Leader, term: /term}
       - {text: '^acquired lock, enabling active operation$', committed: yes}
-      # The same line also ends the start of a standby.
+      # A standby logs the same message when it finishes starting.
       - {text: '^post-unseal setup complete$', after: '^acquired lock, enabling active operation$', active: yes}
       - {text: '^leadership lost, stopping active operation$', active: no}
-      # Until then a started node waits three times as long for a leader.
+      # Before this message, a newly started node waits three times as long for a leader.
       - {text: '^reloaded raft config to set lower timeouts$', steady: yes}
-  # Whom a standby follows stands in no log.
+  # The logs do not say which leader a standby follows.
   polls:
     - {ask: GET /v1/sys/leader, every: 25 ms, leader: /leader_address}
 
 clients:
-  # They ask the active node themselves.
+  # Clients send requests directly to the active node.
   headers: {X-Vault-Token: "${secret.token}", X-Vault-No-Request-Forwarding: "true"}
   operations:
     status:
@@ -124,7 +125,7 @@ clients:
       answers:
         - {status: 200, is: done, version: /data/version}
         - {status: 400, text: check-and-set parameter did not match, is: conflict}
-    # Of the active node alone: it has ended its lease before another can lead.
+    # Only the active node serves reads. The active node's lease expires before another node can become leader.
     get:
       reads: linearizable
       shipped: local
@@ -132,14 +133,15 @@ clients:
       answers:
         - {status: 200, is: done, value: /data/data/v, version: /data/metadata/version}
         - {status: 404, is: absent}
-  # What stands nowhere is unknown: a 500 that speaks of lost leadership may still be committed.
+  # Any other response counts as unknown. A write that gets a 500 "leadership lost" error may still commit.
   answers:
     - {status: 307, is: not_leader}
     - {status: 500, text: local node not active but active cluster node not found, is: not_leader}
     - {status: 503, text: sealed, is: not_leader}
     - {status: 4xx, is: refused}
 
-# What an application uses at the node of its region, until it is revoked at the active one. A node that cannot tell by itself asks the active one.
+# An application uses a token at the node in its own region until the token is revoked at the active node. A node that
+# cannot validate the token forwards the request to the active node.
 tokens:
   grant:
     ask: POST /v1/auth/token/create

@@ -1,5 +1,6 @@
-# PostgreSQL 15 whose standbys Patroni promotes, as its maker ships it; which node leads is kept in etcd. Every key is explained in ../SYSTEMS.md.
-title: PostgreSQL under Patroni, with asynchronous standbys
+# PostgreSQL 15 with Patroni and its default settings. Patroni keeps the leader lease in etcd. Keys:
+# docs/reference/descriptor.md.
+title: PostgreSQL with Patroni and asynchronous replication
 version: 4.1.5
 licence: MIT
 tried: yes
@@ -28,7 +29,7 @@ processes:
             postgresql:
               use_pg_rewind: true
               parameters: {max_connections: 500, wal_keep_size: 1GB, log_timezone: UTC, log_line_prefix: "%m [%p] "}
-              # pg_rewind needs the two lines for replication from the node itself
+              # pg_rewind needs both entries to allow replication from the node itself.
               pg_hba:
                 - local all,replication all trust
                 - host all,replication all all scram-sha-256
@@ -68,10 +69,10 @@ lists:
   stores: {of: etcd, each: '"${at.client}"', between: ", "}
   cluster: {of: etcd, each: "${node}=http://${at.peer}", between: ","}
 
-# Bytes of chance, anew for each cluster.
+# The length of each secret in random bytes. Every cluster gets new secrets.
 secrets: {database: 24}
 
-# The primary renews its lease of 30 s every 10 s. Patroni itself takes nothing shorter than 20 s.
+# The primary renews its 30 s lease every 10 s. Patroni accepts no lease shorter than 20 s.
 timeouts: {usual: 20 s, spread: 1.5, heartbeat: {usual: 50 %}}
 
 ready: {ask: SQL select 1}
@@ -85,7 +86,7 @@ setup:
   - at: any
     ask: SQL select exists (select from pg_stat_replication where sync_state = 'async')::text as ok
     where: {/0/ok: "true"}
-    # Who was the primary may have to be rewound first.
+    # The old primary may need pg_rewind first.
     restored: yes
     within: 2 min
 
@@ -93,12 +94,12 @@ roles:
   log:
     line: '^(?<time>\S+ \S+ UTC) \[\d+\] (?<message>(LOG|INFO): .*)$'
     lines:
-      # Its timelines are terms: each promotion begins one.
+      # PostgreSQL timelines serve as terms. Each promotion starts a new timeline.
       - {text: '^LOG:  selected new timeline ID: (?<term>\d+)$'}
       - {text: '^LOG:  database system is ready to accept connections$', role: Leader, committed: yes, active: yes}
       - {text: '^LOG:  database system is ready to accept read-only connections$', role: Follower, active: no}
       - {text: '^LOG:  received \w+ shutdown request$', role: Follower, leader: none, active: no}
-      # A node that has just started has told the others of itself.
+      # A newly started node has now registered with the cluster.
       - {text: '^INFO: no action\. I am ', steady: yes}
   polls:
     - {ask: "SQL select sender_host from pg_stat_wal_receiver where status = 'streaming'", every: 25 ms, leader: /0/sender_host}
@@ -120,7 +121,7 @@ clients:
       answers:
         - {status: 200, has: /0/ver, is: done, version: /0/ver}
         - {status: 200, is: conflict}
-    # Of whoever takes itself for the primary.
+    # Any node that considers itself the primary serves this read.
     get:
       reads: linearizable
       ask: SQL select pg_is_in_recovery()::text as standby, v, ver from (select) one left join kv on k = '${key|sql}'
@@ -133,7 +134,7 @@ clients:
       answers:
         - {status: 200, has: /0/v, is: done, value: /0/v, version: /0/ver}
         - {status: 200, is: absent}
-  # What stands nowhere is unknown: a commit that was interrupted may be there.
+  # Any other response counts as unknown. An interrupted commit may have been applied.
   answers:
     - {status: 500, text: '^25006 ', is: not_leader}
     - {status: 500, text: '^57P03 ', is: refused}

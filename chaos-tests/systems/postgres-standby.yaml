@@ -1,5 +1,5 @@
-# PostgreSQL with standbys that stream from a primary, and nobody but people to promote one. Every key is explained in ../SYSTEMS.md.
-title: PostgreSQL with standbys that are promoted by hand
+# PostgreSQL with streaming replication and manual failover. Keys: docs/reference/descriptor.md.
+title: PostgreSQL with standbys and manual failover
 version: "15"
 licence: PostgreSQL
 tried: yes
@@ -11,7 +11,7 @@ processes:
     ports: {sql: [nodes, clients]}
     command: [/bin/sh, /start.sh]
     environment:
-      # For psql, with which people do the steps below.
+      # For the psql commands in the manual steps below.
       PGHOST: /tmp
       PGPORT: "${port.sql}"
       PGUSER: postgres
@@ -20,7 +20,7 @@ processes:
     files:
       /password: ${secret.password}
       /primary.sh: |
-        # Prints how to connect to whichever of the others takes writes.
+        # Prints the connection URL of the other server that accepts writes.
         for other in ${others}; do
           url="postgres://postgres@$other/postgres?connect_timeout=2&application_name=${node}"
           [ "$(psql "$url" -Atc 'select pg_is_in_recovery()' 2>/dev/null)" = f ] && echo "$url" && exit
@@ -34,7 +34,7 @@ processes:
         if [ ! -s ${data}/PG_VERSION ] && [ ${number} = 0 ]; then
           $as_postgres initdb -D ${data} -U postgres --pwfile=/password -A scram-sha-256 -E UTF8 --locale=C -N -k >/dev/null
           echo 'host all,replication all all scram-sha-256' >>${data}/pg_hba.conf
-          # in the file, for pg_rewind needs the log as it was kept by it
+          # pg_rewind needs wal_keep_size to be set in this file, not on the command line.
           cat >>${data}/postgresql.conf <<CONF
           max_connections = 200
           wal_keep_size = 1GB
@@ -46,25 +46,25 @@ processes:
           echo "primary_conninfo = '$primary'" >>${data}/postgresql.auto.conf
           $as_postgres touch ${data}/standby.signal
         fi
-        # It comes back as what it was: also a primary past which another has been promoted.
+        # A server restarts in its previous role. An old primary stays a primary, even if a standby was promoted.
         $as_postgres postgres -D ${data} -h 0.0.0.0 -p ${port.sql} -k /tmp &
         wait $! && status=0 || status=$?
         [ -e /tmp/held ] || exit $status
         while [ -e /tmp/held ]; do sleep 0.1; done
         exec /bin/sh /start.sh
       /look.sh: |
-        # Has a standby follow the present primary; on the primary itself it does nothing.
+        # Points a standby at the current primary. Does nothing on the primary.
         [ "$(psql -Atc 'select pg_is_in_recovery()')" = t ] || exit 0
         primary=$(sh /primary.sh) && psql -qc "alter system set primary_conninfo = '$primary'" -c 'select pg_reload_conf()'
       /follow.sh: |
-        # Makes this server a standby of the present primary. What it alone has written is gone afterwards.
+        # Turns this server into a standby of the current primary, and discards its unreplicated writes.
         set -e
         as_postgres='setpriv --reuid=postgres --regid=postgres --clear-groups'
         until pg_isready -q; do sleep 0.1; done
         touch /tmp/held
         $as_postgres pg_ctl -D ${data} -m immediate -w stop
         primary=$(sh /primary.sh)
-        # pg_rewind takes the primary's timeline from its last checkpoint
+        # pg_rewind reads the primary's timeline from the last checkpoint.
         psql "$primary" -qc checkpoint
         $as_postgres pg_rewind -D ${data} --source-server="$primary"
         echo "primary_conninfo = '$primary'" >>${data}/postgresql.auto.conf
@@ -75,10 +75,10 @@ processes:
 lists:
   others: {of: others, each: "${at.sql}", between: " "}
 
-# Bytes of chance, anew for each cluster.
+# The length of each secret in random bytes. Every cluster gets new secrets.
 secrets: {password: 24}
 
-# Nobody waits for a leader here: a run plans with it how long it looks.
+# There are no elections. Longhaul uses this value only to decide how long to wait.
 timeouts: {usual: 5 s}
 
 ready: {ask: SQL select 1}
@@ -93,7 +93,7 @@ roles:
   log:
     line: '^(?<time>\S+ \S+ UTC) \[\d+\] (?<message>LOG:  .*)$'
     lines:
-      # Its timelines are terms: each promotion begins one.
+      # PostgreSQL timelines serve as terms. Each promotion starts a new timeline.
       - {text: '^LOG:  selected new timeline ID: (?<term>\d+)$'}
       - {text: '^LOG:  database system is ready to accept connections$', role: Leader, committed: yes, active: yes}
       - {text: '^LOG:  database system is ready to accept read-only connections$', role: Follower, active: no}
@@ -118,7 +118,7 @@ clients:
       answers:
         - {status: 200, has: /0/ver, is: done, version: /0/ver}
         - {status: 200, is: conflict}
-    # Of whoever takes itself for the primary.
+    # Any node that considers itself the primary serves this read.
     get:
       reads: linearizable
       ask: SQL select pg_is_in_recovery()::text as standby, v, ver from (select) one left join kv on k = '${key|sql}'
@@ -131,20 +131,20 @@ clients:
       answers:
         - {status: 200, has: /0/v, is: done, value: /0/v, version: /0/ver}
         - {status: 200, is: absent}
-  # What stands nowhere is unknown: a commit that was interrupted may be there.
+  # Any other response counts as unknown. An interrupted commit may have been applied.
   answers:
     - {status: 500, text: '^25006 ', is: not_leader}
     - {status: 500, text: '^57P03 ', is: refused}
 
-# What people do, since the system does not.
+# Manual recovery steps. PostgreSQL has no automatic failover.
 steps:
-  - step: promote the standby that has received most
+  - step: promote the most up-to-date standby
     for: recovery
     at: left
     most: [psql, -Atc, "select coalesce(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'"]
     run: [psql, -Atc, "select pg_promote(true, 60)"]
     prints: ^t$
-  - step: have the other standbys follow the new primary
+  - step: point the other standbys at the new primary
     for: recovery
     at: all_left
     run: [/bin/sh, /look.sh]

@@ -1,7 +1,6 @@
-# HashiCorp Vault on its integrated Raft storage, with the API that OpenBao has too: see openbao.yaml. Its licence since version 1.15, the
-# Business Source License 1.1, is one to read before you use it.
-# Every key is explained in ../SYSTEMS.md.
-title: HashiCorp Vault, a secrets manager, on its own Raft storage
+# HashiCorp Vault on integrated Raft storage. The API is the same as in openbao.yaml. Since version 1.15, Vault is under
+# the Business Source License 1.1; read the license before you use Vault. Keys: docs/reference/descriptor.md.
+title: HashiCorp Vault on Raft storage
 version: 2.0.1
 licence: BUSL-1.1
 tried: yes
@@ -12,16 +11,16 @@ processes:
     build: vault
     ports:
       cluster: nodes
-      # nodes dial it to join
+      # Nodes also connect to this port to join the cluster.
       api: [nodes, clients]
-    # it does not make the folder itself
+    # Vault does not create its data directory.
     command: [/bin/sh, -c, "mkdir -p ${data} && exec vault server -config=/vault.hcl"]
     files:
       /vault.hcl: |
         storage "raft" {
           path = "${data}"
           node_id = "${node}"
-          # a new member votes after 1 s instead of 10 to 20
+          # Non-default: new members become voters after 1 s instead of 10 to 20 s.
           autopilot_reconcile_interval = "1s"
           autopilot_update_interval = "500ms"
           ${timeouts}
@@ -37,14 +36,15 @@ processes:
         disable_mlock = true
         log_level = "trace"
         log_format = "json"
-    # The program in the image of 2.0.1 does not start without it, even with disable_mlock.
+    # The 2.0.1 image does not start without this capability, even with disable_mlock.
     capabilities: [IPC_LOCK]
 
 lists:
   others: {of: others, each: 'retry_join { leader_api_addr = "http://${at.api}" }', between: "\n  "}
 
-# One whole number from 1 to 10 multiplies all its timers. A follower's takes 1 to 2 s times that, runs on through all heartbeats, and looks at the
-# last one when it ends: so it waits for 1 to 3 s times that.
+# performance_multiplier (1 to 10) scales all Raft timers. A follower's timer runs for 1 to 2 s times the multiplier.
+# Heartbeats do not reset the timer: when it fires, the follower checks the age of the last heartbeat. A follower
+# therefore waits 1 to 3 s times the multiplier.
 timeouts:
   usual: 5 s
   shortest: 1 s
@@ -58,14 +58,14 @@ timeouts:
   heartbeat: {usual: 10 %, least: 10 %}
   text: performance_multiplier = ${timeout.steps}
 
-# 501 is one that is not initialised, 503 one that is sealed, 429 a standby.
+# 501 means that the node is not initialized, 503 that it is sealed, and 429 that it is a standby.
 ready: {ask: GET /v1/sys/health, status: [200, 429, 501, 503]}
 
 setup:
   - ask: PUT /v1/sys/init
     body: '{"secret_shares":1,"secret_threshold":1}'
     keep: {token: /root_token, key: /keys_base64/0}
-  # Also of each node that starts again; the others can be unsealed as soon as they have joined.
+  # Unseal each node once it has joined, and again after every restart.
   - at: each
     restart: yes
     ask: PUT /v1/sys/unseal
@@ -80,7 +80,7 @@ setup:
   - ask: POST /v1/sys/mounts/kv
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"type":"kv","options":{"version":"2"}}'
-  # The engine is usable at each node a moment later.
+  # Wait until the secrets engine is usable on every node.
   - at: each
     ask: POST /v1/kv/data/set-up
     headers: {X-Vault-Token: "${secret.token}"}
@@ -96,19 +96,19 @@ roles:
       - {text: '^voting for self$', role: Candidate, term: /term}
       - {text: '^election won$', role: Leader, term: /term}
       - {text: '^acquired lock, enabling active operation$', committed: yes}
-      # The same line also ends the start of a standby.
+      # A standby logs the same message when it finishes starting.
       - {text: '^post-unseal setup complete$', after: '^acquired lock, enabling active operation$', active: yes}
       - {text: '^leadership lost, stopping active operation$', active: no}
-      # Until then a started node waits three times as long for a leader.
+      # Before this message, a newly started node waits three times as long for a leader.
       - {text: '^reloaded raft config to set lower timeouts$', steady: yes}
-  # Whom a standby follows stands in no log.
+  # The logs do not say which leader a standby follows.
   polls:
     - {ask: GET /v1/sys/leader, every: 25 ms, leader: /leader_address}
 
 clients:
-  # A write is several commits, one after the other, and the next write of its key waits for them.
+  # A write takes several sequential commits, and blocks other writes to the same key.
   keys: many
-  # They ask the active node themselves.
+  # Clients send requests directly to the active node.
   headers: {X-Vault-Token: "${secret.token}", X-Vault-No-Request-Forwarding: "true"}
   operations:
     status:
@@ -127,21 +127,22 @@ clients:
       answers:
         - {status: 200, is: done, version: /data/version}
         - {status: 400, text: check-and-set parameter did not match, is: conflict}
-    # Of the active node alone: it has ended its lease before another can lead.
+    # Only the active node serves reads. The active node's lease expires before another node can become leader.
     get:
       reads: linearizable
       ask: GET /v1/kv/data/${key}
       answers:
         - {status: 200, is: done, value: /data/data/v, version: /data/metadata/version}
         - {status: 404, is: absent}
-  # What stands nowhere is unknown: a 500 that speaks of lost leadership may still be committed.
+  # Any other response counts as unknown. A write that gets a 500 "leadership lost" error may still commit.
   answers:
     - {status: 307, is: not_leader}
     - {status: 500, text: local node not active but active cluster node not found, is: not_leader}
     - {status: 503, text: sealed, is: not_leader}
     - {status: 4xx, is: refused}
 
-# What an application uses at the node of its region, until it is revoked at the active one. A node that cannot tell by itself asks the active one.
+# An application uses a token at the node in its own region until the token is revoked at the active node. A node that
+# cannot validate the token forwards the request to the active node.
 tokens:
   grant:
     ask: POST /v1/auth/token/create

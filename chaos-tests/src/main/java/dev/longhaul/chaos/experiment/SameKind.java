@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.system.EarlierText;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
@@ -85,7 +86,8 @@ final class SameKind {
                     + before.systems().stream().map(SystemRecord::name).collect(Collectors.joining(",")));
         }
         return Stream.<Map.Entry<String, Function<SystemRecord, Object>>>of(
-                Map.entry("kind", SystemRecord::title), Map.entry("version", SystemRecord::version),
+                Map.entry("kind", system -> EarlierText.title(system.title())),
+                Map.entry("version", SystemRecord::version),
                 Map.entry("image", SystemRecord::image),
                 Map.entry("links", SystemRecord::links), Map.entry("own timeouts", system -> system.shipped().label()))
                 .flatMap(part -> other(now.name() + "'s " + part.getKey(), part.getValue().apply(there.get()),

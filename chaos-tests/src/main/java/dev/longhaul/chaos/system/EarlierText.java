@@ -1,26 +1,64 @@
 package dev.longhaul.chaos.system;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
-/** Pieces of shipped descriptors as released versions had them, so that a {@code change} that quotes one loads. */
-final class EarlierText {
-    /** The present text, and the released one. */
-    private static final List<Map.Entry<String, String>> PIECES = List.of(
+/**
+ * Text of the shipped descriptors as released versions had it. A user's {@code change} may quote that text, and stored
+ * runs contain the titles.
+ */
+@API(status = API.Status.INTERNAL)
+public final class EarlierText {
+    /** Commands and images: the present text, and the released one. */
+    private static final List<Map.Entry<String, String>> COMMANDS = List.of(
             Map.entry("[bao, server,", "[/bin/bao, server,"),
             Map.entry(" bao server -config=", " /bin/bao server -config="),
             Map.entry("exec vault server", "exec /bin/vault server"),
             Map.entry("[\"mariadb:10.11\", \"longhaul/galera:10.11\"]", "[\"longhaul/galera:10.11\"]"));
+    /** Comments, titles and step names. The longest come first, because one can contain another. */
+    private static final Map<String, String> WORDING = readWording();
 
     private EarlierText() {
     }
 
-    /** The descriptor with the released pieces if it then contains the quotation; otherwise unchanged. */
+    /** The released wording of a shipped title, so that runs of different versions compare equal; else the title. */
+    public static String title(String title) {
+        return WORDING.getOrDefault(title, title);
+    }
+
+    /**
+     * The descriptor with released text restored if it then contains the quotation; otherwise unchanged. The wording is
+     * tried first, because the released commands do not exist in the official images.
+     */
     static String containing(String quotation, String descriptor) {
+        String reworded = restored(descriptor, WORDING.entrySet());
+        return Stream.of(reworded, restored(descriptor, COMMANDS), restored(reworded, COMMANDS))
+                .filter(text -> text.contains(quotation)).findFirst().orElse(descriptor);
+    }
+
+    private static String restored(String descriptor, Collection<Map.Entry<String, String>> pieces) {
         String earlier = descriptor;
-        for (Map.Entry<String, String> piece : PIECES) {
+        for (Map.Entry<String, String> piece : pieces) {
             earlier = earlier.replace(piece.getKey(), piece.getValue());
         }
-        return earlier.contains(quotation) ? earlier : descriptor;
+        return earlier;
+    }
+
+    private static Map<String, String> readWording() {
+        try (InputStream in = EarlierText.class.getResourceAsStream("earlier-wording.json")) {
+            return new ObjectMapper().readValue(in, new TypeReference<LinkedHashMap<String, String>>() {
+            });
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 }

@@ -117,7 +117,7 @@ class SystemsIT {
                 .filter(trial -> trial.takeover().filter(found -> !found.censored()).isPresent())
                 .map(trial -> trial.trial().cell().system()).toList(), this::told);
         assertEquals(List.of(true, true, true), run.steps().stream().map(ManualStep::done).toList(), this::told);
-        assertEquals("promote the standby that has received most", run.steps().get(0).step());
+        assertEquals("promote the most up-to-date standby", run.steps().get(0).step());
         assertNoSecretIn(run.directory());
     }
 

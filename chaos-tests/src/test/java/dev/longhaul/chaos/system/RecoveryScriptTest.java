@@ -59,7 +59,7 @@ class RecoveryScriptTest {
     void theSameCommandsRunWithTheSameChecks() throws Exception {
         String recovered = run(filled("postgres-standby"), "recovery");
 
-        assertTrue(recovered.contains("promote the standby that has received most"), recovered);
+        assertTrue(recovered.contains("promote the most up-to-date standby"), recovered);
         assertEquals(1, recovered.lines().filter(line -> line.startsWith("b: ") && line.contains("pg_promote")).count(),
                 recovered);
         assertEquals(0, recovered.lines().filter(line -> line.startsWith("a: ") && line.contains("pg_promote")).count(),
