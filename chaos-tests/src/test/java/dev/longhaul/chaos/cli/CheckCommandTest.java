@@ -52,7 +52,7 @@ class CheckCommandTest {
         assertEquals(1, check("--sequential", "--picture", picture.toString(), legal.toString(), illegal.toString(),
                 directory.resolve("missing.edn").toString()));
         assertTrue(out.contains("illegal.edn ILLEGAL 2 operations"), out);
-        assertTrue(out.contains("none passes the return of process 1's read -> 2 (line 3)"), out);
+        assertTrue(out.contains("no valid order of operations explains process 1's read -> 2 (line 3)"), out);
         assertTrue(out.contains("sequentially consistent: no"), out);
         assertTrue(Files.readString(picture).startsWith("<svg"));
         assertTrue(err.contains("missing.edn does not exist"), err);
@@ -62,14 +62,14 @@ class CheckCommandTest {
     void withNoTimeItIsUnknownAndExitsWithTwo() {
         assertEquals(2, check("--budget", "0ms", legal.toString()));
         assertTrue(out.contains("legal.edn UNKNOWN 2 operations"), out);
-        assertTrue(out.contains("out of time; an order of 0 of the 2 operations"), out);
+        assertTrue(out.contains("out of time after ordering 0 of 2 completed operations"), out);
     }
 
     @Test
     void aBadLineIsToldWithItsPlaceAndExitsWithTwo() throws IOException {
         Path bad = Files.writeString(directory.resolve("bad.edn"), LEGAL + "{:process 0, :type :invok, :f :read}\n");
         assertEquals(2, check(bad.toString()));
-        assertTrue(err.contains("bad.edn:5 has :type :invok; it is :invoke, :ok, :fail or :info"), err);
+        assertTrue(err.contains("bad.edn:5: invalid :type :invok. Use :invoke, :ok, :fail or :info"), err);
         assertFalse(err.contains("\tat "), err);
     }
 
@@ -108,9 +108,9 @@ class CheckCommandTest {
                 + String.format(line, 30, "get", "k", "", 40, 0) + String.format(line, 50, "get", "l", "", 60, 0));
         Path log = directory.resolve("out.log");
         assertEquals(2, check("--export", "porcupine-etcd:" + log, run.toString()));
-        assertTrue(err.contains("choose one with --key"), err);
+        assertTrue(err.contains("Select one key with --key"), err);
         assertEquals(2, check("--export", "porcupine-etcd:" + log, "--key", "c1/m", run.toString()));
-        assertTrue(err.contains("has no key 'c1/m'; it has c1/k, c1/l"), err);
+        assertTrue(err.contains("has no key 'c1/m'. Its keys include: c1/k, c1/l"), err);
         assertEquals(1, check("--export", "porcupine-etcd:" + log, "--key", "c1/k", run.toString()));
         assertEquals(1, check(log.toString()), "a read of nothing after a write");
     }
@@ -119,9 +119,9 @@ class CheckCommandTest {
     void aFileOfWhichNothingWasUnderstoodIsNeverOk() throws IOException {
         assertEquals(2, check(file("nemesis.edn", "{:process :nemesis, :type :info, :f :start}\n")));
         assertTrue(out.contains("nemesis.edn UNKNOWN 0 operations"), out);
-        assertTrue(out.contains("no operation to check; the file has 1 event of process :nemesis"), out);
+        assertTrue(out.contains("no operation to check; the file has 1 event from process :nemesis"), out);
         assertEquals(2, check(file("empty.edn", "")));
-        assertTrue(err.contains("empty.edn is empty; there is nothing to check"), err);
+        assertTrue(err.contains("empty.edn is empty, so there is nothing to check"), err);
         assertEquals(2, check(file("history.ndjson", "")));
         assertEquals(2, check("--format", "porcupine-etcd", file("other.log", "INFO  jepsen.core - Run starts\n")));
         assertTrue(out.contains("the file has 1 line without an operation"), out);
@@ -138,7 +138,7 @@ class CheckCommandTest {
     void readsOfNilAfterAWriteAreToldOfAndCountOnceTheyAreAWord() throws IOException {
         String lost = LEGAL.replace(":ok, :f :read, :value 1", ":ok, :f :read, :value nil");
         assertEquals(0, check(file("lost.edn", lost)));
-        assertTrue(out.contains("1 read of nil after a write says nothing here"), out);
+        assertTrue(out.contains("1 read that returned nil after a write was ignored"), out);
         assertEquals(1,
                 check("--initial", "none",
                         file("word.edn", lost.replace("nil}\n{:process 1, :type :ok, :f :read, :value nil",
@@ -151,8 +151,8 @@ class CheckCommandTest {
         String began = file("began.edn", LEGAL.replace(":write, :value 1", ":cas, :value [42 1]"));
         assertEquals(2, check(began));
         assertEquals(1, check("--initial", "nil", began));
-        assertTrue(out.contains("no order takes in even the first operation"), out);
-        assertTrue(out.contains("nobody wrote 42; if the object began with it, say so: --initial '42'"), out);
+        assertTrue(out.contains("Not even the first operation can be ordered"), out);
+        assertTrue(out.contains("no operation wrote 42; if that was the initial value, pass --initial '42'"), out);
         assertEquals(0, check("--initial", "42", began));
         assertEquals(0, check("--initial", "free", file("word.edn",
                 LEGAL.replace(":write, :value 1", ":cas, :value [\"free\" 1]"))));
@@ -169,7 +169,7 @@ class CheckCommandTest {
                 {:process 0, :type :ok, :f :read, :value ["b" "old-b"]}
                 """);
         assertEquals(2, check(warm));
-        assertTrue(out.contains("say so: --initial any, since keys began with different values"), out);
+        assertTrue(out.contains("pass --initial any (the keys have different initial values)"), out);
         assertEquals(0, check("--initial", "any", warm));
         assertTrue(out.contains("OK 2 operations"), out);
     }
@@ -195,7 +195,7 @@ class CheckCommandTest {
     @Test
     void theNameThatEventsLackIsToldWithoutAFormat() throws IOException {
         assertEquals(2, check(file("names.jsonl", "{\"actor\":3,\"type\":\"invoke\",\"f\":\"put\",\"value\":1}\n")));
-        assertTrue(err.contains("names.jsonl:1 has no :process"), err);
+        assertTrue(err.contains("names.jsonl:1: the event has no :process"), err);
     }
 
     @Test
@@ -239,7 +239,7 @@ class CheckCommandTest {
         Files.setPosixFilePermissions(legal, Set.of());
         assumeFalse(Files.isReadable(legal), "root reads everything");
         assertEquals(2, check(legal.toString()));
-        assertTrue(err.contains("legal.edn may not be read: you have no permission"), err);
+        assertTrue(err.contains("legal.edn cannot be read: permission denied"), err);
     }
 
     @Test

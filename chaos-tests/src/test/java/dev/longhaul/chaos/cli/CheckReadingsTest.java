@@ -83,7 +83,7 @@ class CheckReadingsTest {
     void anOperationThatWasLeftOutMayHaveChangedTheData() throws IOException {
         Path file = file("admin.json", json("0 write 1 1; \"admin\" update 2 2; 1 read null 2"));
         assertEquals(2, check("", file), out);
-        assertTrue(out.contains("Line 3: This operation may do something that no model knows."), out);
+        assertTrue(out.contains("Line 3: This operation may have an effect that no model supports."), out);
         assertEquals(1, check("--assume unmodelled=ignored", file), out);
         assertEquals(1, check("", file("nemesis.json", json("\"nemesis\" split null null; " + STALE))), out);
     }
@@ -93,7 +93,7 @@ class CheckReadingsTest {
         String swapped = "0 write 0 0; 0 cas [1,0] true; 0 cas [2,1] true; 0 cas [3,2] true; 0 cas [4,3] true";
         assertEquals(1, check("", file("swapped.json", json(swapped + "; 0 cas [5,4] true; 1 read null 4"))), out);
         assertTrue(out.contains("This one fits best: --assume cas=new-first"), out);
-        assertTrue(out.contains("none passes the return of process 1's read -> 4 (line 13)"), out);
+        assertTrue(out.contains("no valid order of operations explains process 1's read -> 4 (line 13)"), out);
     }
 
     @Test

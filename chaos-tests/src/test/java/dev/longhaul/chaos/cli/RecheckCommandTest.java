@@ -49,7 +49,9 @@ class RecheckCommandTest {
     void anUnsafeRunSaysWhatWasLostAndExitsWithOne() throws IOException {
         assertEquals(1, recheck(run(LED, WRITE, NEXT, READ, STALE)));
         assertTrue(out.contains("no acknowledged write is lost ILLEGAL 2 operations "), out);
-        assertTrue(out.contains("t1: version 4 of key k was acknowledged, and the last read of it found version 3"),
+        assertTrue(
+                out.contains(
+                        "t1: version 4 of key k was acknowledged, but the final read of the key returned version 3"),
                 out);
         assertTrue(out.contains("sequentially consistent: no"), out);
         assertTrue(Files.exists(base.resolve("run0/contradictions/c1-t1-k.svg")));
@@ -61,7 +63,7 @@ class RecheckCommandTest {
         Files.writeString(run.resolve("history.ndjson"), "{\"t\":90,\"cluster\":\"c1\",\"tri",
                 StandardOpenOption.APPEND);
         assertEquals(0, recheck(run));
-        assertTrue(out.contains("history.ndjson:4 was cut off while it was written"), out);
+        assertTrue(out.contains("history.ndjson:4: ignored an incomplete last line"), out);
         assertTrue(out.contains("the run has no recorded end"), out);
         assertTrue(out.contains("histories are linearizable OK 3 operations "), out);
         assertTrue(Files.readString(run.resolve("verdicts.json")).contains("\"trial\" : \"t1\""));
@@ -90,9 +92,9 @@ class RecheckCommandTest {
     @Test
     void whatIsNoRunDirectoryIsToldWithTheCure() throws IOException {
         assertEquals(2, recheck(base.resolve("none")));
-        assertTrue(err.contains("does not exist; give a run directory such as"), err);
+        assertTrue(err.contains("does not exist. Pass a run directory such as"), err);
         assertEquals(2, recheck(Files.createDirectory(base.resolve("empty"))));
-        assertTrue(err.contains("is no run directory: it has no run.json"), err);
+        assertTrue(err.contains("is not a run directory: it has no run.json"), err);
         assertFalse(err.contains("Exception"), err);
     }
 

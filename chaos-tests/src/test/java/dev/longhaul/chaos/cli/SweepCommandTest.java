@@ -189,7 +189,7 @@ class SweepCommandTest {
         Path out = swept(GRID.replace("most: 4}", "most: 1}"), "there", 2);
         Map<String, String> before = bytes(out);
         assertEquals(2, sweep(file(GRID).toString(), "--out", out.toString()));
-        assertTrue(told.toString().contains("holds another sweep"), told::toString);
+        assertTrue(told.toString().contains("contains a different sweep"), told::toString);
         assertEquals(before, bytes(out));
     }
 

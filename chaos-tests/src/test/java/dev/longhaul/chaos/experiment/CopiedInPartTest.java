@@ -81,7 +81,7 @@ class CopiedInPartTest {
         Files.write(copy.resolve(name), Arrays.copyOf(bytes, from));
         String message = assertThrows(RunFormatException.class, () -> RunReader.read(copy),
                 name + " ends at " + from + " of " + bytes.length).getMessage();
-        assertTrue(message.contains(name + " ends ") && message.contains("Was it copied in part?"), message);
+        assertTrue(message.contains(name + " is truncated") && message.contains("copied incompletely"), message);
         Files.write(copy.resolve(name), bytes);
     }
 
@@ -106,7 +106,7 @@ class CopiedInPartTest {
         String text = Files.readString(whole.resolve("history.ndjson"));
         Files.writeString(copy.resolve("history.ndjson"), text.substring(0, text.indexOf('\n', text.length() / 2) + 1));
         String message = assertThrows(IOException.class, () -> HistoryFormat.LONGHAUL.read(copy)).getMessage();
-        assertTrue(message.contains("Was it copied in part?"), message);
+        assertTrue(message.contains("copied incompletely"), message);
     }
 
     @Test
@@ -133,7 +133,7 @@ class CopiedInPartTest {
         String text = Files.readString(events);
         Files.writeString(events, text.substring(0, text.lastIndexOf('\n', text.lastIndexOf("\"event\":\"up\"")) + 1));
         String message = assertThrows(RunFormatException.class, () -> RunReader.read(copy)).getMessage();
-        assertTrue(message.contains("events.ndjson ends "), message);
+        assertTrue(message.contains("events.ndjson is truncated"), message);
     }
 
     @Test
@@ -157,7 +157,7 @@ class CopiedInPartTest {
         for (int end : new int[]{0, 5, bytes.length / 2, bytes.length - 4}) {
             Files.write(packed, Arrays.copyOf(bytes, end));
             String message = assertThrows(RunFormatException.class, () -> RunReader.read(copy)).getMessage();
-            assertTrue(message.contains("events.ndjson.gz is packed, and its end is missing"), message);
+            assertTrue(message.contains("events.ndjson.gz is a truncated or corrupt gzip file"), message);
         }
     }
 
@@ -167,7 +167,7 @@ class CopiedInPartTest {
         for (int end : new int[]{0, 100, text.length() - 2}) {
             Files.writeString(copy.resolve("run.json"), text.substring(0, end));
             String message = assertThrows(RunFormatException.class, () -> RunReader.read(copy)).getMessage();
-            assertTrue(message.contains("run.json") && message.contains("Was it copied in part?"), message);
+            assertTrue(message.contains("run.json") && message.contains("copied incompletely"), message);
         }
     }
 }

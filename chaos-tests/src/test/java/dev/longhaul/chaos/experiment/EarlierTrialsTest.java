@@ -175,6 +175,6 @@ class EarlierTrialsTest {
     @Test
     void whatIsNoRunIsRefused() {
         String message = assertThrows(BadChoice.class, () -> run("add", folder.toString())).getMessage();
-        assertTrue(message.contains("is no run directory"), message);
+        assertTrue(message.contains("is not a run directory"), message);
     }
 }

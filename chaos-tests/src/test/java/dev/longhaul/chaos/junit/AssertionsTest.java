@@ -104,7 +104,7 @@ class AssertionsTest {
                     "get", write.key(), "", Outcome.OK, 0, cluster.now().toNanos() + 1, 0, write.term(), 0, 0));
             String directory = run.directory().toString();
             says(() -> assertThat(run).isLinearizable(), "Expected: histories are linearizable",
-                    "none passes the return of process 999",
+                    "no valid order of operations explains process 999",
                     write.key(), directory);
             says(() -> assertThat(run).isSafe(), "Expected: no acknowledged write is lost; ", directory);
             says(() -> assertThat(run).hasNoLostWrites(), "no acknowledged write is lost", write.key(), directory);

@@ -303,7 +303,7 @@ class ErrorsTest {
         Files.createDirectories(taken.getParent());
         Files.writeString(taken, "dear");
         Throwable seen = new Kit(Occupied.class, runs).failure().orElseThrow();
-        assertTrue(seen.getMessage().contains("holds something that is no run"), seen.getMessage());
+        assertTrue(seen.getMessage().contains("is not empty and is not a run directory"), seen.getMessage());
         assertTrue(Files.exists(taken));
     }
 

@@ -56,8 +56,9 @@ class OwnServiceIT {
         Class<?> example = Class.forName(EXAMPLES + name);
         Throwable seen = assertInstanceOf(AssertionError.class, new Kit(example, runs).failure().orElseThrow());
         assertTrue(seen.getMessage().contains("Expected: no acknowledged write is lost; 1 violation,")
-                && seen.getMessage().contains("'pen' was acknowledged for key cart, and the last read of it found the"
-                        + " older 'book'"),
+                && seen.getMessage().contains(
+                        "the write of 'pen' to key cart was acknowledged, but the final read of the key returned"
+                                + " the older value 'book'"),
                 seen::getMessage);
         Path directory = runs.resolve(EXAMPLES + name).resolve("noWriteIsLostWhenARegionIsCutOff");
         assertTrue(Files.readString(directory.resolve("report.html")).contains("pen"),

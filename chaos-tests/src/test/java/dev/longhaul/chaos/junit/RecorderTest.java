@@ -115,7 +115,7 @@ class RecorderTest {
             recorder.put(US, "a", "new").done();
             recorder.get(EU, "a").found("old");
             says(() -> assertThat(run).hasNoLostWrites(), "'new' was acknowledged for key a",
-                    "the last read of it found the older 'old'");
+                    "the final read of the key returned the older value 'old'");
             says(() -> assertThat(run).isLinearizable(), "Expected: histories are linearizable");
         }
 
@@ -127,7 +127,7 @@ class RecorderTest {
             recorder.get(EU, "a").found("old");
             recorder.get(EU, "a").found("new");
             assertThat(run).hasNoLostWrites();
-            says(() -> assertThat(run).hasNoStaleReads(), "found 'old' after 'new', which is newer");
+            says(() -> assertThat(run).hasNoStaleReads(), "returned 'old' after the newer value 'new'");
         }
 
         @Test

@@ -88,6 +88,6 @@ class SweepRunTest {
         SweepPlan other = plan(TINY.replace("most: 10", "most: 11"));
         String message = assertThrows(RunFormatException.class, () -> new SweepRun(other, 1, System.out).run(there))
                 .getMessage();
-        assertTrue(message.contains("holds another sweep"), message);
+        assertTrue(message.contains("contains a different sweep"), message);
     }
 }

@@ -53,9 +53,9 @@ class TimingTest {
 
     @Test
     void followersWaitAsTheTimersOfTheirProductGo() {
-        assertEquals("followers wait 0.9 to 1.9 s for a leader", waits("etcd"));
-        assertEquals("followers wait 5 to 15 s for a leader", waits("openbao"));
-        assertEquals("followers wait 5 to 15 s for a leader", waits("openbao-forwarding"));
+        assertEquals("followers wait 0.9 to 1.9 s before starting an election", waits("etcd"));
+        assertEquals("followers wait 5 to 15 s before starting an election", waits("openbao"));
+        assertEquals("followers wait 5 to 15 s before starting an election", waits("openbao-forwarding"));
     }
 
     private static String waits(String system) {

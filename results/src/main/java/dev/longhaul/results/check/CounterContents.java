@@ -81,7 +81,7 @@ final class CounterContents implements Contents {
         long most = begunMore.before(read.end()) + doneLess.before(read.invoked());
         return number(read.value()) <= most
                 ? ""
-                : "counter " + read.key() + " was read as " + read.value()
-                        + ", and all that was added to it by then is " + most;
+                : "a read of counter " + read.key() + " returned " + read.value()
+                        + ", but the increments up to that point add up to at most " + most;
     }
 }

@@ -74,9 +74,11 @@ final class DoubledEffects {
             tally.examined(operation);
             Operation seen = first.putIfAbsent(value, operation);
             if (seen != null && seen.version() != operation.version() && told.add(value)) {
-                tally.violation(Violation.of(Kind.DUPLICATED_EFFECT, "'" + value + "' was written once to key "
-                        + key.key() + ", and is there as version " + seen.version() + " and as version "
-                        + operation.version(), once.get(value), seen, operation));
+                tally.violation(Violation.of(Kind.DUPLICATED_EFFECT,
+                        "'" + value + "' was written to key " + key.key() + " once, but appears as both version "
+                                + seen.version() + " and version "
+                                + operation.version(),
+                        once.get(value), seen, operation));
             }
         }
     }
@@ -102,8 +104,10 @@ final class DoubledEffects {
             Operation other = left.get(read.value());
             boolean stale = other != null && age.newest(read) < age.oldest(other);
             if (other != null && !stale && other.end() < read.invoked()) {
-                tally.violation(Violation.of(Kind.DUPLICATED_EFFECT, "'" + read.value() + "' was written once to key "
-                        + key.key() + ", and is back after '" + other.value() + "'", once.get(read.value()), other,
+                tally.violation(Violation.of(Kind.DUPLICATED_EFFECT,
+                        "'" + read.value() + "' was written to key " + key.key() + " once, but reappeared after '"
+                                + other.value() + "' had replaced it",
+                        once.get(read.value()), other,
                         read));
                 left.remove(read.value());
             }

@@ -33,7 +33,12 @@ public final class ForeignValues {
 
     /** A sentence for people; empty where there was nothing. */
     public static String told(Run run) {
-        return in(run, KeyHistory.of(run.operations())).told();
+        long reads = in(run, KeyHistory.of(run.operations())).found;
+        return reads == 0
+                ? ""
+                : reads + (reads == 1 ? " response was" : " responses were")
+                        + " not checked because this run did not write the returned value. An earlier run or another"
+                        + " client wrote it";
     }
 
     /** The keys without reads that found such a value, and without those keys whose own changes rest on one. */
@@ -41,6 +46,7 @@ public final class ForeignValues {
         return own;
     }
 
+    /** The remark in a verdict line of {@code recheck}. Scripts read that line, so its wording is fixed. */
     String told() {
         return found == 0
                 ? ""

@@ -147,9 +147,10 @@ final class Freshness {
                 List<Operation> some = contents.missing(read, acknowledged.subList(0, before(read)));
                 List<Operation> gone = some.isEmpty() ? List.of() : contents.missing(last, some);
                 some.stream().filter(write -> !gone.contains(write)).findFirst()
-                        .ifPresent(write -> stale.violation(Violation.of(Kind.STALE_READ, "a read of key "
-                                + read.key() + " did not find the " + write.op() + " of " + write.value()
-                                + " that had been acknowledged before", write, read)));
+                        .ifPresent(write -> stale.violation(Violation.of(Kind.STALE_READ,
+                                "a read of key " + read.key() + " missed the " + write.op() + " of " + write.value()
+                                        + ", which was acknowledged before the read began",
+                                write, read)));
             }
         }
 
@@ -162,10 +163,11 @@ final class Freshness {
 
         private String text(Operation read, Operation missed) {
             return age.byVersion()
-                    ? "a read of key " + read.key() + " found version " + read.version() + " after version "
+                    ? "a read of key " + read.key() + " returned version " + read.version() + " after version "
                             + highest[before(read) - 1] + " had been acknowledged"
-                    : "a read of key " + read.key() + " found " + found(read) + " after '" + Age.value(missed)
-                            + "', which is newer, had been acknowledged";
+                    : "a read of key " + read.key() + " returned " + found(read) + " after the newer value '"
+                            + Age.value(missed)
+                            + "' had been acknowledged";
         }
 
         private void lost(Operation last) {
@@ -177,15 +179,17 @@ final class Freshness {
                     any = true;
                     lost(write, last, age.byVersion()
                             ? "version " + write.version() + " of key " + write.key()
-                                    + " was acknowledged, and the last read of it found version " + last.version()
-                            : "'" + Age.value(write) + "' was acknowledged for key " + write.key()
-                                    + ", and the last read of it found the older " + found(last));
+                                    + " was acknowledged, but the final read of the key returned version "
+                                    + last.version()
+                            : "the write of '" + Age.value(write) + "' to key " + write.key()
+                                    + " was acknowledged, but the final read of the key returned the older value "
+                                    + found(last));
                 }
             }
             if (!any && contents != null) {
                 contents.missing(last, known).forEach(write -> lost(write, last, "the " + write.op() + " of "
                         + write.value() + " to key " + write.key()
-                        + " was acknowledged, and the last read of it does not have it"));
+                        + " was acknowledged, but is missing from the final read of the key"));
             }
         }
 
@@ -203,7 +207,7 @@ final class Freshness {
             if (other != null) {
                 lost.violation(Violation.of(Kind.LOST_WRITE,
                         (apart.isEmpty() ? "log index " : "version ") + write.version()
-                                + " was acknowledged for key " + other.key() + " and for key " + write.key(),
+                                + " was acknowledged twice: for key " + other.key() + " and for key " + write.key(),
                         other, write));
             }
         }

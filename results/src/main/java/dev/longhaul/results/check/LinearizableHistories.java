@@ -102,10 +102,16 @@ final class LinearizableHistories {
             Set<String> open = new HashSet<>();
             for (Unanswered key : found.unanswered()) {
                 open.add(key.key());
-                remarks.add(key.text());
+                remarks.add(remark(key));
             }
             operations.stream().filter(o -> open.contains(o.cluster() + "/" + o.key())).forEach(tally::undecided);
         }
+    }
+
+    /** Part of a verdict line of {@code recheck}. Scripts read that line, so its wording is fixed. */
+    private static String remark(Unanswered key) {
+        return "key " + key.key() + (key.outOfMemory() ? ": out of memory" : ": out of time") + "; an order of "
+                + key.reached() + " of the " + key.of() + " operations that returned was found";
     }
 
     private Limits left(Duration most) {

@@ -88,7 +88,7 @@ final class ListContents implements Contents {
             int times = seen.merge(element, 1, Integer::sum);
             int most = appended.getOrDefault(element, times);
             if (times > most) {
-                return "'" + element + "' is in key " + read.key() + " " + times + " times, and was appended "
+                return "'" + element + "' appears in key " + read.key() + " " + times + " times, but was appended only "
                         + (most == 1 ? "once" : most + " times");
             }
         }

@@ -56,8 +56,10 @@ final class LockHolders {
                 continue;
             }
             if (longest != null && longest.to > next.from) {
-                tally.violation(Violation.of(Kind.TWO_HOLDERS, "lock " + key.key() + " was given to "
-                        + holder(next.acquire) + " while " + holder(longest.acquire) + " held it", longest.acquire,
+                tally.violation(Violation.of(Kind.TWO_HOLDERS,
+                        "lock " + key.key() + " was granted to " + holder(next.acquire) + " while "
+                                + holder(longest.acquire) + " still held it",
+                        longest.acquire,
                         next.acquire));
             }
             longest = longest == null || next.to > longest.to ? next : longest;

@@ -34,9 +34,9 @@ final class TwinSafety {
     }
 
     private static String detail(TwinRecord twin, TwinRecord.Loss loss) {
-        return "two nodes were both leader in one term " + loss.sameTerm() + (loss.sameTerm() == 1 ? " time" : " times")
-                + " in " + loss.n() + " simulated trials of kind " + loss.kind().name().toLowerCase(Locale.ROOT)
-                + " of "
-                + twin.cell().label() + "; seed " + twin.seed() + " repeats them";
+        return "split-brain (two leaders in the same term) occurred " + loss.sameTerm()
+                + (loss.sameTerm() == 1 ? " time" : " times") + " in " + loss.n() + " simulated "
+                + loss.kind().name().toLowerCase(Locale.ROOT) + " trials of " + twin.cell().label()
+                + "; reproduce with seed " + twin.seed();
     }
 }

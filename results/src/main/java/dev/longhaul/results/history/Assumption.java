@@ -30,7 +30,7 @@ public enum Assumption {
             "counted", "renewed"),
     RELEASE("Does a release succeed without effect if its process does not hold the lock?", "strict", "idempotent"),
     EXPIRY("Can a lock or value with a time to live have expired?", "never", "possible"),
-    UNMODELLED("This operation may do something that no model knows. Can that be ignored?", "ignored");
+    UNMODELLED("This operation may have an effect that no model supports. Can that effect be ignored?", "ignored");
 
     private final String question;
     private final List<String> answers;

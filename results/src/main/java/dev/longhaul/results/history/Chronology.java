@@ -31,7 +31,8 @@ record Chronology(List<HistoryEntry> events, Set<Duration> shared) {
         }
         if (events.stream().anyMatch(event -> event.time() == null)) {
             throw new HistoryFormatException(
-                    source + " lacks comparable times for some events; use --assume order=lines");
+                    source + ": cannot order events by time because some events have no comparable timestamp. Use"
+                            + " --assume order=lines.");
         }
         return new Chronology(sorted(events, Comparator.comparing(HistoryEntry::time)), shared(events));
     }
@@ -49,10 +50,10 @@ record Chronology(List<HistoryEntry> events, Set<Duration> shared) {
         if (repeated(events) == null) {
             return new Chronology(sorted(events, Comparator.comparingLong(HistoryEntry::index)), Set.of());
         }
-        throw new HistoryFormatException(source, late.line(), "goes back in :time, and " + (back == null
-                ? "not every event has one"
-                : "its process " + EdnText.of(back.process()) + " stands before it too"),
-                "each client of a test needs a process and times of its own, and each test a file");
+        throw new HistoryFormatException(source, late.line(), ":time goes backward, and " + (back == null
+                ? "some events have no :time"
+                : "process " + EdnText.of(back.process()) + " already has a later event"),
+                "Give each client its own process ID and timestamps, and put each test in its own file.");
     }
 
     private static Set<Duration> shared(List<HistoryEntry> events) {
@@ -130,9 +131,10 @@ record Chronology(List<HistoryEntry> events, Set<Duration> shared) {
         }
         HistoryEntry repeated = ascending ? null : repeated(events);
         if (repeated != null) {
-            throw new HistoryFormatException(source, repeated.line(), "has :index " + repeated.index()
-                    + " for the second time, and not every event has a :time",
-                    "files that were joined can only be put in order by :time; else check them one by one");
+            throw new HistoryFormatException(source, repeated.line(),
+                    "duplicate :index " + repeated.index() + ", and some events have no :time",
+                    "Concatenated files can only be ordered by :time. Add it to every event, or check the files"
+                            + " separately.");
         }
         return new Chronology(ascending ? events : sorted(events, Comparator.comparingLong(HistoryEntry::index)),
                 Set.of());

@@ -20,8 +20,8 @@ final class Clocks {
     /** No two zones are nearer. */
     private static final Duration ZONE = Duration.ofMinutes(15);
     private static final Set<Clock> DATES = EnumSet.of(Clock.EPOCH, Clock.LOCAL);
-    private static final String CURE = "nobody can tell what was first; let all clients record times alike, such as "
-            + "2024-03-01T10:00:05.123Z, or none if the lines stand in the order in which all of it happened";
+    private static final String CURE = "The order of events is unknown. Record all timestamps in one format, such as"
+            + " 2024-03-01T10:00:05.123Z, or omit them if the lines are already in chronological order.";
 
     private final String source;
     private final List<HistoryEntry> events;
@@ -138,19 +138,21 @@ final class Clocks {
             untold = untold == null ? without : untold;
             if (without != null && without.stamp().written() != null) {
                 throw new HistoryFormatException(source, without.line(),
-                        "has the time '" + without.stamp().text() + "', which cannot be read", CURE);
+                        "invalid timestamp '" + without.stamp().text() + "'", CURE);
             }
         }
         if (untold != null && told != null) {
             throw new HistoryFormatException(source, untold.line(),
-                    "has no time, though line " + told.line() + " has one", CURE);
+                    "this event has no timestamp, but line " + told.line() + " has one", CURE);
         }
     }
 
     private HistoryFormatException apart(HistoryEntry one, HistoryEntry other) {
         HistoryEntry first = one.line() < other.line() ? one : other;
         HistoryEntry second = first == one ? other : one;
-        return new HistoryFormatException(source, second.line(), "has the time '" + second.stamp().text()
-                + "', which cannot be compared with '" + first.stamp().text() + "' of line " + first.line(), CURE);
+        return new HistoryFormatException(source, second.line(),
+                "timestamp '" + second.stamp().text() + "' cannot be compared with '" + first.stamp().text()
+                        + "' on line " + first.line(),
+                CURE);
     }
 }

@@ -56,7 +56,8 @@ final class Edn {
                 begun = line;
                 return value();
             } else if (opened > 0) {
-                throw wrong("ends inside the vector that begins on line " + opened, "close it with ]");
+                throw wrong("the file ends inside the vector that starts on line " + opened,
+                        "Close the vector with ']'.");
             } else {
                 return END;
             }
@@ -76,7 +77,8 @@ final class Edn {
 
     private Object value() throws HistoryFormatException {
         if (++depth > DEEPEST) {
-            throw wrong("has values in each other, more than " + DEEPEST + " deep", "a history is flatter");
+            throw wrong("values are nested more than " + DEEPEST + " levels deep",
+                    "Check that the file is a history.");
         }
         blank();
         Object value = begun(peek());
@@ -106,10 +108,9 @@ final class Edn {
                 at++;
                 return keywords.computeIfAbsent(token(), Keyword::new);
             case ']', ')', '}' :
-                throw wrong("has a '" + c + "' that closes nothing", "take it out, or open what it closes");
+                throw wrong("unmatched '" + c + "'", "Remove it, or add the opening bracket.");
             case 0 :
-                throw wrong("ends inside a value",
-                        "the file seems to be cut off; a whole history ends with a whole map");
+                throw wrong("the input ends in the middle of a value", "Check whether the file is truncated.");
             default :
                 return atom(token());
         }
@@ -154,8 +155,8 @@ final class Edn {
         int begin = line;
         List<Object> parts = sequence('}');
         if (parts.size() % 2 != 0) {
-            throw new HistoryFormatException(source, begin, "has a map in which a key has no value",
-                    "a map is {:key value, :key value}");
+            throw new HistoryFormatException(source, begin, "a map key has no value",
+                    "Write maps as {:key value, :key value}.");
         }
         Map<Object, Object> map = new LinkedHashMap<>();
         for (int i = 0; i < parts.size(); i += 2) {
@@ -171,7 +172,8 @@ final class Edn {
         while (true) {
             blank();
             if (at >= text.length()) {
-                throw wrong("ends inside what begins on line " + begin, "close it with '" + close + "'");
+                throw wrong("the input ends inside the collection that starts on line " + begin,
+                        "Close the collection with '" + close + "'.");
             }
             if (peek() == close) {
                 at++;
@@ -200,7 +202,7 @@ final class Edn {
             at++;
         }
         if (at >= text.length()) {
-            throw new HistoryFormatException(source, begin, "has a text that does not end", "close it with \"");
+            throw new HistoryFormatException(source, begin, "unterminated string", "Add the closing quote (\").");
         }
         at++;
         return escaped == null ? text.substring(from, at - 1) : escaped.toString();
@@ -220,7 +222,7 @@ final class Edn {
                     at += 4;
                     return (char) Integer.parseInt(text.substring(at - 3, at + 1), 16);
                 }
-                throw wrong("has \\u without four hexadecimal digits", "write it as \\u00e4");
+                throw wrong("invalid \\u escape", "Use four hexadecimal digits, as in \\u00e4.");
             default :
                 return c;
         }

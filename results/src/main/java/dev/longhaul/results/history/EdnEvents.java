@@ -30,7 +30,8 @@ final class EdnEvents {
             return null;
         }
         if (!(entry instanceof Map<?, ?> map)) {
-            throw new HistoryFormatException(source, edn.line(), "has " + EdnText.of(entry), JepsenHistory.EXAMPLE);
+            throw new HistoryFormatException(source, edn.line(), "expected an event, but found " + EdnText.of(entry),
+                    JepsenHistory.EXAMPLE);
         }
         return HistoryEntry.of(source, map, edn.line(), JepsenHistory.EXAMPLE);
     }

@@ -10,11 +10,11 @@ import java.nio.charset.StandardCharsets;
 final class Encoding {
     private static final char REPLACED = '\uFFFD';
     /** How files begin that are no text, and what to do with them. */
-    private static final String[][] OTHERS = {{"PK\003\004", "is a zip archive; unpack it and give the file in it"},
-            {"JEPSEN", "is Jepsen's own store; take history.edn, which Jepsen writes beside it"},
-            {"BZh", "is packed by bzip2; unpack it, or pack it by gzip"},
-            {"(\u00B5/\u00FD", "is packed by zstd; unpack it, or pack it by gzip"},
-            {"\u00FD7zXZ", "is packed by xz; unpack it, or pack it by gzip"}};
+    private static final String[][] OTHERS = {{"PK\003\004", "is a zip archive. Extract it and pass the history file."},
+            {"JEPSEN", "is in Jepsen's binary store format. Pass history.edn from the same directory."},
+            {"BZh", "is compressed with bzip2. Decompress it, or use gzip."},
+            {"(\u00B5/\u00FD", "is compressed with zstd. Decompress it, or use gzip."},
+            {"\u00FD7zXZ", "is compressed with xz. Decompress it, or use gzip."}};
 
     private Encoding() {
     }
@@ -56,7 +56,7 @@ final class Encoding {
         Charset utf16 = utf16(bytes);
         if (utf16 == null && begin.indexOf(0) >= 0) {
             throw new HistoryFormatException(source
-                    + " is no text; of a test that Jepsen stored, take history.edn, which stands beside it");
+                    + " is not a text file. For a Jepsen test, pass history.edn from the same directory.");
         }
         return utf16 == null ? StandardCharsets.UTF_8 : utf16;
     }
@@ -88,8 +88,8 @@ final class Encoding {
             line += (int) out.flip().chars().filter(c -> c == '\n').count();
         }
         if (result.isError()) {
-            throw new HistoryFormatException(source, line, "has a character that is not in " + charset.name(),
-                    "save the file as UTF-8");
+            throw new HistoryFormatException(source, line, "invalid character for encoding " + charset.name(),
+                    "Save the file as UTF-8.");
         }
     }
 }

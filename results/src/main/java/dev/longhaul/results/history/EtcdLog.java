@@ -51,13 +51,15 @@ final class EtcdLog {
         switch (HistoryEntry.word(event.type())) {
             case "invoke", "ok", "fail", "info" -> {
             }
-            default -> throw new HistoryFormatException(source, event.line(), "has " + EdnText.of(event.type()),
-                    "it is :invoke, :ok, :fail or :info");
+            default ->
+                throw new HistoryFormatException(source, event.line(), "unknown event type " + EdnText.of(event.type()),
+                        "Use :invoke, :ok, :fail or :info.");
         }
         Function function = Function.of(HistoryEntry.word(event.function()));
         if (function == null || !FUNCTIONS.contains(function)) {
-            throw new HistoryFormatException(source, event.line(), "has " + EdnText.of(event.function()),
-                    "this format knows :read, :write and :cas; read it with --format jepsen");
+            throw new HistoryFormatException(source, event.line(),
+                    "unsupported operation " + EdnText.of(event.function()),
+                    "The porcupine-etcd format supports only :read, :write and :cas. Try --format jepsen.");
         }
     }
 

@@ -66,8 +66,9 @@ final class FieldReadings {
         List<String> names = Arrays.asList(answer.split("\\+", -1));
         for (String name : names) {
             if (calls.stream().allMatch(call -> call.field(name) == null)) {
-                throw new HistoryFormatException(source + " has no field '" + name
-                        + "'; name one of its fields in --assume " + assumption.word() + "=FIELD");
+                throw new HistoryFormatException(
+                        source + " has no field '" + name + "'. Name an existing field in --assume "
+                                + assumption.word() + "=FIELD.");
             }
         }
         return names;

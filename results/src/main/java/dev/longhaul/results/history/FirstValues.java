@@ -42,7 +42,7 @@ public final class FirstValues {
         }
         all.addAll(history.operations());
         Map<Integer, String> names = new LinkedHashMap<>(history.names());
-        names.put(process, "what was there before");
+        names.put(process, "the initial state");
         return new History(history.source(), history.format(), all, history.nanos(), history.failed(),
                 history.localReads(), history.leftOut(), names);
     }

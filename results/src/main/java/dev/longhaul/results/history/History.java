@@ -40,8 +40,9 @@ public record History(String source, HistoryFormat format, List<Op> operations, 
         List<Op> own = operations.stream().filter(op -> op.key().equals(key)).map(op -> new Op(op.process(),
                 op.function(), "", op.argument(), op.result(), op.invoked(), op.returned(), op.line())).toList();
         if (own.isEmpty()) {
-            throw new HistoryFormatException(source + " has no key '" + key + "'; it has " + operations.stream()
-                    .map(Op::key).distinct().sorted().limit(8).collect(Collectors.joining(", ")));
+            throw new HistoryFormatException(
+                    source + " has no key '" + key + "'. Its keys include: " + operations.stream()
+                            .map(Op::key).distinct().sorted().limit(8).collect(Collectors.joining(", ")));
         }
         return new History(source, format, own, nanos, failed, localReads);
     }

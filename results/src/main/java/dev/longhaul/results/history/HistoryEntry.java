@@ -40,9 +40,9 @@ record HistoryEntry(Object process, Object type, Object function, Object key, Ob
     static HistoryEntry of(String source, Map<?, ?> map, int line, String example) throws HistoryFormatException {
         Object process = first(map, PROCESS);
         if (process == null) {
-            throw new HistoryFormatException(source, line, "has no :process", map.containsKey(TYPE)
+            throw new HistoryFormatException(source, line, "the event has no :process", map.containsKey(TYPE)
                     ? example
-                    : "it is no event of a history; Jepsen writes that as history.edn beside its other files");
+                    : "This file does not look like a history. For a Jepsen test, pass history.edn.");
         }
         return new HistoryEntry(process, map.get(TYPE), first(map, FUNCTION), key(map), orAbsent(map, VALUE),
                 "", Stamp.of(map), map.get(INDEX) instanceof Long index ? index : -1, line, fields(map));

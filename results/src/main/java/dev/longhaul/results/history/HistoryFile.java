@@ -35,7 +35,7 @@ final class HistoryFile {
     /** @throws HistoryFormatException if there is none, or it may not be read */
     static HistoryFile of(Path path) throws HistoryFormatException {
         if (Files.notExists(path)) {
-            throw new HistoryFormatException(path + " does not exist; give the file of a history");
+            throw new HistoryFormatException(path + " does not exist. Pass the path of a history file.");
         }
         if (!Files.isReadable(path)) {
             throw notPermitted(path.toString());
@@ -44,7 +44,8 @@ final class HistoryFile {
         if (Files.isDirectory(path)) {
             file = NAMES.stream().map(path::resolve).filter(Files::isRegularFile).findFirst()
                     .orElseThrow(() -> new HistoryFormatException(
-                            path + " has no history.ndjson, and no history.edn; give a file, or a run directory"));
+                            path + " contains neither history.ndjson nor history.edn. Pass a history file or a"
+                                    + " run directory."));
         }
         return new HistoryFile(path.toString(), file);
     }
@@ -107,7 +108,8 @@ final class HistoryFile {
         try (InputStream in = Files.newInputStream(file)) {
             return packed ? new GZIPInputStream(in, 1 << 16).readNBytes(most) : in.readNBytes(most);
         } catch (ZipException | EOFException e) {
-            throw new HistoryFormatException(source + " is packed, and its end is missing or damaged; pack it again");
+            throw new HistoryFormatException(
+                    source + " is a truncated or corrupt gzip file. Compress the original again.");
         } catch (AccessDeniedException e) {
             throw notPermitted(source);
         } catch (IOException failed) {
@@ -117,7 +119,7 @@ final class HistoryFile {
 
     private static HistoryFormatException notPermitted(String source) {
         return new HistoryFormatException(
-                source + " may not be read: you have no permission; ask its owner, or copy it as one who has");
+                source + " cannot be read: permission denied. Ask its owner for read access.");
     }
 
     private static boolean packed(byte[] begin) {

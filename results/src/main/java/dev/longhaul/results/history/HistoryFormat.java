@@ -54,13 +54,15 @@ public enum HistoryFormat {
             if (file.path().getFileName().toString().contains(".ndjson")) {
                 return LONGHAUL;
             }
-            throw new HistoryFormatException(path + " is empty; there is nothing to check");
+            throw new HistoryFormatException(path + " is empty, so there is nothing to check.");
         }
         HistoryFormat format = Syntax.format(head);
         if (format == null) {
-            throw new HistoryFormatException(path + " begins like no history that is known, with '" + begin(head)
-                    + "'. Read are runs of Longhaul, Jepsen's history.edn, history.txt and jepsen.log, the same events as JSON, and the logs of "
-                    + "Porcupine's tests; if it is one of these, name its format, one of "
+            throw new HistoryFormatException(path + ": unrecognized history format (the file starts with '"
+                    + begin(head)
+                    + "'). Longhaul reads its own run directories, Jepsen's history.edn, history.txt and"
+                    + " jepsen.log, Jepsen events as JSON, and Porcupine's test logs. If the file is one of these,"
+                    + " pass --format with one of: "
                     + String.join(", ", words()));
         }
         return format;

@@ -12,6 +12,6 @@ public final class HistoryFormatException extends IOException {
 
     /** @param cure what would be right */
     public HistoryFormatException(String source, int line, String problem, String cure) {
-        super(source + ":" + line + " " + problem + "; " + cure);
+        super(source + ":" + line + ": " + problem + ". " + cure);
     }
 }

@@ -58,8 +58,8 @@ public final class HistoryWriter {
         List<Op> operations = history.operations();
         Optional<Op> version = operations.stream().filter(HistoryWriter::hasVersion).findFirst();
         if (version.isPresent() && format != HistoryFormat.JEPSEN) {
-            throw new HistoryFormatException(history.source(), version.get().line(), "has a value with a version",
-                    "only jepsen can tell those");
+            throw new HistoryFormatException(history.source(), version.get().line(), "this value has a version",
+                    "Only the jepsen format supports versioned values.");
         }
         if (format == HistoryFormat.JEPSEN) {
             return history.format() == format ? operations : Nothing.spelled(operations);
@@ -102,15 +102,18 @@ public final class HistoryWriter {
             case PORCUPINE_KV -> keyValue(history, event);
             case PORCUPINE_ETCD -> log(history, event);
             case LONGHAUL -> throw new HistoryFormatException(
-                    "histories are not written as longhaul: a run writes those; choose jepsen, porcupine-etcd or porcupine-kv");
+                    "Cannot convert to the longhaul format, which only a run writes. Choose jepsen,"
+                            + " porcupine-etcd or porcupine-kv.");
         };
     }
 
     private String jepsen(History history, Event event) throws HistoryFormatException {
         Op op = event.op;
         if (op.function() == Function.CAS && Boolean.FALSE.equals(op.result())) {
-            throw new HistoryFormatException(history.source(), op.line(), "has a refused :cas",
-                    "to Jepsen that says nothing, and here it is a read; write it as porcupine-etcd");
+            throw new HistoryFormatException(history.source(), op.line(),
+                    "cannot convert a rejected :cas to the jepsen format",
+                    "Jepsen ignores a failed :cas, but this history treats it as a read. Convert to"
+                            + " porcupine-etcd.");
         }
         String type = event.begins ? ":invoke" : op.pending() ? ":info" : ":ok";
         Object value = versioned(op, event.begins);
@@ -142,16 +145,18 @@ public final class HistoryWriter {
             case READ -> "get";
             case WRITE -> "put";
             case APPEND -> "append";
-            default -> throw new HistoryFormatException(history.source(), op.line(), "has :" + op.function().word(),
-                    "porcupine-kv knows get, put and append; write it as jepsen");
+            default -> throw new HistoryFormatException(history.source(), op.line(),
+                    "porcupine-kv does not support :" + op.function().word(),
+                    "It supports only get, put and append. Convert to jepsen.");
         };
         if (!event.begins && op.pending()) {
             return "";
         }
         Object value = value(op, event.begins);
         if (value instanceof List) {
-            throw new HistoryFormatException(history.source(), op.line(), "has the list " + EdnText.of(value),
-                    "porcupine-kv knows texts; write it as jepsen");
+            throw new HistoryFormatException(history.source(), op.line(),
+                    "porcupine-kv cannot represent the list " + EdnText.of(value),
+                    "It supports only strings. Convert to jepsen.");
         }
         String text = value == null && !event.begins ? "\"\"" : value == null ? "nil" : EdnText.of(value.toString());
         return "{:process " + op.process() + ", :type " + (event.begins ? ":invoke" : ":ok") + ", :f :" + function
@@ -162,9 +167,10 @@ public final class HistoryWriter {
         Op op = event.op;
         Object value = value(op, event.begins);
         if (keyed || !REGISTER.contains(op.function())) {
-            throw new HistoryFormatException(history.source(), op.line(), "cannot be written as porcupine-etcd",
-                    "that knows reads, writes, deletions and compare-and-set of one register; choose one with --key,"
-                            + " or write it as jepsen");
+            throw new HistoryFormatException(history.source(), op.line(),
+                    "cannot convert this operation to porcupine-etcd",
+                    "That format supports only read, write, delete and compare-and-set on a single register."
+                            + " Select one key with --key, or convert to jepsen.");
         }
         boolean refused = Boolean.FALSE.equals(op.result());
         String type = event.begins ? "invoke" : op.pending() ? "info" : refused ? "fail" : "ok";

@@ -15,7 +15,7 @@ import java.util.Set;
  * deleted: nil is what is read then. In Porcupine's format there is no nil.
  */
 final class JepsenHistory {
-    static final String EXAMPLE = "an event is a map such as {:process 0, :type :invoke, :f :write, :value 3}";
+    static final String EXAMPLE = "An event is a map such as {:process 0, :type :invoke, :f :write, :value 3}.";
     private static final Set<String> TYPES = Set.of("invoke", "ok", "fail", "info");
 
     private static final Set<String> MICRO = Set.of("r", "w", "append");
@@ -81,19 +81,19 @@ final class JepsenHistory {
 
     private void demandWords(HistoryEntry event) throws HistoryFormatException {
         if (!TYPES.contains(HistoryEntry.word(event.type()))) {
-            throw new HistoryFormatException(source, event.line(), "has :type " + EdnText.of(event.type()),
-                    "it is :invoke, :ok, :fail or :info");
+            throw new HistoryFormatException(source, event.line(), "invalid :type " + EdnText.of(event.type()),
+                    "Use :invoke, :ok, :fail or :info.");
         }
         String function = HistoryEntry.word(event.function());
         if (event.is("invoke") && Function.of(function) == null && !function.equals("txn")) {
             throw new HistoryFormatException(source, event.line(),
-                    event.function() == null ? "has no :f" : "has :f " + EdnText.of(event.function()),
-                    "models know :read, :write, :cas, :append, :add, :acquire, :release, :delete, :get and :put");
+                    event.function() == null ? "the event has no :f" : "unsupported :f " + EdnText.of(event.function()),
+                    "Use :read, :write, :cas, :append, :add, :acquire, :release, :delete, :get or :put.");
         }
         if (format == HistoryFormat.PORCUPINE_KV && event.is("invoke") && event.key() == HistoryEntry.ABSENT) {
-            throw new HistoryFormatException(source, event.line(), "has no :key",
-                    "in this format each operation has one, such "
-                            + "as {:process 0, :type :invoke, :f :get, :key \"x\", :value nil}");
+            throw new HistoryFormatException(source, event.line(), "the event has no :key",
+                    "The porcupine-kv format requires a key in every operation, as in {:process 0, :type"
+                            + " :invoke, :f :get, :key \"x\", :value nil}.");
         }
     }
 
@@ -113,14 +113,15 @@ final class JepsenHistory {
                 : (function == Function.WRITE || function == Function.APPEND) && begun.value() == HistoryEntry.ABSENT
                         && call.answer() == HistoryEntry.ABSENT;
         if (silent) {
-            throw new HistoryFormatException(source, begun.line(), "has :" + word + " without a :value",
-                    "it tells what is written or added, such as :value 3"
-                            + (function == Function.ADD ? "; with no :value at all it adds 1" : ""));
+            throw new HistoryFormatException(source, begun.line(), "the :" + word + " has no :value",
+                    "Record the value that is written or added, such as :value 3."
+                            + (function == Function.ADD ? " An :add without a :value field adds 1." : ""));
         }
         if (Boolean.FALSE.equals(call.answer()) && call.outcome().equals("ok") && begun.valueOrNull() != null
                 && !(begun.value() instanceof Boolean) && WRITES.contains(function)) {
-            throw new HistoryFormatException(source, call.ended().line(), "has :ok and false for a :" + word,
-                    "an operation that was done ends with :ok, and one that was not with :fail");
+            throw new HistoryFormatException(source, call.ended().line(),
+                    "the :" + word + " completed with :ok, but its value is false",
+                    "Use :ok for an operation that took effect and :fail for one that did not.");
         }
         Object asked = function == Function.ADD && begun.value() == HistoryEntry.ABSENT
                 ? (Object) 1L
@@ -142,8 +143,8 @@ final class JepsenHistory {
                 && one.size() == 3 && Function.of(HistoryEntry.word(one.get(0))) != null) {
             return one;
         }
-        throw new HistoryFormatException(source, line, "has a transaction over several operations",
-                "linearizability is checked of single operations; transactions are for Elle");
+        throw new HistoryFormatException(source, line, "multi-operation transactions are not supported",
+                "Longhaul checks the linearizability of single operations. Use Elle to check transactions.");
     }
 
     private void add(Request request) {

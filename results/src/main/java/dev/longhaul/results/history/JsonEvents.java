@@ -18,7 +18,8 @@ import java.util.Set;
 
 /** Reads Jepsen's events as JSON: the same names, keywords as texts, one object after the other or in one array around all of them. */
 final class JsonEvents {
-    private static final String EXAMPLE = "an event is an object such as {\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":3}";
+    private static final String EXAMPLE = "An event is an object such as"
+            + " {\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":3}.";
     /** Up to here doubles are exact. */
     private static final double EXACT = 1L << 53;
 
@@ -38,18 +39,18 @@ final class JsonEvents {
                     events.add(event(source, json.readValueAsTree(), line));
                 } else if (token.isScalarValue()) {
                     throw new HistoryFormatException(source, json.currentTokenLocation().getLineNr(),
-                            "has " + json.getText(), EXAMPLE);
+                            "expected an event, but found " + json.getText(), EXAMPLE);
                 }
             }
         } catch (JsonProcessingException e) {
             JsonLocation place = e.getLocation();
             throw new HistoryFormatException(source, place == null ? 1 : place.getLineNr(),
-                    "is no JSON" + (place == null ? "" : " from character " + place.getColumnNr() + " on"),
-                    "the file seems to be cut off or changed; " + EXAMPLE);
+                    "invalid JSON" + (place == null ? "" : " at column " + place.getColumnNr()),
+                    "The file may be truncated or corrupt. " + EXAMPLE);
         } catch (HistoryFormatException e) {
             throw e;
         } catch (IOException e) {
-            throw new IllegalStateException("a text in memory", e);
+            throw new IllegalStateException("cannot read JSON from memory", e);
         }
         return events;
     }
@@ -76,9 +77,9 @@ final class JsonEvents {
 
     private static HistoryEntry event(String source, JsonNode object, int line) throws HistoryFormatException {
         if (object.has("ClientId") || object.has("Call") && object.has("Return")) {
-            throw new HistoryFormatException(source, line, "has an operation of Porcupine's",
-                    "what its Input and Output mean is known to its model alone; write the history as events of Jepsen, "
-                            + "two for each operation: " + EXAMPLE);
+            throw new HistoryFormatException(source, line, "Porcupine operations in JSON are not supported",
+                    "Only the Porcupine model can interpret their Input and Output. Write each operation as two"
+                            + " Jepsen events, an invocation and a completion. " + EXAMPLE);
         }
         Map<Object, Object> map = new LinkedHashMap<>();
         object.properties().forEach(field -> map.put(new Keyword(HistoryEntry.word(field.getKey())),

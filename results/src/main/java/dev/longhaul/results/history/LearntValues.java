@@ -46,11 +46,15 @@ final class LearntValues {
         for (Op op : operations) {
             if (open != null && op.readSomething()
                     && !written.contains(List.of(op.key(), String.valueOf(op.result())))) {
-                throw new HistoryFormatException(source, open.line(), "has '" + open.text()
-                        + "', of which no end is told, and ends tell other values than beginnings",
-                        "so nobody knows whether it left what line " + op.line() + " found (" + op.text()
-                                + "), and there is no verdict; let the client record the value that it chose itself, "
-                                + "or pass --assume write-value=invoked if writes store what they were invoked with");
+                throw new HistoryFormatException(source, open.line(),
+                        "'" + open.text()
+                                + "' never completed, and other writes in this history completed with a different value"
+                                + " than they were invoked with",
+                        "The history was not checked, because this write may have stored the value seen on line "
+                                + op.line() + " (" + op.text()
+                                + "). Record the value that the client sent, or pass --assume"
+                                + " write-value=invoked if writes"
+                                + " store the value that they were invoked with.");
             }
         }
     }

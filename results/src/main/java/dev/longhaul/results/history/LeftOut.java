@@ -23,10 +23,10 @@ public record LeftOut(List<Op> failed, Map<String, Integer> others, int lines) {
     public String text() {
         List<String> parts = new ArrayList<>();
         if (!failed.isEmpty()) {
-            parts.add(counted(failed.size(), "operation") + " that failed");
+            parts.add(counted(failed.size(), "failed operation"));
         }
         others.entrySet().stream().sorted(Map.Entry.comparingByKey())
-                .forEach(other -> parts.add(counted(other.getValue(), "event") + " of process " + other.getKey()));
+                .forEach(other -> parts.add(counted(other.getValue(), "event") + " from process " + other.getKey()));
         if (lines > 0) {
             parts.add(counted(lines, "line") + " without an operation");
         }

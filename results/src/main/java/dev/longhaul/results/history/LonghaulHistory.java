@@ -28,7 +28,7 @@ final class LonghaulHistory {
     private static final int CLUSTER = 1 << 20;
 
     private static final int HEAD = 1 << 10;
-    private static final Pattern PLACE = Pattern.compile(":\\d+(?= )");
+    private static final Pattern PLACE = Pattern.compile(":\\d+(?=:? )");
     private static final Pattern FIELD = Pattern.compile("'[\\w.]+'");
 
     private final String source;
@@ -63,8 +63,8 @@ final class LonghaulHistory {
         boolean array = begin.startsWith("[");
         if (array || begin.lines().findFirst().orElse("").strip().equals("{")) {
             throw new HistoryFormatException(file.source(), 1,
-                    "does not have one operation a line, as a run's history has",
-                    "jq -c " + (array ? "'.[]'" : ".") + " makes such lines of it");
+                    "a Longhaul history must have one operation per line",
+                    "Convert the file with: jq -c " + (array ? "'.[]'" : ".") + " " + file.source());
         }
     }
 
@@ -92,10 +92,10 @@ final class LonghaulHistory {
             return message;
         }
         Matcher field = FIELD.matcher(message);
-        return source + place.group() + " cannot be read as a line of a run's history"
-                + (field.find() ? ": look at " + field.group() : "")
-                + "; each is an object of JSON with type, t, cluster, process and op. Of other systems Jepsen's events are read,"
-                + " such as {\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":3}";
+        return source + place.group() + ": invalid line in a Longhaul history"
+                + (field.find() ? " (see " + field.group() + ")" : "")
+                + ". Each line must be a JSON object with type, t, cluster, process and op. For other systems,"
+                + " use Jepsen events such as {\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":3}.";
     }
 
     private History history() {
@@ -128,12 +128,12 @@ final class LonghaulHistory {
         }
         Function function = Function.of(operation.op());
         if (function == null) {
-            throw new HistoryFormatException(source, line, "has op '" + operation.op() + "'",
-                    "models know get, put, cas, append, add, acquire, release and delete");
+            throw new HistoryFormatException(source, line, "unsupported op '" + operation.op() + "'",
+                    "Use get, put, cas, append, add, acquire, release or delete.");
         }
         if (operation.end() < operation.invoked()) {
-            throw new HistoryFormatException(source, line, "ends before it begins",
-                    "end has to be at least t and sent");
+            throw new HistoryFormatException(source, line, "the operation ends before it begins",
+                    "'end' must not be less than 't' or 'sent'.");
         }
         boolean refusal = operation.outcome() == Outcome.REFUSED;
         boolean done = operation.outcome() == Outcome.OK;
@@ -151,8 +151,8 @@ final class LonghaulHistory {
             if (pair instanceof List<?> list && list.size() == 2) {
                 return pair;
             }
-            throw new HistoryFormatException(source, line, "has a cas with value '" + value + "'",
-                    "it is a list of the expected and the new one, such as [\"a\",\"b\"]");
+            throw new HistoryFormatException(source, line, "invalid cas value '" + value + "'",
+                    "Use a list of the expected and the new value, such as [\"a\",\"b\"].");
         }
         boolean valued = function == Function.WRITE || function == Function.APPEND || function == Function.ADD;
         return valued || !value.isEmpty() && function != Function.READ && function != Function.DELETE ? value : null;

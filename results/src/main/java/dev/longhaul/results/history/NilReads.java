@@ -29,8 +29,10 @@ public final class NilReads {
         return count == 0
                 ? Optional.empty()
                 : Optional.of(
-                        (count == 1 ? "1 read of nil after a write says" : count + " reads of nil after a write say")
-                                + " nothing here, as to Knossos; if nil is a value that was not there, "
-                                + "record it as a word, such as \"none\", and check with --initial none");
+                        (count == 1
+                                ? "1 read that returned nil after a write was"
+                                : count + " reads that returned nil after a write were")
+                                + " ignored, as in Knossos. If nil means that the key was absent, record a word"
+                                + " such as \"none\" instead and pass --initial none.");
     }
 }

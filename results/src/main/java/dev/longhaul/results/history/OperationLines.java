@@ -17,7 +17,7 @@ final class OperationLines {
     private static final List<String> LEVELS = List.of("INFO", "WARN", "ERROR", "DEBUG", "TRACE");
     private static final List<String> TYPES = List.of("invoke", "ok", "fail", "info");
     private static final int LEVEL_WITHIN = 80;
-    private static final String EXAMPLE = "a line is such as 'INFO  jepsen.util - 0 :invoke :write 3'";
+    private static final String EXAMPLE = "An operation line looks like 'INFO  jepsen.util - 0 :invoke :write 3'";
 
     /** A process and two keywords, neither of them a type: no other line of a log begins so. */
     private static final Pattern MISSPELT = Pattern
@@ -66,11 +66,12 @@ final class OperationLines {
             // the reason of a failure may have lines of its own
             log = true;
         } else if (typeBehind("0 " + line.strip(), 0)) {
-            throw new HistoryFormatException(source, number, "has no process before " + line.strip().split("\\s")[0],
-                    "an operation has one line, from its process to its value");
+            throw new HistoryFormatException(source, number,
+                    "missing process ID before " + line.strip().split("\\s")[0],
+                    "Put each operation on one line, from its process ID to its value.");
         } else if (!line.isBlank()) {
             if (!log) {
-                throw new HistoryFormatException(source, number, "is no line of a log", EXAMPLE);
+                throw new HistoryFormatException(source, number, "not a Jepsen log line", EXAMPLE + ".");
             }
             others++;
         }
@@ -158,12 +159,14 @@ final class OperationLines {
         Object function = edn.next();
         Object value = edn.next();
         if (value == Edn.END || !(type instanceof Keyword) || !(function instanceof Keyword)) {
-            throw new HistoryFormatException(source, number, "cannot be understood", EXAMPLE
-                    + ": process, :invoke, :ok, :fail or :info, then :read, :write or :cas, then the value");
+            throw new HistoryFormatException(source, number, "invalid operation line", EXAMPLE
+                    + ": the process ID, the type (:invoke, :ok, :fail or :info), the operation (:read,"
+                    + " :write or :cas) and the value.");
         }
         String rest = edn.rest();
         if (!rest.isEmpty() && (typeBehind(rest, 0) || typeBehind("0 " + rest, 0))) {
-            throw new HistoryFormatException(source, number, "has two operations", "put each on a line of its own");
+            throw new HistoryFormatException(source, number, "two operations on one line",
+                    "Put each operation on its own line.");
         }
         return new HistoryEntry(process, type, function, HistoryEntry.ABSENT, value, rest, stamp, -1, number, Map.of());
     }

@@ -43,9 +43,11 @@ final class Pairing {
         Open begun = open.get(process);
         if (event.is("invoke")) {
             if (begun != null) {
-                throw new HistoryFormatException(source, event.line(), named(event) + " begins " + function(event)
-                        + " while its " + function(begun.event) + " of line " + begun.event.line() + " is under way",
-                        "a process has one operation at a time; end that one first with :ok, :fail or :info");
+                throw new HistoryFormatException(source, event.line(),
+                        named(event) + " invokes " + function(event) + " while its " + function(begun.event)
+                                + " from line " + begun.event.line() + " is still in progress",
+                        "A process runs one operation at a time. Complete the earlier operation with :ok, :fail"
+                                + " or :info.");
             }
             open.put(process, new Open(calls.size(), place, event));
             calls.add(null);
@@ -55,8 +57,9 @@ final class Pairing {
             calls.set(begun.place, new Call(process, begun.event, event, begun.invoked, place));
         } else if (!event.is("info")) {
             // an :info of its own is a remark
-            throw new HistoryFormatException(source, event.line(), named(event) + " ends " + function(event)
-                    + ", which it never began", "an :invoke of the same process has to stand before it");
+            throw new HistoryFormatException(source, event.line(),
+                    named(event) + " completes " + function(event) + ", which it never invoked",
+                    "Add an :invoke event for this process before the completion.");
         }
     }
 
@@ -65,9 +68,10 @@ final class Pairing {
         String began = HistoryEntry.word(begun.function());
         if (event.function() != null && !ends.equals(began)
                 && (Function.of(ends) == null || Function.of(ends) != Function.of(began))) {
-            throw new HistoryFormatException(source, event.line(), named(event) + " ends " + function(event)
-                    + ", but on line " + begun.line() + " it began " + function(begun),
-                    "both have to have the same :f");
+            throw new HistoryFormatException(source, event.line(),
+                    named(event) + " completes " + function(event) + ", but invoked " + function(begun)
+                            + " on line " + begun.line(),
+                    "An invocation and its completion must have the same :f.");
         }
     }
 

@@ -34,11 +34,11 @@ final class SlashedDates {
         if (month == day && !(month && order(months).equals(order(days)))) {
             HistoryEntry first = events.stream().filter(SlashedDates::has).findFirst().orElseThrow();
             throw new HistoryFormatException(source, first.line(),
-                    "has the date '" + first.stamp().text() + "', "
+                    "the date '" + first.stamp().text() + "' is ambiguous: "
                             + (month
-                                    ? "which is a day in two months, and what was first depends on it"
-                                    : "and not all dates have the month in one place"),
-                    "write the year first, as in 2026-01-31, or the day with dots, as in 31.01.2026");
+                                    ? "the order of events depends on whether the day or the month comes first"
+                                    : "the dates in this file disagree on whether the day or the month comes first"),
+                    "Write dates as 2026-01-31 or 31.01.2026.");
         }
         return month ? months : days;
     }

@@ -134,10 +134,10 @@ final class Tuples {
                 keyed.add(request.with(first(request.answered()), request.asked(), second(request.answered())));
             } else if (request.function() != Function.READ || request.call().outcome().equals("ok")
                     && request.answered() != HistoryEntry.ABSENT && request.answered() != null) {
-                throw new HistoryFormatException(source, request.call().begun().line(), "has no key, only the value "
-                        + EdnText.of(request.asked()),
-                        "others have one, such as " + EdnText.of(example.asked())
-                                + " on line " + example.call().begun().line());
+                throw new HistoryFormatException(source, request.call().begun().line(),
+                        "this operation has no key, only the value " + EdnText.of(request.asked()),
+                        "Add a key, as in " + EdnText.of(example.asked()) + " on line " + example.call().begun().line()
+                                + ".");
             }
         }
         return keyed;

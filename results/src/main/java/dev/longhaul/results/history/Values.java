@@ -15,7 +15,7 @@ public final class Values {
         Edn edn = new Edn("value", text, 1);
         Object value = edn.next();
         if (value == Edn.END || edn.next() != Edn.END) {
-            throw new HistoryFormatException("'" + text + "' is not one value");
+            throw new HistoryFormatException("'" + text + "' is not a single EDN or JSON value");
         }
         return value;
     }

@@ -33,7 +33,7 @@ public record FailedTest(String test, String failure) {
             return Optional.of(JSON.readValue(Files.readAllBytes(file), FailedTest.class));
         } catch (JsonProcessingException wrong) {
             throw new RunFormatException(
-                    file + " cannot be read: " + wrong.getOriginalMessage() + ". Was it copied in part?");
+                    file + " cannot be read: " + wrong.getOriginalMessage() + ". The file may be truncated.");
         }
     }
 

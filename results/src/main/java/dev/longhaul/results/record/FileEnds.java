@@ -15,7 +15,7 @@ import dev.longhaul.results.record.RunFormat.Lines;
  * not happen.
  */
 final class FileEnds {
-    static final String IN_PART = "Was it copied in part?";
+    static final String IN_PART = "The run directory may have been copied incompletely.";
     private final Path directory;
     private final LineCounts counts;
     private final List<String> remarks = new ArrayList<>();
@@ -61,8 +61,8 @@ final class FileEnds {
     void demandAll(Lines lines, LineReader<?> reader) throws RunFormatException {
         long all = counts.of(lines).orElse(0L);
         if (reader.handedOver() < all) {
-            throw new RunFormatException(reader.file() + " ends after " + reader.handedOver() + " of " + all
-                    + " lines. " + IN_PART + " Copy it again");
+            throw new RunFormatException(reader.file() + " is truncated: it has " + reader.handedOver() + " of " + all
+                    + " lines. " + IN_PART + " Copy it again.");
         }
     }
 
@@ -77,8 +77,9 @@ final class FileEnds {
                 ? Optional.of(torn.get(0))
                 : new TrialTraces(run).missing();
         if (missing.isPresent()) {
-            throw new RunFormatException(directory.resolve(missing.get().file) + " ends before the "
-                    + (missing.get() == Lines.TRIALS ? "run does. " : "trials do. ") + IN_PART + " Copy it again");
+            throw new RunFormatException(directory.resolve(missing.get().file) + " is truncated: it ends before the "
+                    + (missing.get() == Lines.TRIALS ? "end of the run. " : "last trial. ") + IN_PART
+                    + " Copy it again.");
         }
     }
 }

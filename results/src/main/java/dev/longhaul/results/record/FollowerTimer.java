@@ -25,7 +25,8 @@ public enum FollowerTimer {
 
     /** For people: "followers wait 5 to 15 s for a leader". */
     public String text(Timeouts setting) {
-        return "followers wait " + seconds(shortest(setting)) + " to " + seconds(longest(setting)) + " s for a leader";
+        return "followers wait " + seconds(shortest(setting)) + " to " + seconds(longest(setting))
+                + " s before starting an election";
     }
 
     private static String seconds(long nanos) {

@@ -60,7 +60,7 @@ final class LineReader<T> {
             return line.size() == 0 ? Optional.empty() : last(line.toByteArray(), sink);
         } catch (EOFException | ZipException damaged) {
             throw new RunFormatException(
-                    file + " is packed, and its end is missing or damaged. " + FileEnds.IN_PART + " Copy it again");
+                    file + " is a truncated or corrupt gzip file. " + FileEnds.IN_PART + " Copy it again.");
         } catch (IOException unreadable) {
             throw FileFailure.at(file, unreadable);
         }
@@ -69,7 +69,7 @@ final class LineReader<T> {
     private void append(ByteArrayOutputStream line, byte[] block, int from, int to) throws RunFormatException {
         line.write(block, from, to - from);
         if (line.size() > RunFormat.MAX_LINE) {
-            throw refused("is longer than " + RunFormat.MAX_LINE + " bytes");
+            throw refused("the line is longer than " + RunFormat.MAX_LINE + " bytes");
         }
     }
 
@@ -81,7 +81,7 @@ final class LineReader<T> {
             return Optional.empty();
         } catch (RunFormatException e) {
             return Optional.of(path.getFileName() + ":" + number
-                    + " was cut off while it was written (the harness ended there) and is left out");
+                    + ": ignored an incomplete last line (the harness stopped while writing it)");
         }
     }
 
@@ -101,7 +101,7 @@ final class LineReader<T> {
             return packed;
         }
         throw new RunFormatException(
-                path + " is missing; a run directory has it even when it is empty. " + FileEnds.IN_PART);
+                path + " is missing. Every run directory has this file, even if it is empty. " + FileEnds.IN_PART);
     }
 
     private static InputStream open(Path file) throws IOException {
@@ -122,14 +122,14 @@ final class LineReader<T> {
                     ? reader.readValue(OlderLines.line(RunFormat.MAPPER.readTree(line), type))
                     : reader.readValue(line));
             if (value == null) {
-                throw refused("is null");
+                throw refused("the line is null");
             }
             return value;
         } catch (JsonProcessingException e) {
             String field = e instanceof JsonMappingException mapping ? field(mapping.getPath()) : "";
-            throw refused("cannot be read" + field + ": " + e.getOriginalMessage());
+            throw refused("cannot parse the line" + field + ": " + e.getOriginalMessage());
         } catch (IOException e) {
-            throw refused("cannot be read: " + e.getMessage());
+            throw refused("cannot read the line: " + e.getMessage());
         }
     }
 
@@ -143,7 +143,7 @@ final class LineReader<T> {
     }
 
     private RunFormatException refused(String what) {
-        return new RunFormatException(path + ":" + Math.max(1, number) + " " + what
-                + ". See RUN_DIRECTORY.md for the format, or take the directory out of the comparison");
+        return new RunFormatException(path + ":" + Math.max(1, number) + ": " + what
+                + ". See docs/reference/output-files.md for the format, or leave this run directory out.");
     }
 }

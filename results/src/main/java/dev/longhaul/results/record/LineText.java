@@ -12,7 +12,7 @@ public final class LineText {
         try {
             return RunFormat.MAPPER.writerFor(RunFormat.Lines.of(line).type).writeValueAsString(line);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a line that cannot be written: " + line, e);
+            throw new IllegalStateException("cannot serialize this line: " + line, e);
         }
     }
 }

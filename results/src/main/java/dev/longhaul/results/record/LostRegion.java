@@ -14,7 +14,8 @@ public record LostRegion(String region, int losses, int unserved) {
     public LostRegion {
         if (region == null || unserved < 0 || unserved > losses) {
             throw new IllegalArgumentException(
-                    unserved + " unserved of " + losses + " losses of the leader in " + region);
+                    unserved + " leader failures without a successful write, out of " + losses + " in " + region
+                            + ": a region is required, and the first count must be between 0 and the second");
         }
     }
 

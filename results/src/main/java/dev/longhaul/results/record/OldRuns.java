@@ -26,8 +26,8 @@ record OldRuns(RunDirectories directories, Optional<Path> kept) {
             }
         }
         if (!removed.isEmpty()) {
-            out.accept("removed from " + directories.base() + ", which keeps the newest " + RunDirectories.KEPT
-                    + " runs: " + removed.stream().map(old -> old.getFileName().toString())
+            out.accept("Removed old runs from " + directories.base() + " (the newest " + RunDirectories.KEPT
+                    + " are kept): " + removed.stream().map(old -> old.getFileName().toString())
                             .collect(Collectors.joining(", ")));
         }
     }
@@ -53,14 +53,14 @@ record OldRuns(RunDirectories directories, Optional<Path> kept) {
         Path going = old.resolveSibling("." + old.getFileName() + ".old");
         try {
             if (!Files.isWritable(old)) {
-                throw new IOException("no permission");
+                throw new IOException("permission denied");
             }
             Files.move(old, going, StandardCopyOption.ATOMIC_MOVE);
             RunDirectories.remove(going);
             return true;
         } catch (IOException | UncheckedIOException failed) {
             if (Files.exists(old)) {
-                out.accept("could not remove the old run " + old + ": " + failed.getMessage());
+                out.accept("Could not remove the old run " + old + ": " + failed.getMessage());
             }
             return false;
         }

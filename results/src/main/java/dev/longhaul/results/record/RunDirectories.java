@@ -61,7 +61,8 @@ public record RunDirectories(Path base) {
             new OldRuns(this, kept).remove(directory, out);
             return directory;
         }
-        throw new IOException("more than " + MOST_A_SECOND + " runs in one second under " + base);
+        throw new IOException("cannot create a run directory in " + base + ": more than " + MOST_A_SECOND
+                + " runs started in the same second");
     }
 
     /** What becomes the directory when it holds a run. */
@@ -80,12 +81,14 @@ public record RunDirectories(Path base) {
         if (Files.isDirectory(directory)) {
             if (RunLock.isHeld(directory)) {
                 throw new RunFormatException(directory.toAbsolutePath()
-                        + " belongs to a run that is under way; wait for its end, or have runs written elsewhere");
+                        + " is in use by a run in progress. Wait for that run to finish, or choose another"
+                        + " output directory.");
             }
             try (Stream<Path> entries = Files.list(directory)) {
                 if (!Files.isRegularFile(directory.resolve(RunFormat.HEADER)) && entries.findAny().isPresent()) {
-                    throw new RunFormatException(directory.toAbsolutePath() + " holds something that is no run ("
-                            + RunFormat.HEADER + " is missing); remove it, or have runs written elsewhere");
+                    throw new RunFormatException(
+                            directory.toAbsolutePath() + " is not empty and is not a run directory (" + RunFormat.HEADER
+                                    + " is missing). Remove it, or choose another output directory.");
                 }
             }
             remove(directory);

@@ -71,7 +71,7 @@ public sealed interface RunEvent extends RunLine {
         public ClockOffset {
             if (error < 0) {
                 throw new IllegalArgumentException(
-                        "error of a clock's offset is " + error + " ns; it must be 0 or more");
+                        "the error of a clock offset is " + error + " ns; it must be 0 or more");
             }
         }
     }

@@ -84,31 +84,32 @@ public final class RunReader {
 
     private static Head head(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
-            throw new RunFormatException(directory + (Files.exists(directory) ? " is no directory" : " does not exist")
-                    + "; give a run directory such as results/runs/20260115-142530");
+            throw new RunFormatException(
+                    directory + (Files.exists(directory) ? " is not a directory" : " does not exist")
+                            + ". Pass a run directory such as results/runs/20260115-142530.");
         }
         Path file = directory.resolve(RunFormat.HEADER);
         if (!Files.isRegularFile(file)) {
-            throw new RunFormatException(directory + " is no run directory: it has no " + RunFormat.HEADER
-                    + "; give a directory such as results/runs/20260115-142530");
+            throw new RunFormatException(directory + " is not a run directory: it has no " + RunFormat.HEADER
+                    + ". Pass a directory such as results/runs/20260115-142530.");
         }
         if (Files.size(file) == 0) {
             throw new RunFormatException(file + " is empty. " + FileEnds.IN_PART);
         }
         if (Files.size(file) > MAX_HEADER) {
-            throw new RunFormatException(file + " has " + Files.size(file) + " bytes, more than any run.json");
+            throw new RunFormatException(file + " is too large for a run header (" + Files.size(file) + " bytes).");
         }
         try {
             JsonNode tree = RunFormat.MAPPER.readTree(Files.readAllBytes(file));
             LineCounts counts = LineCounts.takenFrom(tree);
             JsonNode format = tree.path("format");
             if (!format.isInt()) {
-                throw new RunFormatException(file + " has no whole number in 'format': it is not the header of a run");
+                throw new RunFormatException(file + " is not a run header: 'format' is missing or is not an integer.");
             }
             if (format.intValue() < RunHeader.OLDEST || format.intValue() > RunHeader.FORMAT) {
-                throw new RunFormatException(file + " is of format " + format.intValue()
-                        + "; this version reads formats " + RunHeader.OLDEST + " to " + RunHeader.FORMAT
-                        + ". Read it with the version that wrote it (see 'versions' in that file)");
+                throw new RunFormatException(file + " has format " + format.intValue()
+                        + ", but this version of Longhaul reads formats " + RunHeader.OLDEST + " to " + RunHeader.FORMAT
+                        + ". Use the version that wrote the file (see 'versions' in the file).");
             }
             return new Head(
                     RunFormat.MAPPER.treeToValue(OlderLines.header(tree, RunHeader.class), RunHeader.class), counts);
@@ -143,8 +144,9 @@ public final class RunReader {
         Set<Cell> cells = new HashSet<>();
         for (int i = 0; i < twins.size(); i++) {
             if (!cells.add(twins.get(i).cell())) {
-                throw new RunFormatException(file + ":" + (i + 1) + " is a second twin of "
-                        + twins.get(i).cell().label() + "; a cell has one. See RUN_DIRECTORY.md for the format");
+                throw new RunFormatException(file + ":" + (i + 1) + ": duplicate simulation of "
+                        + twins.get(i).cell().label()
+                        + ". Each configuration has at most one. See docs/reference/output-files.md for the format.");
             }
         }
         return twins;

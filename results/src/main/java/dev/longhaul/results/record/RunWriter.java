@@ -78,7 +78,7 @@ public final class RunWriter implements AutoCloseable {
         this.packAbove = packAbove;
         this.opener = opener;
         if (Files.exists(directory.resolve(RunFormat.HEADER))) {
-            throw new RunFormatException(directory + " already holds a run; write to a new directory");
+            throw new RunFormatException(directory + " already contains a run. Choose a new directory.");
         }
         Path draft = RunDirectories.draft(directory);
         try {

@@ -52,11 +52,11 @@ public final class SweepDirectory implements AutoCloseable {
         if (Files.exists(directory.resolve(HEADER))) {
             SweepHeader there = header(directory);
             if (!there.digest().equals(header.digest()) || !there.version().equals(header.version())) {
-                throw new RunFormatException(directory + " holds another sweep: "
+                throw new RunFormatException(directory + " contains a different sweep: "
                         + (there.digest().equals(header.digest())
-                                ? "version " + there.version() + " of Longhaul measured it"
-                                : "the file or a world in it was another")
-                        + "; take another directory, or remove that one");
+                                ? "it was run with Longhaul " + there.version()
+                                : "the sweep file or one of its topologies has changed")
+                        + ". Choose another directory, or remove this one.");
             }
         }
         Path cells = directory.resolve(CELLS);
@@ -82,7 +82,8 @@ public final class SweepDirectory implements AutoCloseable {
             lock = null;
         }
         if (lock == null) {
-            throw new RunFormatException("another sweep is writing to " + directory + "; wait for it, or end it");
+            throw new RunFormatException(
+                    "another sweep is writing to " + directory + ". Wait for that sweep to finish, or stop it.");
         }
     }
 
@@ -131,7 +132,7 @@ public final class SweepDirectory implements AutoCloseable {
         try {
             return RunFormat.MAPPER.writeValueAsString(cell);
         } catch (JsonProcessingException e) {
-            throw new AssertionError("a cell can always be written", e);
+            throw new AssertionError("cannot serialize a configuration", e);
         }
     }
 
@@ -179,13 +180,14 @@ public final class SweepDirectory implements AutoCloseable {
     private static SweepHeader header(Path directory) throws IOException {
         Path file = directory.resolve(HEADER);
         if (!Files.isRegularFile(file)) {
-            throw new RunFormatException(directory + " holds no sweep: it has no " + HEADER);
+            throw new RunFormatException(directory + " is not a sweep directory: it has no " + HEADER);
         }
         try {
             SweepHeader header = RunFormat.MAPPER.treeToValue(
                     OlderLines.header(RunFormat.MAPPER.readTree(file.toFile()), SweepHeader.class), SweepHeader.class);
             if (header.format() < SweepHeader.OLDEST || header.format() > SweepHeader.FORMAT) {
-                throw new RunFormatException(file + " is of format " + header.format() + "; this version reads formats "
+                throw new RunFormatException(file + " has format " + header.format()
+                        + ", but this version of Longhaul reads formats "
                         + SweepHeader.OLDEST + " to " + SweepHeader.FORMAT);
             }
             return header;

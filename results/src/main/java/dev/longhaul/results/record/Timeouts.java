@@ -16,7 +16,8 @@ public record Timeouts(long min, long max, long heartbeat, boolean adaptive) {
     public Timeouts {
         if (heartbeat <= 0 || min <= heartbeat || max < min) {
             throw new IllegalArgumentException(
-                    "timeouts " + min + "-" + max + "/" + heartbeat + " ns; it must be 0 < heartbeat < min <= max");
+                    "invalid timeouts " + min + "-" + max + "/" + heartbeat
+                            + " ns: expected 0 < heartbeat < min <= max");
         }
     }
 
@@ -68,7 +69,8 @@ public record Timeouts(long min, long max, long heartbeat, boolean adaptive) {
         }
         String[] parts = label.split("[-/]", -1);
         if (parts.length < 2 || parts.length > 3) {
-            throw new IllegalArgumentException("'" + label + "' is no MIN-MAX or MIN-MAX/HEARTBEAT");
+            throw new IllegalArgumentException(
+                    "invalid election timeout '" + label + "': expected MIN-MAX or MIN-MAX/HEARTBEAT");
         }
         long min = nanos(parts[0]);
         return new Timeouts(min, nanos(parts[1]), parts.length == 2 ? min / 2 : nanos(parts[2]));

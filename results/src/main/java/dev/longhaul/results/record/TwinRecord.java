@@ -49,7 +49,8 @@ public record TwinRecord(long t, String cluster, String trial, Cell cell, long s
             long dualLongest, int sameTerm) {
         public Loss {
             if (kind == null || times == null || times.stream().anyMatch(Objects::isNull)) {
-                throw new IllegalArgumentException("a loss needs its kind and its times, none of them null");
+                throw new IllegalArgumentException(
+                        "each entry of 'losses' needs 'kind' and 'times', without null values");
             }
             times = List.copyOf(times);
             notNegative("cap", cap);
@@ -61,8 +62,8 @@ public record TwinRecord(long t, String cluster, String trial, Cell cell, long s
             long before = 0;
             for (long time : times) {
                 if (time < before || time > cap) {
-                    throw new IllegalArgumentException("times of " + kind + " hold " + time + " ns after " + before
-                            + "; they must ascend from 0 to at most the cap of " + cap);
+                    throw new IllegalArgumentException("the times of " + kind + " have " + time + " ns after " + before
+                            + " ns; they must be in ascending order, between 0 and the cap of " + cap);
                 }
                 before = time;
             }
@@ -82,7 +83,8 @@ public record TwinRecord(long t, String cluster, String trial, Cell cell, long s
         Set<TrialKind> kinds = EnumSet.noneOf(TrialKind.class);
         for (Loss loss : losses) {
             if (!kinds.add(loss.kind())) {
-                throw new IllegalArgumentException("two losses are of kind " + loss.kind() + "; one a kind is allowed");
+                throw new IllegalArgumentException(
+                        "'losses' has two entries of kind " + loss.kind() + "; only one is allowed");
             }
         }
         notNegative("quiet", quiet);
@@ -95,7 +97,7 @@ public record TwinRecord(long t, String cluster, String trial, Cell cell, long s
         within("spurious", spurious, "elections", elections);
         within("leaderless", leaderless, "quiet", quiet);
         if (quiet == 0 && elections + campaigns > 0) {
-            throw new IllegalArgumentException("elections or campaigns in a quiet time of 0 ns");
+            throw new IllegalArgumentException("'elections' and 'campaigns' must be 0 when 'quiet' is 0 ns");
         }
     }
 

@@ -17,7 +17,7 @@ class DoubledEffectsTest {
         assertEquals(List.of(), clients.kinds());
         clients.done(1, "get", "b;a;b;", 60, 70);
         assertEquals(List.of(Kind.DUPLICATED_EFFECT), clients.kinds());
-        assertEquals("'b;' is in key k 2 times, and was appended once",
+        assertEquals("'b;' appears in key k 2 times, but was appended only once",
                 clients.check("no change takes effect twice").violations().get(0).detail());
     }
 

@@ -38,7 +38,7 @@ class ForeignValuesTest {
         Safety installed = at("installation");
 
         assertEquals(Answer.OK, installed.answer());
-        assertTrue(ForeignValues.told(run("installation")).startsWith("1 answer has a value that nobody in this run"));
+        assertTrue(ForeignValues.told(run("installation")).startsWith("1 response was not checked because this run"));
         assertEquals(Set.of(Kind.NOT_LINEARIZABLE), kinds(at("containers")), "nobody else can have written it there");
     }
 

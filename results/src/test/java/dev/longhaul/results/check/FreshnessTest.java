@@ -21,7 +21,7 @@ class FreshnessTest {
         Violation stale = clients.safety().checks().get(2).violations().get(0);
         assertEquals(Kind.STALE_READ, stale.kind());
         assertEquals(45, stale.age());
-        assertEquals("a read of key k found 'x' after 'y', which is newer, had been acknowledged", stale.detail());
+        assertEquals("a read of key k returned 'x' after the newer value 'y' had been acknowledged", stale.detail());
     }
 
     @Test

@@ -26,13 +26,13 @@ class LockHoldersTest {
     void twoAcknowledgedHoldersAtOnceAreFound() {
         clients.done(0, "acquire", "a", 0, 10).done(1, "acquire", "b", 5, 30).done(0, "release", "a", 40, 50);
         assertEquals(List.of(Kind.TWO_HOLDERS), clients.kinds());
-        assertEquals("lock k was given to b while a held it", clients.check(NAME).violations().get(0).detail());
+        assertEquals("lock k was granted to b while a still held it", clients.check(NAME).violations().get(0).detail());
     }
 
     @Test
     void aHolderWithoutANameIsItsProcess() {
         clients.done(0, "acquire", "", 0, 10).done(1, "acquire", "", 20, 30);
-        assertEquals("lock k was given to process 1 while process 0 held it",
+        assertEquals("lock k was granted to process 1 while process 0 still held it",
                 clients.check(NAME).violations().get(0).detail());
     }
 

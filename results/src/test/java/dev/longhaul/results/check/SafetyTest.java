@@ -146,8 +146,8 @@ class SafetyTest {
         assertEquals(3, check().checks().get(5).examined());
         twins.set(0, twin(2));
         assertEquals(Answer.ILLEGAL, check().answer());
-        assertEquals("two nodes were both leader in one term 2 times in 3 simulated trials of kind kill of w 100-200; "
-                + "seed 42 repeats them", check().violations().get(0).detail());
+        assertEquals("split-brain (two leaders in the same term) occurred 2 times in 3 simulated kill trials of w"
+                + " 100-200; reproduce with seed 42", check().violations().get(0).detail());
     }
 
     @Test

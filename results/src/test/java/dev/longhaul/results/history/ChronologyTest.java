@@ -75,7 +75,7 @@ class ChronologyTest {
                 {:process 0, :type :invoke, :f :read, :value nil, :time 1, :index 0}
                 {:process 0, :type :ok, :f :read, :value 2, :time 2, :index 1}
                 """)).getMessage();
-        assertTrue(refused.contains(":3 goes back in :time"), refused);
+        assertTrue(refused.contains(":3: :time goes backward"), refused);
     }
 
     @Test
@@ -85,7 +85,7 @@ class ChronologyTest {
                 {:process 0, :type :ok, :f :write, :value 1, :index 1}
                 {:process 1, :type :invoke, :f :read, :value nil, :index 0}
                 """)).getMessage();
-        assertTrue(refused.contains(":3 has :index 0 for the second time"), refused);
+        assertTrue(refused.contains(":3: duplicate :index 0"), refused);
     }
 
     @Test
@@ -99,7 +99,7 @@ class ChronologyTest {
         assertEquals(List.of(3, 1), lines(joined));
         String refused = assertThrows(HistoryFormatException.class,
                 () -> Written.read(joined.replace("01.03.2024 ", "Fri, "))).getMessage();
-        assertTrue(refused.contains(":1 has the time 'Fri, 10:00:06', which cannot be read"), refused);
+        assertTrue(refused.contains(":1: invalid timestamp 'Fri, 10:00:06'"), refused);
     }
 
     @Test
@@ -110,7 +110,7 @@ class ChronologyTest {
                 {:process 1, :type :invoke, :f :write, :value 2, :time 10}
                 {:process 1, :type :ok, :f :write, :value 2}
                 """)).getMessage();
-        assertTrue(refused.contains(":3 goes back in :time, and not every event has one"), refused);
+        assertTrue(refused.contains(":3: :time goes backward, and some events have no :time"), refused);
     }
 
     private static List<Integer> lines(String text) throws IOException {

@@ -42,7 +42,7 @@ class ClientProcessesTest {
                 {:process :admin, :type :invoke, :f :reconfigure, :value 3}
                 """);
         assertEquals(List.of(), history.operations());
-        assertEquals("1 event of process \"nemesis\", 1 event of process :admin, 1 event of process :nemesis",
+        assertEquals("1 event from process \"nemesis\", 1 event from process :admin, 1 event from process :nemesis",
                 history.leftOut().text());
     }
 
@@ -52,7 +52,7 @@ class ClientProcessesTest {
                 1:0 :invoke :write 3
                 2:0 :ok :write 3
                 """)).getMessage();
-        assertTrue(refused.contains(":2 process 2:0 ends :write, which it never began"), refused);
+        assertTrue(refused.contains(":2: process 2:0 completes :write, which it never invoked"), refused);
     }
 
     @Test

@@ -132,41 +132,49 @@ class HistoryFormatTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "{:process 0, :type :invok, :f :read} | :1 has :type :invok; it is :invoke, :ok, :fail or :info",
-            "{:process 0, :type :invoke, :f :dequeue} | :1 has :f :dequeue; models know",
-            "{:type :invoke, :f :read} | :1 has no :process",
-            "{:process 0, :type :invoke, :func :read} | :1 has no :f; models know",
-            "{:process 0, :type :invoke, :f :write, :val 3} | :1 has :write without a :value; it tells what",
-            "{:process 0, :type :invoke, :f :increment, :value nil} | :1 has :increment without a :value; it tells what",
-            "{:process 0, :type :ok, :f :read, :value 1} | :1 process 0 ends :read, which it never began",
-            "{:process 0 :type :invoke :f :read}\\n{:process 0 :type :invoke :f :read} | :2 process 0 begins :read while its :read of line 1 is under way",
-            "{:process 0 :type :invoke :f :read}\\n{:process 0 :type :ok :f :write} | :2 process 0 ends :write, but on line 1 it began :read",
-            "{:process 0 :type :invoke :f | :1 ends inside",
-            "{:process 0 :type} | :1 has a map in which a key has no value",
-            "[{:process 0 :type :invoke :f :read} | ends inside the vector that begins on line 1",
-            "42 | :1 has 42; an event is a map",
-            "{:process 0 :type :invoke :f :txn :value [[:r 1 nil] [:r 2 nil]]} | transactions are for Elle"})
+            "{:process 0, :type :invok, :f :read} | :1: invalid :type :invok. Use :invoke, :ok, :fail or :info",
+            "{:process 0, :type :invoke, :f :dequeue} | :1: unsupported :f :dequeue. Use :read",
+            "{:type :invoke, :f :read} | :1: the event has no :process",
+            "{:process 0, :type :invoke, :func :read} | :1: the event has no :f. Use :read",
+            "{:process 0, :type :invoke, :f :write, :val 3} | :1: the :write has no :value. Record the value",
+            "{:process 0, :type :invoke, :f :increment, :value nil} | :1: the :increment has no :value."
+                    + " Record the value",
+            "{:process 0, :type :ok, :f :read, :value 1} | :1: process 0 completes :read, which it never"
+                    + " invoked",
+            "{:process 0 :type :invoke :f :read}\\n{:process 0 :type :invoke :f :read} | :2: process 0"
+                    + " invokes :read while its :read from line 1 is still in progress",
+            "{:process 0 :type :invoke :f :read}\\n{:process 0 :type :ok :f :write} | :2: process 0"
+                    + " completes :write, but invoked :read on line 1",
+            "{:process 0 :type :invoke :f | :1: the input ends inside",
+            "{:process 0 :type} | :1: a map key has no value",
+            "[{:process 0 :type :invoke :f :read} | ends inside the vector that starts on line 1",
+            "42 | :1: expected an event, but found 42. An event is a map",
+            "{:process 0 :type :invoke :f :txn :value [[:r 1 nil] [:r 2 nil]]} | Use Elle to check"
+                    + " transactions"})
     void aBadLineOfJepsensIsRefusedWithItsPlaceAndWhatWouldBeRight(String text, String message) throws IOException {
         refused(text, HistoryFormat.JEPSEN, message);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"INFO  jepsen.util - 0 :invoke | :1 cannot be understood; a line is such as",
-            "INFO  jepsen.util - 0 :began :read nil | :1 has :began; it is :invoke, :ok, :fail or :info",
-            "garbage | :1 is no line of a log; a line is such as"})
+    @CsvSource(delimiter = '|', value = {
+            "INFO  jepsen.util - 0 :invoke | :1: invalid operation line. An operation line looks like",
+            "INFO  jepsen.util - 0 :began :read nil | :1: unknown event type :began. Use :invoke, :ok,"
+                    + " :fail or :info",
+            "garbage | :1: not a Jepsen log line. An operation line looks like"})
     void aBadLineOfALogIsRefused(String text, String message) throws IOException {
         refused(text, HistoryFormat.PORCUPINE_ETCD, message);
     }
 
     @Test
     void aBadLineOfARunIsRefused() throws IOException {
-        refused(PUT + PUT.replace("\"put\"", "\"putt\""), HistoryFormat.LONGHAUL, ":2 has op 'putt'; models know get");
-        refused(PUT.replace("\"end\":20", "\"end\":5"), HistoryFormat.LONGHAUL, ":1 ends before it begins");
-        refused(PUT.replace("\"put\"", "\"cas\""), HistoryFormat.LONGHAUL, ":1 has a cas with value 'v'; it is a list");
+        refused(PUT + PUT.replace("\"put\"", "\"putt\""), HistoryFormat.LONGHAUL, ":2: unsupported op 'putt'. Use get");
+        refused(PUT.replace("\"end\":20", "\"end\":5"), HistoryFormat.LONGHAUL,
+                ":1: the operation ends before it begins");
+        refused(PUT.replace("\"put\"", "\"cas\""), HistoryFormat.LONGHAUL, ":1: invalid cas value 'v'. Use a list");
         Path file = write("{\"t\":1}\n" + PUT);
         HistoryFormatException torn = assertThrows(HistoryFormatException.class,
                 () -> HistoryFormat.LONGHAUL.read(file));
-        assertTrue(torn.getMessage().contains(":1 cannot be read"), torn::getMessage);
+        assertTrue(torn.getMessage().contains(":1: invalid line in a Longhaul history"), torn::getMessage);
         assertFalse(torn.getMessage().contains("creator"), torn::getMessage);
     }
 
@@ -174,21 +182,23 @@ class HistoryFormatTest {
     void aRunThatAnotherToolSpreadOverLinesOrPutIntoAnArrayIsRefusedWithTheWayBack() throws IOException {
         for (HistoryFormat format : List.of(HistoryFormat.LONGHAUL, HistoryFormat.guess(write("[" + PUT + "]")))) {
             refused("[" + PUT.strip() + "]", format,
-                    ":1 does not have one operation a line, as a run's history has; jq -c '.[]' ");
-            refused(PUT.replace("{", "{\n").replace(",", ",\n"), format, "; jq -c . makes such lines of it");
+                    ":1: a Longhaul history must have one operation per line. Convert the file with: jq -c '.[]' ");
+            refused(PUT.replace("{", "{\n").replace(",", ",\n"), format, "with: jq -c . ");
         }
     }
 
     @Test
     void aKeylessLineOfAKeyValueHistoryIsRefused() throws IOException {
-        refused("{:process 0, :type :invoke, :f :get, :value nil}", HistoryFormat.PORCUPINE_KV, ":1 has no :key");
+        refused("{:process 0, :type :invoke, :f :get, :value nil}", HistoryFormat.PORCUPINE_KV,
+                ":1: the event has no :key");
     }
 
     @Test
     void aFileLikeNoHistoryIsRefusedWithTheFormatsThereAre() throws IOException {
         Path file = write("hello\n");
         HistoryFormatException refused = assertThrows(HistoryFormatException.class, () -> HistoryFormat.guess(file));
-        assertTrue(refused.getMessage().contains("no history that is known, with 'hello'."), refused::getMessage);
+        assertTrue(refused.getMessage().contains("history format (the file starts with 'hello')."),
+                refused::getMessage);
         assertTrue(refused.getMessage().contains("longhaul, jepsen, porcupine-etcd, porcupine-kv"),
                 refused::getMessage);
         Path missing = directory.resolve("missing.edn");
@@ -229,7 +239,7 @@ class HistoryFormatTest {
         History run = read(PUT, HistoryFormat.LONGHAUL);
         HistoryFormatException refused = assertThrows(HistoryFormatException.class,
                 () -> HistoryWriter.write(run, HistoryFormat.PORCUPINE_ETCD, new StringBuilder()));
-        assertTrue(refused.getMessage().contains("write it as jepsen"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("convert to jepsen"), refused::getMessage);
     }
 
     private static List<Op> lineless(History history) {

@@ -34,11 +34,12 @@ class SlashedDatesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"02/01/2026, 01/02/2026, is a day in two months", "01/02/2026, 02/01/2026, is a day in two months",
-            "31/01/2026, 02/28/2026, not all dates have the month in one place"})
+    @CsvSource({"02/01/2026, 01/02/2026, the order of events depends on",
+            "01/02/2026, 02/01/2026, the order of events depends on",
+            "31/01/2026, 02/28/2026, the dates in this file disagree"})
     void whereTheOrderDependsOnItWhoeverWroteItIsAsked(String earlier, String later, String why) {
         String message = assertThrows(HistoryFormatException.class, () -> order(earlier, later)).getMessage();
-        assertTrue(message.contains(why) && message.contains("write the year first, as in 2026-01-31"), message);
+        assertTrue(message.contains(why) && message.contains("Write dates as 2026-01-31"), message);
     }
 
     @Test

@@ -60,20 +60,21 @@ class SpellingTest {
     void anOperationThatIsBrokenOverTwoLinesIsRefused() {
         assertTrue(assertThrows(HistoryFormatException.class,
                 () -> Written.read("0\t:invoke\t:write\t3\n0\n\t:ok\t:write\t3\n")).getMessage()
-                .contains(":3 has no process before :ok"));
+                .contains(":3: missing process ID before :ok"));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {":c0 :okk :write 3 | has :type :okk",
-            ":c0 :ok :write | cannot be understood"})
+    @CsvSource(delimiter = '|', value = {":c0 :okk :write 3 | invalid :type :okk",
+            ":c0 :ok :write | invalid operation line"})
     void aMistakeIsToldWithItsLineHoweverFarThatIsIndented(String line, String message) {
         for (String indent : List.of("", "    ", "\t\t\t", " ".repeat(90))) {
             String refused = assertThrows(HistoryFormatException.class, () -> Written.read(
                     ":c0 :invoke :write 3\n" + indent + line + "\n1 :invoke :read nil\n1 :ok :read 3\n")).getMessage();
-            assertTrue(refused.contains(":2 " + message), refused);
+            assertTrue(refused.contains(":2: " + message), refused);
         }
         assertTrue(assertThrows(HistoryFormatException.class,
-                () -> Written.read("   0 invoke :write 3\n0 :ok :write 3\n")).getMessage().contains(":1 is no line"));
+                () -> Written.read("   0 invoke :write 3\n0 :ok :write 3\n")).getMessage()
+                .contains(":1: not a Jepsen log line"));
     }
 
     @Test
@@ -91,7 +92,7 @@ class SpellingTest {
     void twoOperationsOnOneLineAreRefused() {
         assertTrue(assertThrows(HistoryFormatException.class,
                 () -> Written.read("0\t:invoke\t:write\t3\n0\t:ok\t:write\t3 1\t:invoke\t:read\tnil\n")).getMessage()
-                .contains(":2 has two operations"));
+                .contains(":2: two operations"));
     }
 
     @ParameterizedTest
@@ -120,7 +121,7 @@ class SpellingTest {
     void operationsOfPorcupineAreRefusedWithWhatIsRead() {
         String refused = assertThrows(HistoryFormatException.class, () -> Written.read(
                 "{\"ClientId\":1,\"Input\":{\"Key\":\"a\"},\"Call\":1,\"Output\":{},\"Return\":2}\n")).getMessage();
-        assertTrue(refused.contains(":1 has an operation of Porcupine's"), refused);
+        assertTrue(refused.contains(":1: Porcupine operations in JSON"), refused);
         assertTrue(refused.contains("{\"process\":0,\"type\":\"invoke\""), refused);
     }
 
@@ -128,7 +129,7 @@ class SpellingTest {
     void brokenJsonIsToldWithItsPlaceInWordsOfOurOwn() {
         String refused = assertThrows(HistoryFormatException.class,
                 () -> Written.read("{\"process\":0,\"type\":\"invoke\"}\n{\"process\":0,,}\n")).getMessage();
-        assertTrue(refused.contains(":2 is no JSON from character 14 on; "), refused);
+        assertTrue(refused.contains(":2: invalid JSON at column 14. "), refused);
     }
 
     @ParameterizedTest
@@ -147,7 +148,7 @@ class SpellingTest {
     void anEncodingThatLooksLikeOthersIsRefusedWithTheLine() {
         String refused = assertThrows(HistoryFormatException.class,
                 () -> Written.read(("; first\n" + EDN).getBytes(StandardCharsets.ISO_8859_1))).getMessage();
-        assertTrue(refused.endsWith(":2 has a character that is not in UTF-8; save the file as UTF-8"), refused);
+        assertTrue(refused.endsWith(":2: invalid character for encoding UTF-8. Save the file as UTF-8."), refused);
     }
 
     @Test
@@ -159,14 +160,14 @@ class SpellingTest {
         assertSameHistory(Written.read(packed.toByteArray()));
         byte[] half = java.util.Arrays.copyOf(packed.toByteArray(), packed.size() / 2);
         assertTrue(assertThrows(HistoryFormatException.class, () -> Written.read(half)).getMessage()
-                .contains("its end is missing"));
+                .contains("truncated or corrupt"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"JEPSEN\0\0\0\1", "\0\1\2\3\4\5"})
     void aStoreOfJepsensIsRefusedWithTheFileThatStandsBesideIt(String begin) {
         assertTrue(assertThrows(HistoryFormatException.class, () -> Written.read(begin)).getMessage()
-                .contains("take history.edn"));
+                .contains("history.edn from the same directory"));
     }
 
     @Test

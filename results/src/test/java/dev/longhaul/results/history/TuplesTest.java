@@ -82,7 +82,9 @@ class TuplesTest {
         assertEquals(1, Written.read(keyed + "{:type :info, :f :read, :value nil, :process 1}").operations().size());
         String refused = assertThrows(HistoryFormatException.class,
                 () -> Written.read(keyed + "{:type :ok, :f :read, :value {0 3}, :process 1}")).getMessage();
-        assertTrue(refused.contains(":3 has no key, only the value nil; others have one, such as [0 nil] on line 1"),
+        assertTrue(
+                refused.contains(
+                        ":3: this operation has no key, only the value nil. Add a key, as in [0 nil] on line 1"),
                 refused);
     }
 

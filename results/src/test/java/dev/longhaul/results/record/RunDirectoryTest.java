@@ -349,7 +349,7 @@ class RunDirectoryTest {
     void aDirectoryThatHoldsARunIsNotWrittenOver() throws IOException {
         Path directory = write(base.resolve("run"), RUN);
         IOException refused = assertThrows(RunFormatException.class, () -> new RunWriter(directory, RUN.header()));
-        assertTrue(refused.getMessage().contains("already holds a run"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("already contains a run"), refused::getMessage);
     }
 
     private static Run part(Run whole) {

@@ -108,8 +108,8 @@ class RunUnderWayTest {
         laterRuns(RunDirectories.KEPT);
         assertEquals(List.of(), told);
         laterRuns(1);
-        assertEquals(List.of("removed from " + directories.base()
-                + ", which keeps the newest 20 runs: 20260115-120001"), told);
+        assertEquals(List.of("Removed old runs from " + directories.base()
+                + " (the newest 20 are kept): 20260115-120001"), told);
     }
 
     @Test

@@ -85,13 +85,13 @@ class TwinRecordTest {
         refused("\"spurious\"", "\"spurios\"", "spurious");
         refused("\"kind\":\"kill\"", "\"kind\":\"murder\"", "murder");
         refused("\"seed\":\"-3\"", "\"seed\":\"x\"", "seed");
-        refused("150,160,160", "160,150,160", "must ascend");
-        refused("150,160,160", "-1,160,160", "must ascend");
-        refused("150,160,160", "150,160,1001", "at most the cap");
-        refused("150,160,160", "150,null,160", "none of them null");
+        refused("150,160,160", "160,150,160", "must be in ascending order");
+        refused("150,160,160", "-1,160,160", "must be in ascending order");
+        refused("150,160,160", "150,160,1001", "between 0 and the cap");
+        refused("150,160,160", "150,null,160", "without null values");
         refused("\"censored\":1", "\"censored\":-1", "censored is -1; it must be 0 or more");
         refused("\"same_term\":0", "\"same_term\":-1", "same_term is -1; it must be 0 or more");
-        refused("\"kind\":\"cut_off\"", "\"kind\":\"kill\"", "two losses are of kind KILL");
+        refused("\"kind\":\"cut_off\"", "\"kind\":\"kill\"", "two entries of kind KILL");
         refused("\"spurious\":3", "\"spurious\":5", "from 0 to elections, which is 4");
         refused("\"leaderless\":90", "\"leaderless\":5001", "from 0 to quiet, which is 5000");
         refused("\"quiet\":5000", "\"quiet\":-1", "quiet is -1");
@@ -103,7 +103,7 @@ class TwinRecordTest {
         Path directory = write(TWIN);
         append(directory, LINE);
         String message = assertThrows(RunFormatException.class, () -> RunReader.read(directory)).getMessage();
-        assertTrue(message.contains("twins.ndjson:2") && message.contains("second twin of w "), message);
+        assertTrue(message.contains("twins.ndjson:2") && message.contains("duplicate simulation of w "), message);
     }
 
     @Test

@@ -69,7 +69,7 @@ class ClientChecksTest {
         JsonNode found = new ObjectMapper().readTree(files.get("verdicts.json")).get("contradictions").get(0);
         assertEquals("c1/ka", found.get("key").asText());
         assertEquals("ILLEGAL", found.get("sequentiallyConsistent").asText());
-        assertTrue(files.get(found.get("text").asText()).contains("fits nowhere"));
+        assertTrue(files.get(found.get("text").asText()).contains("cannot be ordered"));
         assertTrue(files.get(found.get("picture").asText()).startsWith("<svg"));
         assertTrue(files.get("report.html").contains("id=\"contradiction\""));
         assertTrue(

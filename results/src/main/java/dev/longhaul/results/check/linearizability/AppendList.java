@@ -30,7 +30,7 @@ record AppendList() implements Model {
 
     @Override
     public String values() {
-        return "one element to append, and a list such as [1 2] as what was read";
+        return "a single element for an append, and a list such as [1 2] for a read";
     }
 
     @Override
@@ -130,6 +130,6 @@ record AppendList() implements Model {
 
     @Override
     public String text(Object state) {
-        return state == Elements.UNSEEN ? "a list that nobody reads" : state.toString();
+        return state == Elements.UNSEEN ? "a list that is never read" : state.toString();
     }
 }

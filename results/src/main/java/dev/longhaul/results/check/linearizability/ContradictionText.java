@@ -21,12 +21,12 @@ public final class ContradictionText {
      */
     public static List<String> lines(Contradiction found, boolean nanos) {
         List<String> lines = new ArrayList<>();
-        lines.add((found.key().isEmpty() ? "" : "key " + shortened(found.key()) + ": ") + "an order takes in "
-                + found.reached()
-                + " of the " + found.operations() + " operations that returned; none passes the return of "
-                + "process " + found.stuck().process() + "'s " + shortened(found.stuck().text()) + " (line "
-                + found.stuck().line() + ")");
-        lines.add("the orders that come that far leave " + found.states().stream().distinct()
+        lines.add((found.key().isEmpty() ? "" : "key " + shortened(found.key()) + ": ")
+                + "no valid order of operations explains process " + found.stuck().process() + "'s "
+                + shortened(found.stuck().text()) + " (line " + found.stuck().line()
+                + "); the longest valid order covers "
+                + found.reached() + " of " + found.operations() + " completed operations");
+        lines.add("state after the longest valid order: " + found.states().stream().distinct()
                 .map(ContradictionText::shortened).collect(Collectors.joining(", or ")));
         long zero = found.piece().get(0).invoked();
         int process = found.piece().stream().mapToInt(op -> Integer.toString(op.process()).length()).max().orElse(1);
@@ -35,10 +35,12 @@ public final class ContradictionText {
             lines.add(String.format(Locale.ROOT, "  %s %s  process %" + process + "d  %s (line %d)", sign,
                     interval(op, zero, nanos), op.process(), shortened(op.text()), op.line()));
         }
-        lines.add("X: fits nowhere; !: the answers that it contradicts; " + (found.longest().isEmpty()
-                ? "no order takes in even the first operation"
-                : "the longest order ends with " + found.longest().stream().map(op -> shortened(op.text()))
-                        .collect(Collectors.joining("; "))));
+        lines.add("X marks the operation that cannot be ordered; ! marks the results that it contradicts. "
+                + (found.longest().isEmpty()
+                        ? "Not even the first operation can be ordered."
+                        : "The longest valid order ends with: "
+                                + found.longest().stream().map(op -> shortened(op.text()))
+                                        .collect(Collectors.joining("; "))));
         return lines;
     }
 

@@ -32,7 +32,7 @@ record Counter(long first) implements Model {
 
     @Override
     public String values() {
-        return "whole numbers";
+        return "integers";
     }
 
     @Override

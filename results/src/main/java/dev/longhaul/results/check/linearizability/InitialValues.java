@@ -60,7 +60,7 @@ public final class InitialValues {
 
     private History with(List<Op> operations) {
         Map<Integer, String> names = new LinkedHashMap<>(history.names());
-        names.put(process, "what was there before");
+        names.put(process, "the initial state");
         return new History(history.source(), history.format(), operations, history.nanos(), history.failed(),
                 history.localReads(), history.leftOut(), names);
     }

@@ -40,7 +40,7 @@ record KeyValue(String first, String deleted) implements Model {
 
     @Override
     public String values() {
-        return "texts, numbers or nil, of a :cas the pair [expected new], of an :add a whole number";
+        return "strings, numbers or nil, with a pair [expected new] for :cas and an integer for :add";
     }
 
     @Override
@@ -169,6 +169,6 @@ record KeyValue(String first, String deleted) implements Model {
 
     @Override
     public String text(Object state) {
-        return state == Text.UNSEEN ? "a text that nobody reads" : "\"" + state + "\"";
+        return state == Text.UNSEEN ? "a string that is never read" : "\"" + state + "\"";
     }
 }

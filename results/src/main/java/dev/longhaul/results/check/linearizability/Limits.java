@@ -14,7 +14,8 @@ public record Limits(Duration time, long bytes) {
 
     public Limits {
         if (time.isNegative() || bytes < 0) {
-            throw new IllegalArgumentException("limits are not negative: " + time + ", " + bytes);
+            throw new IllegalArgumentException(
+                    "the time and memory limits must not be negative, but are " + time + " and " + bytes);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /** Checks histories. */
@@ -74,17 +75,17 @@ public final class Linearizability {
 
     static Op admitted(History history, Model model, Op op) throws HistoryFormatException {
         if (!model.functions().contains(op.function())) {
-            throw new HistoryFormatException(history.source(), op.line(), "has :" + op.function().word()
-                    + ", which model " + model.name() + " does not know",
-                    "of the models, " + String.join(", ", Model.all().stream()
+            throw new HistoryFormatException(history.source(), op.line(),
+                    "model " + model.name() + " does not support :" + op.function().word(),
+                    "Use --model with one of: " + Model.all().stream()
                             .filter(other -> other.functions().contains(op.function()) && other.admit(op).isPresent())
-                            .map(Model::name).toList())
-                            + " know it");
+                            .map(Model::name).collect(Collectors.joining(", ")) + ".");
         }
         Optional<Op> admitted = model.admit(op);
         if (admitted.isEmpty()) {
-            throw new HistoryFormatException(history.source(), op.line(), "has '" + op.text()
-                    + "', which means nothing to model " + model.name(), "its values are " + model.values());
+            throw new HistoryFormatException(history.source(), op.line(),
+                    "'" + op.text() + "' is not valid for model " + model.name(),
+                    "This model expects " + model.values() + ".");
         }
         return admitted.get();
     }

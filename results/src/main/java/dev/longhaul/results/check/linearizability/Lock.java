@@ -27,7 +27,7 @@ record Lock() implements Model {
 
     @Override
     public String values() {
-        return "the holder, or nil for the process itself";
+        return "the name of the lock holder, or nil if the process itself is the holder";
     }
 
     @Override

@@ -56,9 +56,11 @@ public sealed interface Model permits Register, VersionedRegister, KeyValue, Cou
                 return model;
             }
         }
-        throw new HistoryFormatException(history.source() + " has operations that no one model knows together ("
-                + used.stream().map(f -> ":" + f.word()).collect(Collectors.joining(", ")) + "); name one of "
-                + String.join(", ", names()));
+        throw new HistoryFormatException(
+                history.source() + ": no single model supports all operations in this history ("
+                        + used.stream().map(f -> ":" + f.word()).collect(Collectors.joining(", "))
+                        + "). Split the history by data type. The models are: "
+                        + String.join(", ", names()));
     }
 
     private static boolean isList(String text) {
@@ -124,7 +126,7 @@ public sealed interface Model permits Register, VersionedRegister, KeyValue, Cou
 
     /** The state that stands for all that nobody sees. */
     default Object unseen() {
-        throw new IllegalStateException(name() + " keeps all states apart");
+        throw new IllegalStateException(name() + " does not merge unobserved states");
     }
 
     /** The state for a person. */

@@ -33,6 +33,6 @@ record Mutex() implements Model {
 
     @Override
     public String text(Object state) {
-        return (Boolean) state ? "it held" : "it free";
+        return (Boolean) state ? "held" : "free";
     }
 }

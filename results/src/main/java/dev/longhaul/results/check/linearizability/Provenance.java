@@ -88,15 +88,15 @@ public final class Provenance {
                     + " was reported as failed (line " + failed.line() + ")";
         }
         boolean first = history.format() != HistoryFormat.LONGHAUL && !changedBefore(finder);
-        return "nobody wrote " + text
-                + (first ? "; if the object began with it, say so: --initial " + word(value) : "");
+        return "no operation wrote " + text
+                + (first ? "; if that was the initial value, pass --initial " + word(value) : "");
     }
 
     /** What the command line takes for it. */
     private String word(Object value) {
         String text = Values.text(value);
         return FirstValues.differ(history)
-                ? "any, since keys began with different values"
+                ? "any (the keys have different initial values)"
                 : ContradictionText.shortened(text).equals(text) ? "'" + text + "'" : "VALUE";
     }
 

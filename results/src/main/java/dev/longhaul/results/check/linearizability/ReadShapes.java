@@ -23,8 +23,8 @@ import dev.longhaul.results.history.Values;
 final class ReadShapes {
     private enum Shape {
         NUMBER("number"),
-        FRACTION("number with a fraction"),
-        TEXT("text"),
+        FRACTION("decimal number"),
+        TEXT("string"),
         LIST("list"),
         SET("set"),
         MAP("map");
@@ -106,19 +106,23 @@ final class ReadShapes {
             if (shapes.spelledOtherwise(op) && !op.result().equals(first)) {
                 Object written = shapes.spelled.get(plain(op.result())).iterator().next();
                 throw new HistoryFormatException(history.source(), op.line(),
-                        "has '" + op.text() + "', and what is written is " + Values.text(written),
-                        "so there is no verdict; if both mean the same, pass --assume types=loose"
+                        "'" + op.text() + "' differs only in type or encoding from the written value "
+                                + Values.text(written),
+                        "The history was not checked. If both mean the same value, pass --assume"
+                                + " types=loose"
                                 + (shape(written) == Shape.TEXT || shape(op.result()) == Shape.TEXT
-                                        ? ", or compare them as texts: --model key-value"
-                                        : ""));
+                                        ? ", or compare them as strings with --model key-value."
+                                        : "."));
             }
         }
         for (Map.Entry<Shape, Op> entry : shapes.read.entrySet()) {
             boolean known = shapes.written.containsKey(entry.getKey()) || entry.getKey() == begin;
             if (!known && (entry.getKey().collects() || shapes.nothingInCommon(begin))) {
-                throw new HistoryFormatException(history.source(), entry.getValue().line(), "has '"
-                        + entry.getValue().text() + "': a " + entry.getKey().word + ", and " + shapes.writes(),
-                        "so this is no register, and there is no verdict; name the --model if it is another object");
+                throw new HistoryFormatException(history.source(), entry.getValue().line(),
+                        "'" + entry.getValue().text() + "' returned a " + entry.getKey().word + ", but "
+                                + shapes.writes(),
+                        "The history does not describe a register and was not checked. Select another data type"
+                                + " with --model.");
             }
         }
     }
@@ -129,8 +133,8 @@ final class ReadShapes {
 
     private String writes() {
         return written.isEmpty()
-                ? "nothing is written"
-                : "what is written is a " + written.keySet().iterator().next().word + ", as on line "
+                ? "the history has no writes"
+                : "writes store a " + written.keySet().iterator().next().word + ", as on line "
                         + written.values().iterator().next().line();
     }
 }

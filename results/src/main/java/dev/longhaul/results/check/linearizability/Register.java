@@ -28,7 +28,7 @@ record Register(boolean compares, Object first, Object deleted) implements Model
 
     private static final Object NIL = new Keyword("nil");
     private static final Object ZERO = 0L;
-    private static final Object UNSEEN = new Keyword("a value that nobody reads");
+    private static final Object UNSEEN = new Keyword("a value that is never read");
 
     @Override
     public String name() {
@@ -89,7 +89,7 @@ record Register(boolean compares, Object first, Object deleted) implements Model
 
     @Override
     public String values() {
-        return "any values, and of a :cas the pair [expected new]";
+        return "a pair [expected new] for :cas, and any value for other operations";
     }
 
     @Override

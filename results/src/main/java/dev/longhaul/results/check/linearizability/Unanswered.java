@@ -10,7 +10,8 @@ package dev.longhaul.results.check.linearizability;
 public record Unanswered(String key, boolean outOfMemory, int reached, int of) {
     /** For a person. */
     public String text() {
-        return (key.isEmpty() ? "" : "key " + key + ": ") + (outOfMemory ? "out of memory" : "out of time")
-                + "; an order of " + reached + " of the " + of + " operations that returned was found";
+        return (key.isEmpty() ? "" : "key " + key + ": ")
+                + (outOfMemory ? "the search ran out of memory" : "the search ran out of time")
+                + " after ordering " + reached + " of " + of + " completed operations";
     }
 }

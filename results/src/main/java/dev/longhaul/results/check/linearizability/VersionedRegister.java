@@ -31,7 +31,7 @@ record VersionedRegister(Object first) implements Model {
 
     @Override
     public String values() {
-        return "pairs [version value], and of a :cas [version [expected new]]";
+        return "[version value] pairs, and [version [expected new]] for :cas";
     }
 
     @Override

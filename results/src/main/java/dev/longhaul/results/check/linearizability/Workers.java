@@ -35,7 +35,7 @@ final class Workers {
             throw full;
         }
         if (failure.get() != null) {
-            throw new IllegalStateException("a search failed", failure.get());
+            throw new IllegalStateException("the linearizability search failed", failure.get());
         }
     }
 

@@ -45,16 +45,16 @@ class HistoriesOfOthersTest {
                 {:process 1, :type :ok, :f :write, :value {:value "b", :version 2}}
                 {:process 1, :type :invoke, :f :read, :value nil}
                 {:process 1, :type :ok, :f :read, :value {:value "a", :version 1}}
-                """, ":1 has 'write \"a\"', of which no end is told");
+                """, ":1: 'write \"a\"' never completed");
     }
 
     /** The comments of Jepsen's CockroachDB tests, a bank, pairs of a name and a value, and clients that answer in texts. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"3 | #{3} | a set, and what is written is a number, as on line 1",
-            "3 | {0 3} | a map, and", "3 | [\"id\" 3] | a list, and",
-            "3 | \"3\" | compare them as texts: --model key-value", "3 | \"x\" | a text, and what",
-            "3 | 3.0 | and what is written is 3; so there is no verdict", ":a | \"a\" | and what is written is :a",
-            "3 | 3.5 | a number with a fraction, and", "[1 2] | 2 | a number, and what is written is a list"})
+    @CsvSource(delimiter = '|', value = {"3 | #{3} | a set, but writes store a number, as on line 1",
+            "3 | {0 3} | a map, but", "3 | [\"id\" 3] | a list, but",
+            "3 | \"3\" | compare them as strings with --model key-value", "3 | \"x\" | a string, but writes",
+            "3 | 3.0 | from the written value 3. The history was not checked", ":a | \"a\" | from the written value :a",
+            "3 | 3.5 | a decimal number, but", "[1 2] | 2 | a number, but writes store a list"})
     void readsOfAnotherShapeThanWritesAreNoRegister(String written, String read, String message) {
         refused(written(written, read), message);
     }
@@ -115,9 +115,9 @@ class HistoriesOfOthersTest {
                 {:process 0, :type :invoke, :f :cas, :value [42 7]}
                 {:process 0, :type :ok, :f :cas, :value [42 7]}
                 """;
-        assertEquals(List.of("nobody wrote 42; if the object began with it, say so: --initial '42'"),
+        assertEquals(List.of("no operation wrote 42; if that was the initial value, pass --initial '42'"),
                 provenance(first));
-        assertEquals(List.of("nobody wrote 2"), provenance(written("1", "2")), "1 was there before");
+        assertEquals(List.of("no operation wrote 2"), provenance(written("1", "2")), "1 was there before");
         History history = Written.read(first);
         assertEquals(Answer.OK, Linearizability.check(history,
                 Model.guess(history).beginningWith(42L).orElseThrow(), Limits.USUAL).answer());

@@ -45,16 +45,16 @@ class JoinedLogsTest {
     @CsvSource({"ms, since the begin", "since the begin, s", "UTC, time of day", "with a unit, ns",
             "UTC, another zone", "another zone, ms", "time of day, since the begin"})
     void othersAreRefusedWithALineOfEach(String one, String other) {
-        refused(one, other, ":3 has the time '", "', which cannot be compared with '");
+        refused(one, other, ":3: timestamp '", "' cannot be compared with '");
     }
 
     @ParameterizedTest
-    @CsvSource({"ms, none, :3 has no time, though line 1 has one", "none, UTC, :1 has no time, though line 3 has one",
-            "ms, unreadable, ':3 has the time ''tick 10'', which cannot be read'",
-            "none, unreadable, ':3 has the time ''tick 10'', which cannot be read'",
-            "unreadable, unreadable, ':1 has the time ''tick 50'', which cannot be read'"})
+    @CsvSource({"ms, none, :3: this event has no timestamp", "none, UTC, :1: this event has no timestamp",
+            "ms, unreadable, ':3: invalid timestamp ''tick 10'''",
+            "none, unreadable, ':3: invalid timestamp ''tick 10'''",
+            "unreadable, unreadable, ':1: invalid timestamp ''tick 50'''"})
     void soIsALogWithoutTimes(String one, String other, String message) {
-        refused(one, other, message, "; nobody can tell what was first; let all clients record times alike");
+        refused(one, other, message, ". The order of events is unknown. Record all timestamps in one format");
     }
 
     /** Its clients have clocks of their own, and the lines stand as they came. */
@@ -130,7 +130,7 @@ class JoinedLogsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"s, s, goes back in :time", "UTC, since the begin, cannot be compared with"})
+    @CsvSource({"s, s, :time goes backward", "UTC, since the begin, cannot be compared with"})
     void clientsThatAllCallThemselves0AreNotOne(String one, String other, String message) {
         String refused = assertThrows(HistoryFormatException.class, () -> answer(
                 event(0, "invoke", "write", "1", one, 50) + event(0, "ok", "write", "1", one, 60)

@@ -30,7 +30,7 @@ class LimitsTest {
         Linearization found = Linearizability.check(hard(26), new Counter(), new Limits(Duration.ZERO, 64 << 20));
         assertEquals(Answer.UNKNOWN, found.answer());
         assertFalse(found.unanswered().get(0).outOfMemory());
-        assertTrue(found.unanswered().get(0).text().contains("of the 27 operations"), found::toString);
+        assertTrue(found.unanswered().get(0).text().contains("of 27 completed operations"), found::toString);
     }
 
     @Test
@@ -48,7 +48,7 @@ class LimitsTest {
                 new Limits(Duration.ofMinutes(5), 1 << 20));
         assertEquals(Answer.UNKNOWN, found.answer());
         assertTrue(found.unanswered().get(0).outOfMemory());
-        assertTrue(found.unanswered().get(0).text().startsWith("out of memory"));
+        assertTrue(found.unanswered().get(0).text().startsWith("the search ran out of memory"));
     }
 
     @Test

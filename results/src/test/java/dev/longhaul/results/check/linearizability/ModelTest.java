@@ -167,15 +167,15 @@ class ModelTest {
     void anOperationThatTheModelDoesNotKnowIsRefusedWithThoseThatDo() {
         HistoryFormatException refused = assertThrows(HistoryFormatException.class,
                 () -> check(Register.PLAIN, cas(1, 2, true)));
-        assertTrue(refused.getMessage().contains("has :cas, which model register does not know"));
-        assertTrue(refused.getMessage().contains("cas-register, key-value know it"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("model register does not support :cas"));
+        assertTrue(refused.getMessage().contains("one of: cas-register, key-value."), refused::getMessage);
     }
 
     @Test
     void aValueThatMeansNothingToTheModelIsRefused() {
         HistoryFormatException refused = assertThrows(HistoryFormatException.class,
                 () -> check(new Counter(), op(Function.ADD, "many", Op.UNKNOWN)));
-        assertTrue(refused.getMessage().contains("its values are whole numbers"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("This model expects integers."), refused::getMessage);
     }
 
     private static Answer check(Model model, Op... ops) throws HistoryFormatException {

@@ -103,7 +103,7 @@ class OwnRecordingsTest {
     void aWriteThatEndedWellAndFalseIsRefused() {
         String refused = assertThrows(HistoryFormatException.class,
                 () -> answer(operation(0, "write", "1", "false"))).getMessage();
-        assertTrue(refused.contains(":2 has :ok and false for a :write; an operation that was done ends with"),
+        assertTrue(refused.contains(":2: the :write completed with :ok, but its value is false. Use :ok for"),
                 refused);
     }
 
