@@ -1,141 +1,137 @@
 package dev.longhaul.results.report.decision;
 
-import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Choice.Status;
+import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Assessment.Grade;
 import dev.longhaul.results.decision.Decision;
-import dev.longhaul.results.decision.Goals;
-import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.decision.Ranking;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
-import java.util.Comparator;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
-/** What to take in a world, in one line: which products keep the limits, and how these differ. */
+/** The answer of a run with products. Both decision.html and report.html take it from here, so they agree. */
 @API(status = API.Status.INTERNAL)
 public final class DecisionTitle {
-    private static final int MUCH_SLOWER = 2;
+    /** A title names at most this many products. */
+    private static final int MOST_NAMES = 3;
 
     private final RunHeader run;
     private final Decision decision;
-    private final ChoiceNames names;
 
     public DecisionTitle(RunHeader run, Decision decision) {
         this.run = run;
         this.decision = decision;
-        names = new ChoiceNames(run);
     }
 
-    /** "All keep your limits: etcd writes again after 2.2 s, OpenBao after 18 s (3 trials each)"; Longhaul's own node is none of them. */
-    public String of(String world) {
-        Goals goals = decision.goals();
-        List<Choice> all = decision.in(world);
-        List<Choice> offered = offered(all);
-        List<Choice> measured = offered.stream()
-                .filter(choice -> choice.service(TrialKind.KILL, goals) != Status.OPEN).toList();
-        List<Choice> good = measured.stream().filter(this::keeps)
-                .sorted(Comparator.comparingLong(DecisionTitle::back)).toList();
-        if (measured.isEmpty()) {
-            return "Too little was measured to choose";
+    /** Returns which product to choose and why, in one line. */
+    public static String of(Facts facts) {
+        DecisionTitle title = new DecisionTitle(facts.header(), facts.decision());
+        List<Ranking> rankings = Ranking.of(facts.header(), facts.decision());
+        return rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings);
+    }
+
+    /** Returns whether a product meets the objectives. */
+    public static Status status(Facts facts, Cell cell) {
+        return facts.decision().choices().stream().filter(choice -> choice.cell().cell().equals(cell)).findFirst()
+                .map(choice -> status(Assessment.of(facts.header(), facts.decision().goals(), choice)))
+                .orElseGet(() -> facts.analysis.cell(cell).map(Status::of).orElse(Status.UNKNOWN));
+    }
+
+    static Status status(Assessment product) {
+        return Status.valueOf(product.grade().name());
+    }
+
+    /** Returns the answer for one topology. */
+    public String of(String topology) {
+        return of(Ranking.of(run, decision, topology));
+    }
+
+    String of(Ranking ranking) {
+        List<Assessment> passing = ranking.passing();
+        List<Assessment> best = ranking.best();
+        if (passing.isEmpty()) {
+            return none(ranking.products());
         }
-        if (good.isEmpty()) {
-            return all.stream().anyMatch(this::keeps)
-                    ? "None of the products keeps all your limits"
-                    : "Nothing that was tried keeps all your limits";
+        String objectives = objectives(best);
+        Assessment first = best.get(0);
+        if (best.size() > 1) {
+            return names(best) + " meet " + objectives + " with similar write downtime: " + downtime(first) + " for "
+                    + name(first) + ", " + downtime(best.get(1), first) + " for " + name(best.get(1));
         }
-        boolean every = good.size() == offered.size();
-        return (every && good.size() > 1 ? "All" : Words.list(good.stream().map(this::name).toList()))
-                + (good.size() == 1 ? " keeps your limits" : " keep your limits")
-                + (good.stream().allMatch(this::whole)
-                        ? ""
-                        : ", as far as they were measured" + (good.size() == 1 ? "," : ""))
-                + times(good)
-                + others(measured.stream().filter(choice -> !good.contains(choice)).toList(), "does not keep them",
-                        "do not keep them")
-                + others(offered.stream().filter(choice -> !measured.contains(choice)).toList(), "was not measured",
-                        "were not measured");
-    }
-
-    /** The products; where two protocols were compared and no product, those. */
-    private static List<Choice> offered(List<Choice> all) {
-        List<Choice> products = all.stream().filter(choice -> !choice.cell().cell().yardstick()).toList();
-        boolean protocols = all.stream().anyMatch(choice -> !choice.cell().cell().own());
-        return products.isEmpty() && protocols ? all : products;
-    }
-
-    private boolean keeps(Choice choice) {
-        return choice.acceptable(decision.goals()) && !DecisionWords.broken(choice, decision.goals());
-    }
-
-    private String name(Choice choice) {
-        return names.of(choice.cell().cell()).replaceFirst("^Yardstick: ", "");
-    }
-
-    /** ": etcd writes again after 2.2 s, OpenBao after 18 s (1 to 3 trials each)", or of one " and writes again after 2.2 s (1 trial)". */
-    private String times(List<Choice> good) {
-        String each = good.stream().skip(1).map(choice -> ", " + name(choice) + " " + after(choice))
-                .collect(Collectors.joining());
-        IntSummaryStatistics trials = good.stream().mapToInt(choice -> choice.outages(TrialKind.KILL).size())
-                .summaryStatistics();
-        String many = trials.getMin() == trials.getMax()
-                ? Words.count(trials.getMax(), "trial", "trials")
-                : trials.getMin() + " to " + trials.getMax() + " trials";
-        return (good.size() == 1 ? " and" : ": " + name(good.get(0))) + " writes again " + after(good.get(0)) + each
-                + " ("
-                + many
-                + (good.size() == 1 ? ")" : " each)");
-    }
-
-    private static String after(Choice choice) {
-        return choice.downtime(TrialKind.KILL, true).map(times -> "after " + DecisionWords.typical(times))
-                .orElse("after a time that was not measured") + slower(choice);
-    }
-
-    /** One that is quick after a kill may need its whole timeout to notice silence; the title must not rank it by its best case alone. */
-    private static String slower(Choice choice) {
-        TrialKind slowest = slowest(choice);
-        if (back(choice, slowest) <= MUCH_SLOWER * back(choice, TrialKind.KILL)) {
-            return "";
+        if (passing.size() > 1) {
+            return name(first) + " meets " + objectives + " with the least write downtime: " + downtime(first) + " ("
+                    + (passing.size() > 2 ? "next is " : "") + name(passing.get(1)) + ": "
+                    + downtime(passing.get(1), first) + ")";
         }
-        return " but " + DecisionWords.typical(choice.downtime(slowest, true).orElseThrow())
-                + (slowest == TrialKind.CUT_OFF ? " if cut off" : " if a region is lost");
+        boolean only = ranking.products().size() > 1 && unknown(ranking.products()) == 0;
+        return (only ? "Only " : "") + name(first) + " meets " + objectives + ": write downtime is " + downtime(first);
     }
 
-    private static TrialKind slowest(Choice choice) {
-        return DecisionWords.LOSSES.stream().max(Comparator.comparingLong(fault -> back(choice, fault))).orElseThrow();
+    private String of(List<Ranking> rankings) {
+        List<Assessment> best = rankings.stream().flatMap(ranking -> ranking.best().stream()).toList();
+        if (best.isEmpty()) {
+            return none(rankings.stream().flatMap(ranking -> ranking.products().stream()).toList());
+        }
+        if (rankings.stream().map(ranking -> ranking.best().stream().map(this::name).toList()).distinct()
+                .count() == 1) {
+            List<Assessment> same = rankings.get(0).best();
+            boolean rivals = rankings.stream().anyMatch(ranking -> ranking.passing().size() > same.size());
+            return names(same) + (same.size() == 1 ? " meets " : " meet ") + objectives(best)
+                    + (rivals ? " with the least write downtime" : "") + " in "
+                    + (rankings.size() == 2 ? "both" : "all " + rankings.size()) + " topologies";
+        }
+        return "The best product depends on the topology: " + rankings.stream().map(ranking -> {
+            String none = unknown(ranking.products()) > 0 ? "not enough data" : "none";
+            return (ranking.best().isEmpty() ? none : names(ranking.best())) + " in " + ranking.topology();
+        }).collect(Collectors.joining("; "));
     }
 
-    /** "; NATS was not measured", "; NATS and Vault were not measured". */
-    private String others(List<Choice> others, String one, String several) {
-        return others.isEmpty()
-                ? ""
-                : "; " + Words.list(others.stream().map(this::name).toList()) + " "
-                        + (others.size() == 1 ? one : several);
+    private String none(List<Assessment> products) {
+        if (unknown(products) == products.size()) {
+            return "Not enough data to recommend a product";
+        }
+        if (products.size() > 1) {
+            return "No " + (unknown(products) > 0 ? "measured " : "") + "product meets all objectives";
+        }
+        return name(products.get(0)) + switch (products.get(0).grade()) {
+            case UNSAFE -> " failed a safety check";
+            case FAIL -> " does not work in this topology";
+            default -> " misses an objective";
+        };
     }
 
-    /** Whether each limit that can be missed in its world was put to the test, and for long enough. */
-    private boolean whole(Choice choice) {
-        Goals goals = decision.goals();
-        boolean regions = run.worlds().stream().filter(world -> world.name().equals(choice.cell().cell().world()))
-                .anyMatch(world -> world.nodes().stream().distinct().count() > 1);
-        boolean served = DecisionWords.LOSSES.stream().filter(fault -> fault == TrialKind.REGION_LOSS
-                ? regions
-                : !choice.outages(fault).isEmpty()).noneMatch(fault -> choice.service(fault, goals) == Status.OPEN);
-        return served && choice.loss(goals) != Status.OPEN && choice.revocation(goals) != Status.OPEN;
+    private static long unknown(List<Assessment> products) {
+        return products.stream().filter(product -> product.grade() == Grade.UNKNOWN).count();
     }
 
-    private static long back(Choice choice) {
-        long killed = back(choice, TrialKind.KILL);
-        return killed == 0 ? Long.MAX_VALUE : slower(choice).isEmpty() ? killed : back(choice, slowest(choice));
+    private static String objectives(List<Assessment> products) {
+        return products.stream().allMatch(Assessment::complete) ? "the objectives" : "the tested objectives";
     }
 
-    /** The median time without writes; 0 where none was seen to end. */
-    private static long back(Choice choice, TrialKind fault) {
-        return choice.downtime(fault, true).flatMap(Sample::median)
-                .filter(median -> fault == TrialKind.KILL || !median.beyond()).map(median -> median.value()).orElse(0L);
+    private String names(List<Assessment> products) {
+        return products.size() > MOST_NAMES
+                ? products.size() + " products"
+                : Words.list(products.stream().map(this::name).toList());
+    }
+
+    private String name(Assessment product) {
+        return new ChoiceNames(run).of(product.choice().cell().cell());
+    }
+
+    private static String downtime(Assessment product) {
+        return DecisionWords.typical(product.rankedDowntime()) + " after a "
+                + Words.kind(product.rankedFault(), product.choice().cell().leaderless());
+    }
+
+    /** Names the fault only if it differs from that of the product before it. */
+    private static String downtime(Assessment product, Assessment before) {
+        return product.rankedFault() == before.rankedFault()
+                ? DecisionWords.typical(product.rankedDowntime())
+                : downtime(product);
     }
 }

@@ -1,0 +1,106 @@
+package dev.longhaul.results.decision;
+
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.Verdict;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialKind;
+import java.util.Comparator;
+import java.util.List;
+import org.apiguardian.api.API;
+
+/**
+ * How one product measures up to the objectives.
+ *
+ * @param multiRegion whether its nodes are in several regions, so that it can lose one
+ */
+@API(status = API.Status.INTERNAL)
+public record Assessment(Choice choice, Goals goals, boolean multiRegion) {
+    /** The faults that the RTO applies to. */
+    public static final List<TrialKind> FAULTS = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF);
+    /** After this many trials without a miss, the 95% upper bound of the miss rate is 5%. */
+    public static final int CONCLUSIVE_TRIALS = 59;
+    private static final int MUCH_SLOWER = 2;
+
+    /** The overall result, from best to worst. */
+    public enum Grade {
+        PASS,
+        PROVISIONAL,
+        UNKNOWN,
+        MISSES_OBJECTIVE,
+        FAIL,
+        UNSAFE
+    }
+
+    public static Assessment of(RunHeader run, Goals goals, Choice choice) {
+        return new Assessment(choice, goals,
+                run.worlds().stream().filter(world -> world.name().equals(choice.cell().cell().world()))
+                        .anyMatch(world -> world.nodes().stream().distinct().count() > 1));
+    }
+
+    public Grade grade() {
+        if (choice.contradictions() > 0 || choice.cell().verdict().kind() == Verdict.Kind.UNSAFE) {
+            return Grade.UNSAFE;
+        }
+        if (fails()) {
+            return Grade.FAIL;
+        }
+        if (choice.misses(goals)) {
+            return Grade.MISSES_OBJECTIVE;
+        }
+        if (!choice.acceptable(goals)) {
+            return Grade.UNKNOWN;
+        }
+        boolean conclusive = complete() && choice.withdrawals() >= CONCLUSIVE_TRIALS && FAULTS.stream()
+                .allMatch(fault -> !applies(fault) || choice.outages(fault).size() >= CONCLUSIVE_TRIALS);
+        return conclusive ? Grade.PASS : Grade.PROVISIONAL;
+    }
+
+    public boolean passes() {
+        return grade() == Grade.PASS || grade() == Grade.PROVISIONAL;
+    }
+
+    /** Returns whether the topology allows this fault. */
+    public boolean applies(TrialKind fault) {
+        return fault != TrialKind.REGION_LOSS || multiRegion;
+    }
+
+    /** Returns whether every objective was tested, and observed for long enough to decide it. */
+    public boolean complete() {
+        boolean rto = FAULTS.stream()
+                .filter(fault -> fault == TrialKind.REGION_LOSS ? multiRegion : !choice.outages(fault).isEmpty())
+                .noneMatch(fault -> choice.service(fault, goals) == Choice.Status.OPEN);
+        return rto && choice.loss(goals) != Choice.Status.OPEN && choice.revocation(goals) != Choice.Status.OPEN;
+    }
+
+    /** A leader that Longhaul could not see is not the product's failure, provided that clients were served. */
+    private boolean fails() {
+        Verdict verdict = choice.cell().verdict();
+        if (verdict.kind() != Verdict.Kind.UNFIT) {
+            return false;
+        }
+        boolean noFailover = verdict.deciding().metric() == Verdict.Metric.LEADER_FOUND;
+        long recovered = choice.outages().stream().filter(outage -> outage.all().censoredCount() == 0).count();
+        boolean invisible = (noFailover || verdict.deciding().metric() == Verdict.Metric.LEADERLESS_SHARE)
+                && !choice.seenToLead() && choice.service(TrialKind.KILL, goals) != Choice.Status.OPEN;
+        return !invisible && !(noFailover && 2 * recovered > choice.outages().size());
+    }
+
+    /**
+     * Returns the fault by which the product is ranked: the leader kill, unless another fault stops writes for more
+     * than twice as long. A product may notice a closed socket at once, but need its whole timeout to notice silence.
+     */
+    public TrialKind rankedFault() {
+        TrialKind slowest = FAULTS.stream().max(Comparator.comparingLong(this::median)).orElseThrow();
+        return median(slowest) > MUCH_SLOWER * median(TrialKind.KILL) ? slowest : TrialKind.KILL;
+    }
+
+    /** Returns the write downtime after {@link #rankedFault()}. */
+    public Sample rankedDowntime() {
+        return choice.downtime(rankedFault(), true).orElse(Sample.EMPTY);
+    }
+
+    private long median(TrialKind fault) {
+        return choice.downtime(fault, true).flatMap(Sample::median)
+                .filter(median -> fault == TrialKind.KILL || !median.beyond()).map(median -> median.value()).orElse(0L);
+    }
+}

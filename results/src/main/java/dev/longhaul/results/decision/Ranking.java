@@ -1,0 +1,71 @@
+package dev.longhaul.results.decision;
+
+import dev.longhaul.results.measure.Quantile;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.RunHeader;
+import java.util.Comparator;
+import java.util.List;
+import org.apiguardian.api.API;
+
+/**
+ * The products of one topology, including deployments that place their own nodes.
+ *
+ * @param products those that pass come first, by rising write downtime
+ * @param references the built-in node, which nobody can choose
+ */
+@API(status = API.Status.INTERNAL)
+public record Ranking(String topology, List<Assessment> products, List<Assessment> references) {
+    /** Without confidence intervals, a smaller ratio of two medians does not count as a difference. */
+    private static final double CLEAR_LEAD = 1.25;
+    private static final Comparator<Assessment> ORDER = Comparator
+            .comparing((Assessment one) -> one.passes() ? Assessment.Grade.PASS : one.grade())
+            .thenComparingLong(one -> one.rankedDowntime().median().map(Quantile::value).orElse(Long.MAX_VALUE));
+
+    public Ranking {
+        products = List.copyOf(products);
+        references = List.copyOf(references);
+    }
+
+    /** Returns one ranking for each topology of a run. */
+    public static List<Ranking> of(RunHeader run, Decision decision) {
+        return run.worlds().stream().map(world -> world.name().replaceFirst("/.*", "")).distinct()
+                .map(topology -> of(run, decision, topology)).toList();
+    }
+
+    /** Returns the ranking of one topology. A run that compares only Raft and Paxos ranks those two. */
+    public static Ranking of(RunHeader run, Decision decision, String topology) {
+        List<Assessment> all = decision.in(topology).stream()
+                .map(choice -> Assessment.of(run, decision.goals(), choice)).sorted(ORDER).toList();
+        List<Assessment> builtIn = all.stream().filter(one -> one.choice().cell().cell().yardstick()).toList();
+        boolean protocols = builtIn.size() == all.size()
+                && all.stream().anyMatch(one -> !one.choice().cell().cell().own());
+        return protocols
+                ? new Ranking(topology, all, List.of())
+                : new Ranking(topology, all.stream().filter(one -> !one.choice().cell().cell().yardstick()).toList(),
+                        builtIn);
+    }
+
+    /** Returns the products that meet the objectives, fastest first. */
+    public List<Assessment> passing() {
+        return products.stream().filter(Assessment::passes).toList();
+    }
+
+    /** Returns the fastest product that passes, and those that the trials cannot tell apart from it. */
+    public List<Assessment> best() {
+        List<Assessment> passing = passing();
+        return passing.stream().filter(one -> !clearlyShorter(passing.get(0).rankedDowntime(), one.rankedDowntime()))
+                .toList();
+    }
+
+    private static boolean clearlyShorter(Sample first, Sample second) {
+        if (first.isEmpty() || second.isEmpty()) {
+            return !first.isEmpty();
+        }
+        Quantile shorter = first.median().orElseThrow();
+        Quantile longer = second.median().orElseThrow();
+        if (shorter.interval().bounded() && longer.interval().bounded()) {
+            return shorter.interval().high() < longer.interval().low();
+        }
+        return first.longest() < second.min().orElse(0L) && CLEAR_LEAD * shorter.value() < longer.value();
+    }
+}
