@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 import dev.longhaul.results.decision.Interruption.Clients;
 import dev.longhaul.results.measure.Analysis;
@@ -120,6 +121,12 @@ public record Interruptions(List<Interruption> trials) {
                 .map(all -> new OfNodes(all.get(0).fault(), all.get(0).nodes(), all.get(0).region(),
                         Gaps.pooled(all.stream().map(Interruption::gaps).toList())))
                 .sorted(Comparator.comparing(OfNodes::fault).thenComparing(one -> one.nodes.toString())).toList();
+    }
+
+    /** Returns the nodes whose loss stopped writes for longest, or reads if no client wrote. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<OfNodes> worstNodes(TrialKind fault) {
+        return worst(fault, true).or(() -> worst(fault, false)).map(Worst::nodes);
     }
 
     /** By the medians of those that a majority could serve; empty where none told a time. */

@@ -29,7 +29,7 @@ import java.util.Set;
 
 /**
  * {@code verdicts.json}: what every check came to, of the run, of each cell and of each trial, and each violation with the operations that show it; and
- * {@code contradictions/}: of each history that no order explains the smallest piece that shows it, as text and as a picture. {@code results/METRICS.md}
+ * {@code contradictions/}: of each history that no order explains the smallest piece that shows it, as text and as a picture. {@code docs/reference/output-files.md}
  * describes format {@value #FORMAT}.
  */
 public final class VerdictFiles {
@@ -72,7 +72,7 @@ public final class VerdictFiles {
         return switch (answer) {
             case OK -> "yes";
             case ILLEGAL -> "no";
-            case UNKNOWN -> "not known within the limits";
+            case UNKNOWN -> "unknown (the search reached its limit)";
         };
     }
 

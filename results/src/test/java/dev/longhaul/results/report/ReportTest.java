@@ -131,7 +131,7 @@ class ReportTest {
                         List.of()))
                 .toList();
         String nothing = Report.files(Analysis.of(run.withTrials(never))).get("junit.xml");
-        String skipped = "no valid trial with a measure: not measured: node 2 could not be made leader";
+        String skipped = "No valid trial produced a measurement: not measured: node 2 could not be made leader";
         assertFalse(measured.contains("no valid trial"), measured);
         assertTrue(nothing.contains(skipped), nothing);
     }
@@ -222,7 +222,7 @@ class ReportTest {
         String xml = Report.files(strict).get("junit.xml");
         assertEquals(Integer.toString((int) strict.missed().stream().map(m -> m.cell()).distinct().count()),
                 xml(xml).getAttribute("failures"), xml);
-        assertTrue(xml.contains("objective median time to leader ≤ 1 ms"), xml);
+        assertTrue(xml.contains("Objective missed: median time to leader ≤ 1 ms"), xml);
     }
 
     @Test

@@ -149,7 +149,12 @@ public final class KeyFigures {
         return new TwoLeaders(all.stream().mapToInt(SplitBrain::trials).sum(),
                 all.stream().map(SplitBrain::windows).reduce(Sample.EMPTY, Sample::plus),
                 all.stream().mapToInt(SplitBrain::sameTerm).sum(),
-                all.stream().map(SplitBrain::seen).reduce(ClientView.NOTHING, ClientView::plus).atOldLeader());
+                duringSplitBrain().atOldLeader());
+    }
+
+    /** Returns what clients saw during the periods with two leaders. */
+    public ClientView duringSplitBrain() {
+        return result.splitBrain().stream().map(SplitBrain::seen).reduce(ClientView.NOTHING, ClientView::plus);
     }
 
     /** Returns the lost writes of all trials. */

@@ -11,7 +11,6 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.VerdictWords;
-import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,8 +20,8 @@ import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
- * {@code junit.xml}: a test case per suite and cell, and one per invariant. A violation or a missed objective of the user's is a failure, a failed
- * harness an error, a cell without a valid trial skipped. A slow world is neither.
+ * {@code junit.xml}: one test case for each suite and configuration, and one for each safety check. A violation or a
+ * missed user objective is a failure, and a harness failure is an error. A case without a valid trial is skipped.
  */
 @API(status = API.Status.INTERNAL)
 public final class JunitXml {
@@ -64,12 +63,12 @@ public final class JunitXml {
                 .filter(v -> names.contains(v.trial())).toList();
         if (!violations.isEmpty()) {
             return new Case(suite, name, seconds, "failure",
-                    Words.count(violations.size(), "violation", "violations") + ": " + violations.get(0).detail());
+                    violations(violations));
         }
         List<String> missed = cell.verdict().findings().stream()
                 .filter(f -> f.status() == Verdict.Status.MISSED && !f.simulated()
                         && suite.equals(suite(f.metric())) && chosen(facts, f.metric()))
-                .map(f -> VerdictWords.finding(f) + ", objective " + VerdictWords.limit(f.metric(), f.limit()))
+                .map(f -> "Objective missed: " + objective(f))
                 .toList();
         if (!missed.isEmpty()) {
             return new Case(suite, name, seconds, "failure", String.join("; ", missed));
@@ -77,16 +76,16 @@ public final class JunitXml {
         if (trials.stream().anyMatch(t -> t.trial().outcome() == TrialRecord.Outcome.HARNESS_FAILED)) {
             String why = trials.stream().filter(t -> t.trial().outcome() == TrialRecord.Outcome.HARNESS_FAILED)
                     .findFirst().map(t -> t.trial().reason()).orElse("");
-            return new Case(suite, name, seconds, "error", "the harness failed: " + why);
+            return new Case(suite, name, seconds, "error", "Harness failure: " + why);
         }
         boolean none = trials.stream().noneMatch(t -> t.trial().valid() && !unmeasured(t.trial()));
         String skipped = none
-                ? "no valid trial with a measure: " + trials.get(0).trial().reason()
+                ? "No valid trial produced a measurement: " + trials.get(0).trial().reason()
                 : open(facts, suite, cell);
         return new Case(suite, name, seconds, skipped.isEmpty() ? "" : "skipped", skipped);
     }
 
-    /** Why a suite cannot be said to have passed: its figure was not exact in any trial, or an objective that was set is not decided; else empty. */
+    /** Returns why a test case cannot be said to have passed, or nothing if it has. */
     private static String open(Facts facts, String suite, CellResult cell) {
         boolean measured = switch (suite) {
             case "TimeToLeader" -> cell.recoveries().stream().anyMatch(r -> !r.timeToLeader().isEmpty())
@@ -96,17 +95,26 @@ public final class JunitXml {
             default -> true;
         };
         if (!measured) {
-            return "no trial was exact enough" + (facts.analysis.machine().busy() ? ": this machine was busy" : "");
+            return "No trial was timed precisely enough to count"
+                    + (facts.analysis.machine().busy() ? ", because the host was busy" : "");
         }
         return cell.verdict().findings().stream()
                 .filter(f -> f.status() == Verdict.Status.NOT_MEASURED && suite.equals(suite(f.metric()))
                         && chosen(facts, f.metric()))
-                .map(f -> "too few trials to decide: " + VerdictWords.finding(f) + ", objective "
-                        + VerdictWords.limit(f.metric(), f.limit()))
+                .map(f -> "Too few trials to check the objective: " + objective(f))
                 .collect(Collectors.joining("; "));
     }
 
-    /** Whether its leader could not be placed, so that no window began. */
+    private static String objective(Verdict.Finding finding) {
+        return VerdictWords.limit(finding.metric(), finding.limit()) + ". Result: " + VerdictWords.finding(finding);
+    }
+
+    private static String violations(List<Violation> all) {
+        return (all.size() == 1 ? "Safety violation: " : all.size() + " safety violations. The first: ")
+                + all.get(0).detail();
+    }
+
+    /** Returns whether a write latency trial never began, because the leader could not be moved to its region. */
     private static boolean unmeasured(TrialRecord trial) {
         return trial.kind() == TrialKind.WRITES && trial.outcome() == TrialRecord.Outcome.OK
                 && trial.phases().from() == 0;
@@ -116,10 +124,9 @@ public final class JunitXml {
         return switch (check.answer()) {
             case OK -> new Case("Safety", check.name(), 0, "", "");
             case UNKNOWN -> new Case("Safety", check.name(), 0, "skipped",
-                    check.remark().isEmpty() ? "not decided by the data" : "not decided: " + check.remark());
+                    "The check is inconclusive" + (check.remark().isEmpty() ? "" : ": " + check.remark()));
             case ILLEGAL -> new Case("Safety", check.name(), 0, "failure",
-                    Words.count(check.violations().size(), "violation", "violations") + ": "
-                            + check.violations().get(0).detail());
+                    violations(check.violations()));
         };
     }
 

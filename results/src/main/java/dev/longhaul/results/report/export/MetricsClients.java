@@ -8,15 +8,13 @@ import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.SplitWindow;
 import dev.longhaul.results.report.VerdictFiles;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** What the clients of a cell saw, for {@code metrics.json}. */
-@API(status = API.Status.INTERNAL)
-public final class MetricsClients {
+final class MetricsClients {
     private MetricsClients() {
     }
 
-    public static void add(ObjectNode cell, Optional<CellClients> clients) {
+    static void add(ObjectNode cell, Optional<CellClients> clients) {
         cell.put("safety", clients.map(c -> VerdictFiles.verdict(c.safety().answer())).orElse("unknown"));
         ArrayNode checks = cell.putArray("checks");
         ArrayNode stale = cell.putArray("staleReads");
@@ -49,7 +47,7 @@ public final class MetricsClients {
         return node;
     }
 
-    public static ObjectNode outcomes(ClientView.Outcomes o) {
+    static ObjectNode outcomes(ClientView.Outcomes o) {
         return JsonNodeFactory.instance.objectNode().put("acknowledged", o.acknowledged()).put("refused", o.refused())
                 .put("unknown", o.unknown()).put("local", o.local()).put("writes", o.writes()).put("reads", o.reads());
     }

@@ -4,19 +4,18 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Gap;
+import dev.longhaul.results.decision.Interruptions;
 import dev.longhaul.results.decision.RegionTraffic;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
 import java.util.List;
 import java.util.OptionalDouble;
-import org.apiguardian.api.API;
 
 /** The figures of the decision page in {@code metrics.json}. */
-@API(status = API.Status.INTERNAL)
-public final class MetricsDecision {
+final class MetricsDecision {
     private MetricsDecision() {
     }
 
-    public static void add(ObjectNode cell, Choice choice) {
+    static void add(ObjectNode cell, Choice choice) {
         ObjectNode node = cell.putObject("decision");
         gaps(node.putArray("gaps"), choice.gaps());
         gaps(node.putArray("returns"), choice.returns());
@@ -39,11 +38,23 @@ public final class MetricsDecision {
         node.put("writesCounted", traffic.writes());
     }
 
+    /** Adds the downtime by client region, and by the nodes that were lost. */
+    static void downtime(ObjectNode cell, Interruptions all) {
+        ArrayNode regions = cell.putArray("unserved");
+        all.regions().forEach(one -> gap(regions.addObject().put("regionHit", one.hit()), one.gap()));
+        ArrayNode nodes = cell.putArray("nodesLost");
+        for (Interruptions.OfNodes one : all.nodes()) {
+            ObjectNode lost = nodes.addObject().put("kind", one.fault().name()).put("region", one.region());
+            one.nodes().forEach(lost.putArray("nodes")::add);
+            gaps(lost.putArray("unserved"), one.gaps());
+        }
+    }
+
     private static void gaps(ArrayNode node, List<Gap> gaps) {
         gaps.forEach(gap -> gap(node.addObject(), gap));
     }
 
-    public static void gap(ObjectNode node, Gap gap) {
+    private static void gap(ObjectNode node, Gap gap) {
         node.put("kind", gap.fault().name()).put("client", gap.client()).put("cutOff", gap.apart());
         node.set("writes", MetricsJson.sample(gap.writes()));
         node.set("reads", MetricsJson.sample(gap.reads()));

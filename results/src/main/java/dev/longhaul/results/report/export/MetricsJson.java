@@ -30,8 +30,9 @@ import java.util.OptionalLong;
 import org.apiguardian.api.API;
 
 /**
- * {@code metrics.json}: every figure of the page with its n and interval, for programs. Times in nanoseconds, rates per hour, shares from 0 to 1;
- * what is unknown is null. {@code results/METRICS.md} describes format {@value #FORMAT}; a field is only ever added within a format.
+ * {@code metrics.json}: every figure with its n and interval. Times are in nanoseconds, rates per hour, and shares from
+ * 0 to 1; an unknown value is null. {@code docs/reference/output-files.md} describes format {@value #FORMAT}. Within a
+ * format, fields are only added.
  */
 @API(status = API.Status.INTERNAL)
 public final class MetricsJson {
@@ -109,7 +110,7 @@ public final class MetricsJson {
                     .put("messages", t.messages()).put("bytes", t.bytes()).put("observed", t.nanos());
         }
         MetricsClients.add(node, facts.analysis.clients(cell.cell()));
-        MetricsUnserved.add(node, facts.interruptions(cell.cell()));
+        MetricsDecision.downtime(node, facts.figures(cell.cell()).interruptions());
         if (facts.products()) {
             facts.decision().choices().stream().filter(choice -> choice.cell().cell().equals(cell.cell()))
                     .forEach(choice -> MetricsDecision.add(node, choice));

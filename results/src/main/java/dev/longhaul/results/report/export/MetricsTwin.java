@@ -6,15 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.results.measure.Difference;
 import dev.longhaul.results.measure.Twin;
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /** A cell's simulated twin in {@code metrics.json}. */
-@API(status = API.Status.INTERNAL)
-public final class MetricsTwin {
+final class MetricsTwin {
     private MetricsTwin() {
     }
 
-    public static ObjectNode of(Twin twin) {
+    static ObjectNode of(Twin twin) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("seed", Long.toString(twin.seed())).put("longEnough", twin.longEnough())
                 .put("disagrees", twin.disagrees()).put("observed", twin.quiet());

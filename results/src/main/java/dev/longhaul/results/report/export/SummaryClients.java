@@ -11,19 +11,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /** The columns of {@code summary.csv} on what the clients of a cell saw. */
-@API(status = API.Status.INTERNAL)
-public final class SummaryClients {
-    public static final List<String> HEAD = List.of("safety", "linearizable", "duplicated_effects",
+final class SummaryClients {
+    static final List<String> HEAD = List.of("safety", "linearizable", "duplicated_effects",
             "session_violations",
             "lock_violations", "stale_local_reads", "stale_local_oldest_ms");
 
     private SummaryClients() {
     }
 
-    public static List<String> of(Optional<CellClients> clients) {
+    static List<String> of(Optional<CellClients> clients) {
         return clients.map(SummaryClients::of).orElse(Collections.nCopies(HEAD.size(), ""));
     }
 

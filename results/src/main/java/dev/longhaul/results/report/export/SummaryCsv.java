@@ -3,10 +3,9 @@ package dev.longhaul.results.report.export;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
-import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.SplitBrain;
-import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.measure.WriteLatency;
+import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.report.page.Csv;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.VerdictWords;
@@ -21,8 +20,8 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * {@code summary.csv}: a row a cell (RFC 4180, UTF-8, a point as decimal mark; an empty field is not measured). Columns are only ever added at
- * the end; {@code results/METRICS.md} says what each is.
+ * {@code summary.csv}: one row for each configuration (RFC 4180, UTF-8). An empty field means not measured. New columns
+ * go at the end; {@code docs/reference/output-files.md} describes each.
  */
 @API(status = API.Status.INTERNAL)
 public final class SummaryCsv {
@@ -37,7 +36,7 @@ public final class SummaryCsv {
             "same_term_leaders", "stale_reads", "lost_writes", "backend", "clock_error_ms", "clients_cut_off");
     public static final List<String> HEAD = Stream
             .of(REAL.stream(), SummaryTwin.HEAD.stream(), SummaryClients.HEAD.stream(), Stream.of("system"),
-                    SummaryUnserved.HEAD.stream())
+                    SummaryDowntime.HEAD.stream())
             .flatMap(names -> names).toList();
 
     private SummaryCsv() {
@@ -49,8 +48,9 @@ public final class SummaryCsv {
             List<String> row = new ArrayList<>();
             names(row, facts, cell);
             quiet(row, cell);
-            Facts.LOSSES.forEach(kind -> recovery(row, cell, kind));
-            clients(row, cell);
+            KeyFigures.LEADER_FAILURES
+                    .forEach(fault -> timeToLeader(row, facts.figures(cell.cell()).timeToLeader(fault)));
+            clients(row, facts, cell);
             row.add(facts.header().backend());
             row.add(cell.clockError().isPresent() ? milliseconds(cell.clockError().getAsLong()) : "");
             row.add(Integer.toString(cell.recoveries().stream().flatMap(r -> r.cutOffClients().values().stream())
@@ -58,7 +58,7 @@ public final class SummaryCsv {
             row.addAll(SummaryTwin.of(cell));
             row.addAll(SummaryClients.of(facts.analysis.clients(cell.cell())));
             row.add(cell.cell().system());
-            row.addAll(SummaryUnserved.of(facts, cell));
+            row.addAll(SummaryDowntime.of(facts, cell));
             out.append(Csv.row(row));
         }
         return out.toString();
@@ -89,8 +89,7 @@ public final class SummaryCsv {
         row.add(measured ? number(cell.quiet().leaderlessShare()) : "");
     }
 
-    private static void recovery(List<String> row, CellResult cell, TrialKind kind) {
-        Sample sample = cell.recovery(kind).map(Recovery::timeToLeader).orElse(Sample.EMPTY);
+    private static void timeToLeader(List<String> row, Sample sample) {
         Optional<Quantile> median = sample.median();
         row.add(Integer.toString(sample.n()));
         row.add(Integer.toString(sample.censoredCount()));
@@ -101,18 +100,21 @@ public final class SummaryCsv {
         row.add(sample.max().map(SummaryCsv::milliseconds).orElse(""));
     }
 
-    private static void clients(List<String> row, CellResult cell) {
-        row.add(worst(cell.recoveries().stream().filter(r -> Facts.LOSSES.contains(r.kind()))
+    private static void clients(List<String> row, Facts facts, CellResult cell) {
+        KeyFigures figures = facts.figures(cell.cell());
+        row.add(worst(cell.recoveries().stream().filter(r -> KeyFigures.LEADER_FAILURES.contains(r.kind()))
                 .flatMap(r -> r.firstWrite().values().stream()).toList()));
-        row.add(worst(cell.writes().stream().map(w -> w.latency()).toList()));
-        List<SplitBrain> splits = cell.splitBrain();
-        boolean measured = !splits.isEmpty();
-        row.add(measured ? Long.toString(splits.stream().mapToLong(s -> s.windows().n()).sum()) : "");
-        row.add(splits.stream().flatMap(s -> s.windows().max().stream()).max(Comparator.naturalOrder())
-                .map(SummaryCsv::milliseconds).orElse(""));
-        row.add(measured ? Long.toString(splits.stream().mapToLong(SplitBrain::sameTerm).sum()) : "");
-        row.add(measured ? Long.toString(splits.stream().mapToLong(s -> s.seen().staleReads()).sum()) : "");
-        row.add(measured ? Long.toString(splits.stream().mapToLong(s -> s.seen().lost()).sum()) : "");
+        // KeyFigures pools the clients of an existing cluster; this column has always kept them apart.
+        row.add(worst(KeyFigures.existingCluster(facts.header())
+                ? cell.writes().stream().map(WriteLatency::latency).toList()
+                : List.of(figures.writeLatency())));
+        KeyFigures.TwoLeaders twoLeaders = figures.twoLeaders();
+        boolean measured = !cell.splitBrain().isEmpty();
+        row.add(measured ? Long.toString(twoLeaders.stale().n()) : "");
+        row.add(twoLeaders.stale().max().map(SummaryCsv::milliseconds).orElse(""));
+        row.add(measured ? Long.toString(twoLeaders.sameTerm()) : "");
+        row.add(measured ? Long.toString(figures.duringSplitBrain().staleReads()) : "");
+        row.add(measured ? Long.toString(figures.duringSplitBrain().lost()) : "");
     }
 
     private static String worst(List<Sample> samples) {

@@ -6,17 +6,15 @@ import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Twin;
+import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.page.Facts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
-/** The columns of {@code summary.csv} that a simulated twin fills; empty without one. */
-@API(status = API.Status.INTERNAL)
-public final class SummaryTwin {
-    public static final List<String> HEAD = List.of("simulated_quiet_s", "simulated_elections_per_day",
+/** The columns of {@code summary.csv} that the simulation fills; empty if none ran. */
+final class SummaryTwin {
+    static final List<String> HEAD = List.of("simulated_quiet_s", "simulated_elections_per_day",
             "simulated_elections_per_day_low", "simulated_elections_per_day_high", "simulated_spurious_elections",
             "simulated_spurious_per_day", "simulated_spurious_per_day_low", "simulated_spurious_per_day_high",
             "simulated_leaderless_share", "simulated_kill_n", "simulated_kill_censored", "simulated_kill_median_ms",
@@ -28,7 +26,7 @@ public final class SummaryTwin {
     private SummaryTwin() {
     }
 
-    public static List<String> of(CellResult cell) {
+    static List<String> of(CellResult cell) {
         List<String> row = new ArrayList<>();
         if (cell.twin().isEmpty()) {
             HEAD.forEach(column -> row.add(""));
@@ -41,7 +39,7 @@ public final class SummaryTwin {
         row.add(quiet ? Long.toString(twin.spurious().events()) : "");
         daily(row, twin.spurious());
         row.add(quiet ? SummaryCsv.number(twin.leaderlessShare()) : "");
-        Facts.LOSSES.forEach(kind -> times(row, twin, kind));
+        KeyFigures.LEADER_FAILURES.forEach(kind -> times(row, twin, kind));
         row.add(Integer.toString(twin.losses().stream().mapToInt(Twin.Loss::sameTerm).sum()));
         row.add(agrees(twin));
         return row;

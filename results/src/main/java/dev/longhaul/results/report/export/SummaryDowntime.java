@@ -1,24 +1,21 @@
 package dev.longhaul.results.report.export;
 
+import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Interruption.Clients;
 import dev.longhaul.results.decision.Interruptions;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.decision.DecisionWords;
 import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.section.Unserved;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
-/** The columns of {@code summary.csv} on how long clients could not write, and not read, after a failure. */
-@API(status = API.Status.INTERNAL)
-public final class SummaryUnserved {
-    public static final List<String> HEAD = head();
+/** The columns of {@code summary.csv} for write and read downtime. */
+final class SummaryDowntime {
+    static final List<String> HEAD = head();
 
-    private SummaryUnserved() {
+    private SummaryDowntime() {
     }
 
     private static String name(TrialKind fault) {
@@ -29,9 +26,17 @@ public final class SummaryUnserved {
         };
     }
 
+    /** Scripts may read this text, so it does not follow the wording of the pages. */
+    private static String nodes(Interruptions.OfNodes hit) {
+        String nodes = hit.nodes().size() == 1 ? "node " + hit.nodes().get(0) : hit.nodes().size() + " nodes";
+        return hit.fault() == TrialKind.REGION_LOSS
+                ? hit.region()
+                : nodes + " in " + hit.region() + (hit.fault() == TrialKind.CUT_OFF ? ", cut off" : "");
+    }
+
     private static List<String> head() {
         List<String> head = new ArrayList<>(List.of("leaderless"));
-        for (TrialKind fault : DecisionWords.LOSSES) {
+        for (TrialKind fault : Assessment.FAULTS) {
             head.add(name(fault) + "_worst_node");
             for (Clients clients : Clients.values()) {
                 for (String what : List.of("no_writes", "no_reads")) {
@@ -44,12 +49,12 @@ public final class SummaryUnserved {
         return List.copyOf(head);
     }
 
-    public static List<String> of(Facts facts, CellResult cell) {
+    static List<String> of(Facts facts, CellResult cell) {
         List<String> row = new ArrayList<>(List.of(Boolean.toString(cell.leaderless())));
-        Interruptions all = facts.interruptions(cell.cell()).orElse(new Interruptions(List.of()));
-        for (TrialKind fault : DecisionWords.LOSSES) {
-            Optional<Interruptions.OfNodes> worst = Unserved.worst(cell, all, fault);
-            row.add(worst.map(Unserved::lost).orElse(""));
+        Interruptions all = facts.figures(cell.cell()).interruptions();
+        for (TrialKind fault : Assessment.FAULTS) {
+            Optional<Interruptions.OfNodes> worst = all.worstNodes(fault).filter(any -> cell.leaderless());
+            row.add(worst.map(SummaryDowntime::nodes).orElse(""));
             Interruptions told = worst.map(all::only).orElse(all);
             for (Clients clients : Clients.values()) {
                 for (boolean writes : new boolean[]{true, false}) {
