@@ -11,10 +11,10 @@ import dev.longhaul.results.report.export.JunitXml;
 import dev.longhaul.results.report.export.MetricsJson;
 import dev.longhaul.results.report.export.SummaryCsv;
 import dev.longhaul.results.report.page.AtomicFile;
+import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.run.Headline;
-import dev.longhaul.results.report.run.HtmlReport;
-import dev.longhaul.results.report.run.MarkdownReport;
+import dev.longhaul.results.report.run.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,16 +79,17 @@ public final class Report {
     static Map<String, String> files(Analysis analysis, List<Documented> documented, Optional<FailedTest> failed) {
         Facts facts = new Facts(analysis);
         Map<String, String> files = new LinkedHashMap<>();
-        List<Picture> pictures = new ArrayList<>();
-        files.put(PAGE, HtmlReport.of(facts, failed, pictures));
+        RunReport report = new RunReport(facts, failed);
+        Document page = report.page();
+        List<Picture> pictures = new ArrayList<>(page.pictures());
+        files.put(PAGE, page.html());
         if (facts.products() && failed.isEmpty()) {
             files.put(DECISION, DecisionPage.of(facts, documented, pictures));
         }
-        pictures.forEach(picture -> files.put("pictures/" + picture.id() + ".svg", picture.file()));
+        pictures.forEach(picture -> files.put(Document.file(picture), picture.file()));
         pictures.stream().map(Picture::trial).filter(trial -> !trial.isEmpty()).distinct()
                 .forEach(trial -> files.put(FilmPages.file(trial), FilmPages.page(analysis.run(), trial)));
-        files.put("report.md",
-                failed.map(test -> MarkdownReport.of(facts, test)).orElseGet(() -> MarkdownReport.of(facts)));
+        files.put("report.md", report.markdown());
         files.put("summary.csv", SummaryCsv.of(facts));
         files.put("metrics.json", MetricsJson.of(facts));
         files.put("junit.xml", JunitXml.of(facts));

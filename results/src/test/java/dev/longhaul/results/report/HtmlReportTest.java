@@ -9,20 +9,17 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
-import dev.longhaul.results.report.run.HtmlReport;
+import dev.longhaul.results.report.run.RunReport;
 import dev.longhaul.results.report.section.ClientTimeline;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,7 +31,7 @@ class HtmlReportTest {
     private static final String PAGE = page(Analysis.of(Runs.WHOLE));
 
     private static String page(Analysis analysis) {
-        return HtmlReport.of(new Facts(analysis));
+        return new RunReport(new Facts(analysis), Optional.empty()).page().html();
     }
 
     @Test
@@ -202,16 +199,6 @@ class HtmlReportTest {
 
     private static String text(String page) {
         return page.replaceAll("<[^>]*>", "").replace('\u00a0', ' ');
-    }
-
-    @Test
-    void thePageAndItsManualSayTheSameOfEachVerdict() throws IOException {
-        String manual = Files.readString(Path.of("METRICS.md"));
-        String table = Markdown.table(VerdictWords.meanings());
-        for (String row : table.lines().skip(2).toList()) {
-            assertTrue(manual.contains(row.strip()), row);
-        }
-        assertTrue(text(PAGE).contains("What the verdicts mean"));
     }
 
     @Test

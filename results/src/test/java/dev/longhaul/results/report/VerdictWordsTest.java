@@ -1,20 +1,20 @@
 package dev.longhaul.results.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.measure.Pauses;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.page.VerdictWords;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class VerdictWordsTest {
-    private static final CellResult MEASURED = Analysis.of(Runs.WHOLE).cells().get(0);
+    private static final CellResult MEASURED = Analysis.of(Runs.WHOLE).cells().stream()
+            .filter(result -> Pauses.outlived(result.cell().timeouts())).findFirst().orElseThrow();
 
     /** The same measures, had they been taken so. */
     private static CellResult cell(String protection, Verdict.Kind verdict) {
@@ -28,31 +28,24 @@ class VerdictWordsTest {
 
     @Test
     void whatRanWithoutProtectionsIsNeverToldAsFitToUse() {
-        assertEquals("✓ fits", VerdictWords.signed(cell("all", Verdict.Kind.FITS)));
-        assertEquals("✓ fits", VerdictWords.signed(cell("prevote", Verdict.Kind.FITS)));
+        assertEquals("✓ Pass", VerdictWords.signed(cell("all", Verdict.Kind.FITS)));
+        assertEquals("✓ Pass", VerdictWords.signed(cell("prevote", Verdict.Kind.FITS)));
         for (Verdict.Kind kind : List.of(Verdict.Kind.FITS, Verdict.Kind.NOTHING_AGAINST, Verdict.Kind.AT_A_COST)) {
-            assertEquals("◇ shows the risk", VerdictWords.signed(cell("none", kind)));
+            assertEquals("◇ Control", VerdictWords.signed(cell("none", kind)));
         }
-        assertEquals("‼ unsafe", VerdictWords.signed(cell("none", Verdict.Kind.UNSAFE)));
+        assertEquals("‼ Unsafe", VerdictWords.signed(cell("none", Verdict.Kind.UNSAFE)));
     }
 
     @Test
     void whereNobodyLeadsTheRegionThatWasLostIsNamed() {
-        assertEquals("all regions were served again in 3 of 4 trials, simulated", servedAgain("simulated"));
-        assertEquals("all regions were served again in 3 of 4 trials without eu-west-1, simulated",
+        assertEquals("writes resumed in every region in 3 of 4 trials (simulated)", servedAgain("simulated"));
+        assertEquals("writes resumed in every region in 3 of 4 trials that hit eu-west-1 (simulated)",
                 servedAgain("eu-west-1, simulated"));
-        assertEquals("all regions were served again in 3 of 4 trials", servedAgain(""));
+        assertEquals("writes resumed in every region in 3 of 4 trials", servedAgain(""));
     }
 
     private static String servedAgain(String about) {
         return VerdictWords.finding(new Verdict.Finding(Verdict.Metric.SERVED_AGAIN, Verdict.Status.MET, 0.75, false,
                 Interval.UNKNOWN, 0.5, 4, about));
-    }
-
-    @Test
-    void everySignOfTheTableIsExplainedBesideIt() {
-        List<String> explained = VerdictWords.meanings().rows().stream().map(row -> row.get(0).text()).toList();
-        assertTrue(explained.containsAll(Arrays.stream(Verdict.Kind.values()).map(VerdictWords::sign).toList()));
-        assertTrue(explained.contains("◇"));
     }
 }

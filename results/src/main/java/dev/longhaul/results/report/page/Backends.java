@@ -23,14 +23,13 @@ public final class Backends {
         return run.backend().equals(INSTALLATION);
     }
 
-    /** "in containers (Docker 20.10.24) on one machine", as a part of a sentence. */
+    /** Returns where the trials ran, as part of a sentence: "in containers". */
     public static String phrase(RunHeader run) {
-        String engine = run.backendFacts().getOrDefault("engine", "");
         return switch (run.backend()) {
-            case "processes" -> "as processes of one machine";
-            case "containers" -> "in containers of one machine" + (engine.isEmpty() ? "" : " (" + engine + ")");
-            case "simulated" -> "in a simulator";
-            case INSTALLATION -> "on an installation that already ran, over its own network: no links of Longhaul’s";
+            case "processes" -> "on local processes";
+            case "containers" -> "in containers";
+            case "simulated" -> "in simulation";
+            case INSTALLATION -> "on an existing cluster";
             default -> "on " + run.backend();
         };
     }

@@ -8,12 +8,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
-/** What the things are called that can be chosen, and the yardstick beside them. */
+/** The names of the products and deployments of a run. */
 @API(status = API.Status.INTERNAL)
 public final class ChoiceNames {
-    /** Longhaul’s own node shows what a protocol can do here. Nobody can buy it. */
-    public static final String YARDSTICK = "Yardstick: Longhaul’s node";
-    private static final String ON_PAXOS = " on Paxos";
+    // LEGACY
+    public static final String YARDSTICK = "Built-in Raft node";
 
     private final RunHeader run;
 
@@ -21,29 +20,32 @@ public final class ChoiceNames {
         this.run = run;
     }
 
-    /**
-     * "OpenBao" with the timeouts that it is shipped with, "etcd at 5000-10000 ms", "Yardstick: Longhaul’s node at 800-1200 ms"; an installation by
-     * the title that its file gives it.
-     */
+    /** Returns "OpenBao" for default settings, and "etcd at 5000-10000 ms" for other timeouts. */
     public String of(Cell cell) {
+        boolean defaults = Backends.installation(run) || run.leaderless(cell) || !cell.own()
+                && run.system(cell).map(SystemRecord::shipped).filter(cell.timeouts()::equals).isPresent();
+        return system(cell) + (defaults ? "" : " at " + cell.timeouts().text());
+    }
+
+    /** Returns the name without timeouts. An existing cluster has the title that its file gives it. */
+    public String system(Cell cell) {
         if (Backends.installation(run)) {
             return run.system(cell).map(SystemRecord::title).orElse(cell.system());
         }
-        String system = cell.yardstick()
-                ? YARDSTICK + (cell.own() ? "" : ON_PAXOS)
-                : run.system(cell).map(ChoiceNames::of).orElse(cell.system());
-        boolean shipped = run.leaderless(cell) || !cell.own()
-                && run.system(cell).map(SystemRecord::shipped).filter(cell.timeouts()::equals).isPresent();
-        return system + (shipped ? "" : " at " + cell.timeouts().text());
+        return cell.yardstick() ? builtIn(cell.system()) : run.system(cell).map(ChoiceNames::of).orElse(cell.system());
     }
 
-    /** Its name with the words spelled as in its title: "openbao" is "OpenBao" there. */
+    /** Returns a system's name, capitalized as in its title: "openbao" becomes "OpenBao". */
     public static String of(SystemRecord system) {
         if (Cell.isYardstick(system.name())) {
-            return YARDSTICK + (system.name().equals(Cell.OWN) ? "" : ON_PAXOS);
+            return builtIn(system.name());
         }
         return Arrays.stream(system.name().split("(?<=-)")).map(part -> spelled(part, system.title()))
                 .collect(Collectors.joining());
+    }
+
+    private static String builtIn(String system) {
+        return "Built-in " + (system.equals(Cell.OWN) ? "Raft" : "Paxos") + " node";
     }
 
     private static String spelled(String part, String title) {
@@ -52,14 +54,13 @@ public final class ChoiceNames {
                 .map(same -> same + part.substring(word.length())).orElse(part);
     }
 
-    /** What a choice is, for people. */
+    /** Returns a short description of a configuration's system. */
     public Optional<String> title(Cell cell) {
         if (Backends.installation(run)) {
-            return Optional.of("as it runs");
+            return Optional.of("existing cluster");
         }
         return cell.yardstick()
-                ? Optional.of("what " + (cell.own() ? "Raft" : "Paxos without a leader")
-                        + " can do over these links; not a product")
+                ? Optional.of("a reference for comparison, not a product")
                 : run.system(cell).map(SystemRecord::title);
     }
 }

@@ -202,6 +202,11 @@ public final class Facts {
         return kind == Verdict.Kind.UNFIT || kind == Verdict.Kind.UNSAFE;
     }
 
+    /** Returns whether every setting tested in a topology failed. A setting without a verdict has not failed. */
+    public boolean allRejected(String world) {
+        return !usual(world).isEmpty() && usual(world).stream().allMatch(Facts::rejected);
+    }
+
     /** Whether its nodes stand in several regions. */
     public boolean stretched(String world) {
         return world(world).filter(w -> w.nodes().stream().distinct().count() > 1).isPresent();

@@ -2,6 +2,7 @@ package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Pauses;
+import dev.longhaul.results.measure.Verdict;
 import java.util.Locale;
 import org.apiguardian.api.API;
 
@@ -33,14 +34,25 @@ public enum Status {
             return CONTROL;
         }
         boolean fragile = result.cell().own() && !result.leaderless() && !Pauses.outlived(result.cell().timeouts());
-        return switch (result.verdict().kind()) {
-            case FITS -> fragile ? FRAGILE : PASS;
-            case NOTHING_AGAINST -> fragile ? FRAGILE : PROVISIONAL;
+        Status status = of(result.verdict().kind());
+        return fragile && status.passes() ? FRAGILE : status;
+    }
+
+    /** Returns the status of a verdict whose timeouts are not known. */
+    public static Status of(Verdict.Kind verdict) {
+        return switch (verdict) {
+            case FITS -> PASS;
+            case NOTHING_AGAINST -> PROVISIONAL;
             case AT_A_COST -> MISSES_OBJECTIVE;
             case UNFIT -> FAIL;
             case UNSAFE -> UNSAFE;
             case NOT_ENOUGH_DATA -> UNKNOWN;
         };
+    }
+
+    /** Returns whether this is a pass or a provisional pass. */
+    public boolean passes() {
+        return this == PASS || this == PROVISIONAL;
     }
 
     public String symbol() {

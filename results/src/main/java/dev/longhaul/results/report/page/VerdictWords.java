@@ -1,285 +1,213 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.Verdict;
-import dev.longhaul.results.report.run.Headline;
-import dev.longhaul.results.report.section.TwinWords;
+import dev.longhaul.results.record.TrialKind;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** Verdicts, objectives and the figures that decide, in words. */
+/** Describes verdicts, objectives and the findings behind them. Each description is a clause without a period. */
 @API(status = API.Status.INTERNAL)
 public final class VerdictWords {
-    /** Above this share of quiet time without a leader, whoever leads does not do so for long. */
-    private static final double SELDOM = 0.5;
-    private static final String RISK = "shows the risk";
-    private static final String RISK_SIGN = "◇";
-
     private VerdictWords() {
     }
 
-    /** What a verdict means, and what to do about it; {@code results/METRICS.md} has the same. */
-    public static Table meanings() {
-        Table table = new Table("mark", "verdict", "what was seen", "what to do");
-        for (Verdict.Kind kind : Verdict.Kind.values()) {
-            String[] words = meaning(kind);
-            table.row(sign(kind), words[0], words[1], words[2]);
-        }
-        table.row(RISK_SIGN, RISK, "It ran without protections, so that what these are for can be seen.",
-                "Do not use it, whatever its figures.");
-        return table;
+    /** Returns the verdict with its symbol: "✓ Pass", "✕ Fail (simulated)". */
+    public static String signed(CellResult result) {
+        return Status.of(result).text() + simulated(result);
     }
 
-    private static String[] meaning(Verdict.Kind kind) {
-        return switch (kind) {
-            case FITS -> new String[]{"fits",
-                    "Every limit was kept, in the trials and in at least four simulated days or 400 elections.",
-                    "Use it."};
-            case NOTHING_AGAINST -> new String[]{"nothing against it",
-                    "No limit was missed, but too little was seen to be sure of every one.",
-                    "Use it where nothing fits; measure longer to be sure."};
-            case AT_A_COST -> new String[]{"at a cost",
-                    "It keeps a leader and replaces a lost one, but misses a limit; the figure stands beside it.",
-                    "Use it only if that figure is acceptable."};
-            case UNFIT -> new String[]{"unfit",
-                    "It cannot keep a leader, or often finds none, or takes no writes while the leader of some region is lost.",
-                    "Do not use it here."};
-            case UNSAFE -> new String[]{"unsafe",
-                    "A promise was broken: two leaders in one term, a lost or stale write, or an answer that no order explains.",
-                    "Do not use it at all; the trial that shows it is named."};
-            case NOT_ENOUGH_DATA -> new String[]{"not enough data",
-                    "Too little was seen to exclude chance and pauses of the machine.",
-                    "Run it longer, on an idle machine."};
-        };
+    /** Returns the verdict for use inside a sentence: "provisional pass". */
+    public static String verdict(CellResult result) {
+        return Status.of(result).label().toLowerCase(Locale.ROOT) + simulated(result);
     }
 
-    /** The verdict in the words of the objectives; a quiet one says over how long it held. */
-    public static String verdict(CellResult cell) {
-        return switch (cell.verdict().kind()) {
-            case FITS -> "fits" + simulated(cell);
-            case NOTHING_AGAINST -> "nothing against it" + (cell.verdict().simulated()
-                    ? simulated(cell)
-                    : " in " + (cell.leaderless()
-                            ? Words.count(cell.verdict().deciding().n(), "trial", "trials")
-                            : Numbers.duration(cell.quiet().nanos()))
-                            + (cell.twin().filter(Twin::disagrees).isPresent() ? "; the twin disagrees" : ""));
-            case AT_A_COST -> "at a cost" + simulated(cell);
-            case UNFIT -> "unfit" + simulated(cell);
-            case UNSAFE -> "unsafe";
-            case NOT_ENOUGH_DATA -> "not enough data";
-        };
+    /** Marks a verdict that the real trials alone could not give. */
+    public static String simulated(CellResult result) {
+        return result.verdict().simulated() && result.verdict().kind() != Verdict.Kind.NOT_ENOUGH_DATA
+                && result.verdict().kind() != Verdict.Kind.UNSAFE ? " (simulated)" : "";
     }
 
-    /** The same behind its sign; no recommendation of what ran without protections. */
-    public static String signed(CellResult cell) {
-        return cell.showsRisk() ? RISK_SIGN + " " + RISK : sign(cell.verdict().kind()) + " " + verdict(cell);
+    // LEGACY
+    public static String beside(CellResult result) {
+        return result.verdict().kind().usable() ? "" : ", " + verdict(result);
     }
 
-    /** What stands beside a setting's name in a picture: ", unusable" only of what was judged. */
-    public static String beside(CellResult cell) {
-        return Facts.rejected(cell)
-                ? cell.verdict().simulated() ? ", unfit by simulation" : ", unusable"
-                : cell.verdict().kind() == Verdict.Kind.NOT_ENOUGH_DATA ? ", too little measured" : "";
-    }
-
-    /** Why no setting can be named. */
+    // LEGACY
     public static String none(Facts facts) {
-        return facts.worlds().stream().allMatch(world -> Headline.noneWorks(facts, world))
-                ? "no setting is usable"
-                : "too little was measured to name one";
+        return facts.worlds().stream().allMatch(facts::allRejected) ? "no setting passes" : "not enough data";
     }
 
-    /** Where the real trials alone would not tell. */
-    private static String simulated(CellResult cell) {
-        return cell.verdict().simulated() ? ", simulated" : "";
-    }
-
-    /** A sign beside the verdict, so that it is not told by colour alone. */
+    // LEGACY
     public static String sign(Verdict.Kind kind) {
-        return switch (kind) {
-            case FITS -> "✓";
-            case NOTHING_AGAINST -> "○";
-            case AT_A_COST -> "△";
-            case UNFIT -> "✕";
-            case UNSAFE -> "‼";
-            case NOT_ENOUGH_DATA -> "?";
-        };
+        return Status.of(kind).symbol();
     }
 
+    /** Returns the name of a metric. */
     public static String metric(Verdict.Metric metric) {
         return switch (metric) {
-            case VIOLATIONS -> "violations";
-            case LEADERLESS_SHARE -> "quiet time without a leader";
+            case VIOLATIONS -> "safety violations";
+            case LEADERLESS_SHARE -> "share of steady state without a leader";
             case TIME_TO_LEADER -> "median time to leader";
-            case LEADER_FOUND -> "trials that found a leader";
-            case WRITES_GO_ON -> "losses of a region’s leader after which writes went on";
-            case SERVED_AGAIN -> "trials in which all regions were served again";
-            case SPURIOUS_PER_DAY -> "spurious elections a day";
+            case LEADER_FOUND -> "share of trials that elected a leader";
+            case WRITES_GO_ON -> "share of leader failures after which writes resumed";
+            case SERVED_AGAIN -> "share of trials in which writes resumed in every region";
+            case SPURIOUS_PER_DAY -> "spurious elections";
             case TIME_TO_FIRST_WRITE -> "time to first write";
-            case WRITE_FACTOR -> "write latency over what links and disk take";
-            case QUIET_TIME -> "quiet time observed";
+            case WRITE_FACTOR -> "write latency relative to its network and disk minimum";
+            case QUIET_TIME -> "steady state observed";
         };
     }
 
-    /** A value of a metric with its unit. */
-    public static String value(Verdict.Metric metric, double value) {
+    private static String value(Verdict.Metric metric, double value) {
         return switch (metric) {
             case VIOLATIONS -> Numbers.count(Math.round(value));
             case LEADERLESS_SHARE, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN -> Numbers.percent(value);
             case TIME_TO_LEADER, TIME_TO_FIRST_WRITE, QUIET_TIME -> Numbers.duration(value);
-            case SPURIOUS_PER_DAY -> Numbers.significant(value) + " a day";
+            case SPURIOUS_PER_DAY -> Numbers.significant(value) + " per day";
             case WRITE_FACTOR -> Numbers.times(value);
         };
     }
 
-    /** An objective as a sentence's part: "time to first write <= 10 s". */
+    /** Returns an objective: "time to first write ≤ 10 s". */
     public static String limit(Verdict.Metric metric, double limit) {
         return switch (metric) {
-            case VIOLATIONS -> "no violation";
+            case VIOLATIONS -> "no safety violation";
             case LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, QUIET_TIME -> metric(metric) + " ≥ " + value(metric, limit);
-            case SPURIOUS_PER_DAY -> "less than " + Numbers.significant(limit)
-                    + (limit == 1 ? " spurious election a day" : " spurious elections a day");
-            case WRITE_FACTOR -> "median write latency ≤ " + value(metric, limit)
-                    + " what links and disk take, + 2 ms";
+            case SPURIOUS_PER_DAY -> "fewer than " + Numbers.significant(limit)
+                    + (limit == 1 ? " spurious election per day" : " spurious elections per day");
+            case WRITE_FACTOR ->
+                "median write latency ≤ " + value(metric, limit) + " the network and disk minimum, plus 2 ms";
             default -> metric(metric) + " ≤ " + value(metric, limit);
         };
     }
 
-    /** The figure that decided, with its interval and n. */
-    public static String finding(Verdict.Finding f) {
-        String about = f.about().isEmpty() ? "" : ", " + f.about();
-        if (Double.isNaN(f.value())) {
-            return metric(f.metric()) + about + ": not measured";
+    /** Returns a finding with its value, confidence interval and n. */
+    public static String finding(Verdict.Finding finding) {
+        if (Double.isNaN(finding.value())) {
+            return metric(finding.metric()) + ": not measured" + details(finding.about());
         }
-        String value = (f.beyond() ? "over " : "") + value(f.metric(), f.value());
-        return switch (f.metric()) {
-            case VIOLATIONS ->
-                f.value() == 0 ? "no violation" : value + (f.value() == 1 ? " violation" : " violations") + about;
-            case LEADERLESS_SHARE -> "no leader for " + value + " of quiet time" + about;
-            case LEADER_FOUND -> "a leader was found in " + Numbers.count(Math.round(f.value() * f.n())) + " of "
-                    + Words.count(f.n(), "trial", "trials") + about;
-            case WRITES_GO_ON -> writesGoOn(f);
-            case SERVED_AGAIN -> "all regions were served again in " + Numbers.count(Math.round(f.value() * f.n()))
-                    + " of " + Words.count(f.n(), "trial", "trials")
-                    + (f.about().isEmpty() || f.about().equals(Verdict.Finding.SIMULATED)
-                            ? about
-                            : " without " + f.about());
-            case SPURIOUS_PER_DAY -> spurious(f) + about;
-            case QUIET_TIME -> value + " of quiet time" + about;
-            default -> metric(f.metric()) + " " + valued(f) + about + ", n = "
-                    + Numbers.count(f.n());
+        String value = (finding.beyond() ? "over " : "") + value(finding.metric(), finding.value());
+        String source = finding.simulated() ? Verdict.Finding.SIMULATED : "";
+        String subject = subject(finding);
+        long hits = Math.round(finding.value() * finding.n());
+        return switch (finding.metric()) {
+            case VIOLATIONS -> (finding.value() == 0
+                    ? "no safety violation"
+                    : Words.count(Math.round(finding.value()), "safety violation", "safety violations"))
+                    + details(source);
+            case LEADERLESS_SHARE -> "no leader for " + value + " of steady state" + details(source);
+            case LEADER_FOUND -> "a leader was elected in " + outOf(hits, finding.n(), "trial")
+                    + details(subject.replace("leader deaf", Words.kind(TrialKind.DEAF)).replace("leader mute",
+                            Words.kind(TrialKind.MUTE)), source);
+            case WRITES_GO_ON -> "writes did not resume after "
+                    + outOf(finding.n() - hits, finding.n(), "leader failure") + " in " + subject + details(source);
+            case SERVED_AGAIN -> "writes resumed in every region in " + outOf(hits, finding.n(), "trial")
+                    + (subject.isEmpty() ? "" : " that hit " + subject) + details(source);
+            case QUIET_TIME -> value + " of steady state observed" + details(source);
+            default -> metric(finding.metric()) + ": " + value
+                    + details(subject, interval(finding), "n = " + Numbers.count(finding.n()), source);
         };
     }
 
-    private static String writesGoOn(Verdict.Finding f) {
-        long unserved = f.n() - Math.round(f.value() * f.n());
-        return "no write was acknowledged after " + Numbers.count(unserved) + " of "
-                + Words.count(f.n(), "loss", "losses") + " of the leader in " + f.about();
+    /** Returns what a finding is about, such as a region, without the mark of the simulation. */
+    private static String subject(Verdict.Finding finding) {
+        return finding.about().replaceFirst("(^|, )" + Verdict.Finding.SIMULATED + "$", "");
     }
 
-    /** "; simulated: after 981 of 984": how the twin fared where a few real losses decide. */
-    private static String unservedTwin(CellResult cell) {
-        Verdict.Finding f = cell.verdict().deciding();
-        return f.metric() != Verdict.Metric.WRITES_GO_ON || f.simulated()
+    private static String outOf(long hits, long n, String noun) {
+        return Numbers.count(hits) + " of " + Words.count(n, noun, noun + "s");
+    }
+
+    private static String interval(Verdict.Finding finding) {
+        Interval interval = finding.interval();
+        return finding.beyond() || !interval.bounded() || interval.high() <= 0
                 ? ""
-                : cell.twin().stream().flatMap(twin -> twin.lostRegions().stream())
-                        .filter(lost -> lost.region().equals(f.about())).findFirst()
-                        .map(lost -> "; simulated: after " + Numbers.count(lost.unserved()) + " of "
-                                + Numbers.count(lost.losses()))
-                        .orElse("");
+                : "95% CI " + value(finding.metric(), interval.low()).replace(" per day", "") + " to "
+                        + value(finding.metric(), interval.high());
     }
 
-    /** Why a setting cannot be used, after its name: "never keeps a leader", "stops taking writes when us-east-1 is lost". */
-    public static String against(Facts facts, CellResult cell) {
-        Verdict.Finding f = cell.verdict().deciding();
-        String simulated = f.simulated() ? ", simulated" : "";
-        return switch (f.metric()) {
-            case VIOLATIONS -> "is unsafe: " + finding(f);
-            case LEADERLESS_SHARE -> (f.value() > SELDOM
-                    ? "never keeps a leader"
-                    : "keeps losing its leader (none for " + Numbers.percent(f.value()) + " of quiet time)")
-                    + simulated;
-            case LEADER_FOUND -> facts.world(cell.cell().world()).filter(w -> w.nodes().size() == 2).isPresent()
-                    ? "has no majority when one of its two nodes is lost"
-                    : "found no new leader in " + Numbers.count(f.n() - Math.round(f.value() * f.n())) + " of "
-                            + Words.count(f.n(), "trial", "trials") + (f.about().isEmpty() ? "" : ", " + f.about());
-            case WRITES_GO_ON -> "stops taking writes when "
-                    + (facts.stretched(cell.cell().world())
-                            ? f.about().replace(", " + Verdict.Finding.SIMULATED, "")
-                            : "its leader")
-                    + " is lost (" + writesGoOn(f) + unservedTwin(cell) + ")";
-            case SERVED_AGAIN -> "leaves regions unserved when a node is lost (" + finding(f) + ")";
-            default -> "misses a limit: " + finding(f);
+    private static String details(String... parts) {
+        String all = Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+        return all.isEmpty() ? "" : " (" + all + ")";
+    }
+
+    /** Returns the reason for a verdict in a few words, for a tile. {@link #decided} gives the evidence. */
+    public static String reason(Facts facts, CellResult result) {
+        Verdict.Finding finding = result.verdict().deciding();
+        return switch (Status.of(result)) {
+            case FRAGILE -> "a " + Numbers.duration(result.cell().timeouts().toleratedPause())
+                    + " pause can trigger an election";
+            case PASS, PROVISIONAL, CONTROL -> result.timeToLeader().isEmpty()
+                    ? "no objective missed"
+                    : "new leader in " + Words.middle(result.timeToLeader());
+            case UNKNOWN -> finding.metric() == Verdict.Metric.QUIET_TIME
+                    || finding.metric() == Verdict.Metric.LEADERLESS_SHARE
+                            ? "steady state too short"
+                            : "too few failure trials";
+            case MISSES_OBJECTIVE -> (finding.metric() == Verdict.Metric.WRITE_FACTOR
+                    ? "write latency over its minimum"
+                    : metric(finding.metric())) + ": " + (finding.beyond() ? "over " : "")
+                    + value(finding.metric(), finding.value()) + " (limit "
+                    + value(finding.metric(), finding.limit()).replace(" per day", "") + ")";
+            case FAIL, UNSAFE -> failure(facts, result, finding);
         };
     }
 
-    private static String spurious(Verdict.Finding f) {
-        String bound = f.interval().bounded()
-                ? " (" + Numbers.significant(f.interval().low()) + "–" + Numbers.significant(f.interval().high())
-                        + " at 95 %; " + Numbers.count(f.n()) + " seen)"
-                : "";
-        return Numbers.significant(f.value()) + " spurious elections a day" + bound;
+    private static String failure(Facts facts, CellResult result, Verdict.Finding finding) {
+        String topology = result.cell().world();
+        return switch (finding.metric()) {
+            case LEADERLESS_SHARE -> "no leader " + Numbers.percent(finding.value()) + " of the time";
+            case LEADER_FOUND -> facts.world(topology).filter(nodes -> nodes.nodes().size() == 2).isPresent()
+                    ? "no quorum when one of two nodes fails"
+                    : finding(finding);
+            case WRITES_GO_ON -> facts.stretched(topology)
+                    ? "writes stop while " + subject(finding) + " is down"
+                    : "writes stop after a leader failure";
+            case SERVED_AGAIN -> "writes stop in some regions after a node failure";
+            default -> finding(finding);
+        };
     }
 
-    private static String valued(Verdict.Finding f) {
-        Interval interval = f.interval();
-        boolean time = f.metric() == Verdict.Metric.TIME_TO_LEADER || f.metric() == Verdict.Metric.TIME_TO_FIRST_WRITE;
-        if (f.beyond() || !interval.bounded() || interval.low() <= 0) {
-            return (f.beyond() ? "over " : "") + value(f.metric(), f.value());
-        }
-        return time
-                ? Numbers.duration(f.value(), interval.low(), interval.high())
-                : value(f.metric(), f.value()) + " (" + Numbers.significant(interval.low()) + "–"
-                        + Numbers.significant(interval.high()) + ")";
-    }
-
-    /** What speaks for a verdict: the deciding figure; where nothing spoke against a cell, what it costs to lose its leader. */
-    public static String decided(CellResult cell) {
-        Verdict.Kind kind = cell.verdict().kind();
+    /** Returns the evidence for a verdict. For a configuration that passes, that is the cost of a failover. */
+    public static String decided(CellResult result) {
+        Verdict.Kind kind = result.verdict().kind();
+        Verdict.Finding finding = result.verdict().deciding();
         if (kind == Verdict.Kind.NOT_ENOUGH_DATA) {
-            return lacking(cell.verdict().deciding());
+            return finding(finding) + (Double.isNaN(finding.value()) ? "" : ": too little for a verdict");
         }
-        boolean fits = kind == Verdict.Kind.FITS && cell.twin().isPresent();
-        if (kind != Verdict.Kind.NOTHING_AGAINST && !fits) {
-            return finding(cell.verdict().deciding()) + unservedTwin(cell);
+        if (kind != Verdict.Kind.FITS && kind != Verdict.Kind.NOTHING_AGAINST) {
+            return finding(finding) + simulatedFailures(result, finding);
         }
-        if (cell.leaderless()) {
-            return cell.verdict().findings().stream().filter(f -> f.metric() == Verdict.Metric.SERVED_AGAIN)
-                    .map(VerdictWords::finding).findFirst().orElseThrow() + TwinWords.beside(cell);
+        if (result.leaderless()) {
+            return result.verdict().findings().stream().filter(one -> one.metric() == Verdict.Metric.SERVED_AGAIN)
+                    .map(VerdictWords::finding).findFirst().orElseThrow();
         }
-        Sample losing = Facts.losing(cell);
-        if (fits) {
-            return (losing.isEmpty() ? "time to leader not measured" : replaced(cell, losing))
-                    + TwinWords.beside(cell) + stalls(cell);
-        }
-        String elections = cell.quiet().tooShort()
-                ? "hardly any quiet time"
-                : "at most " + Numbers.significant(cell.quiet().spurious().interval().high())
-                        + " spurious elections an hour";
-        return (losing.isEmpty() ? elections : replaced(cell, losing) + ", " + elections) + TwinWords.beside(cell)
-                + stalls(cell);
+        Sample failovers = result.timeToLeader();
+        return (failovers.isEmpty()
+                ? "time to leader was not measured"
+                : "median time to leader " + Words.middle(failovers) + " (n = " + Words.n(failovers)
+                        + Words.errors(result, failovers) + ")")
+                + "; " + finding(finding)
+                + (result.twin().filter(Twin::disagrees).isPresent() ? "; the simulation disagrees" : "")
+                + (result.quiet().excused()
+                        ? "; host stalls left the cluster without a leader for "
+                                + Numbers.percent(result.quiet().leaderlessShare()) + " of steady state"
+                        : "");
     }
 
-    /** What was seen, and that it is too little. */
-    private static String lacking(Verdict.Finding f) {
-        boolean time = f.metric() == Verdict.Metric.QUIET_TIME || f.metric() == Verdict.Metric.LEADERLESS_SHARE;
-        return finding(f) + (Double.isNaN(f.value()) ? "" : time ? ": too short to tell" : ": too few to tell");
-    }
-
-    /** What the verdict leaves out has to stand beside it. */
-    private static String stalls(CellResult cell) {
-        return cell.quiet().excused()
-                ? "; no leader for " + Numbers.percent(cell.quiet().leaderlessShare())
-                        + " of the quiet time, since this machine stood still for moments"
-                : "";
-    }
-
-    private static String replaced(CellResult cell, Sample losing) {
-        return "leader replaced in " + Words.middle(losing) + " (median, n = " + Words.n(losing)
-                + Words.errors(cell, losing) + ")";
+    /** Adds the simulation's count where a few real failures decide the verdict. */
+    private static String simulatedFailures(CellResult result, Verdict.Finding finding) {
+        return result.twin().stream().flatMap(twin -> twin.lostRegions().stream())
+                .filter(lost -> finding.metric() == Verdict.Metric.WRITES_GO_ON
+                        && lost.region().equals(finding.about()))
+                .findFirst().map(lost -> ", and after " + outOf(lost.unserved(), lost.losses(), "simulated failure"))
+                .orElse("");
     }
 }

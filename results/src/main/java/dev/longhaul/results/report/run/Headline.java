@@ -3,122 +3,110 @@ package dev.longhaul.results.report.run;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.report.decision.DecisionTitle;
-import dev.longhaul.results.report.page.Busy;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.HarnessNotes;
-import dev.longhaul.results.report.page.VerdictWords;
+import dev.longhaul.results.report.page.Setting;
+import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** What to do, in one line: of the whole run and of each world. */
+/** The answer of a run in one line, and the sentence that justifies it. */
 @API(status = API.Status.INTERNAL)
 public final class Headline {
+    private static final String BUSY = "The host was too busy to measure any setting";
+
     private Headline() {
     }
 
-    /** "Use 150-300 ms in single-zone and three-az, 800-1200 ms in us-eu-ap"; of a single world also why not the others. */
+    /** Returns the title of the report, such as "Use 800-1200 ms election timeouts". */
     public static String of(Facts facts) {
-        long violations = facts.analysis.safety().violations().size();
+        int violations = facts.analysis.safety().violations().size();
         Optional<String> failure = HarnessNotes.title(facts.header());
         if (facts.analysis.trials().isEmpty()) {
-            return failure.or(() -> Busy.title(facts)).orElse("No trial was recorded, so nothing was measured");
+            return failure.orElse(tooBusy(facts) ? BUSY : "The run recorded no trials");
         }
         if (violations > 0) {
-            return "Unsafe: " + Words.count(violations, "violation", "violations") + " of safety"
+            return "Unsafe: " + Words.count(violations, "safety violation", "safety violations")
                     + failure.map(cause -> ". " + cause).orElse("");
         }
         if (failure.isPresent()) {
             return failure.get();
         }
-        if (facts.products()) {
-            DecisionTitle titles = new DecisionTitle(facts.header(), facts.decision());
-            return facts.worlds().stream().map(world -> world + ": " + titles.of(world))
-                    .collect(Collectors.joining("; "));
+        if (ScenarioSummary.applies(facts)) {
+            return new ScenarioSummary(facts).title();
         }
-        if (facts.worlds().size() == 1) {
-            String world = facts.worlds().get(0);
-            return Busy.title(facts).map(why -> why + ". ").orElse("") + world + ": " + lower(of(facts, world))
-                    + rejected(facts, world).map(why -> ". " + why).orElse("");
-        }
-        List<String> parts = new ArrayList<>();
-        add(parts, "use ", settings(facts, cell -> !costly(cell) && !cell.verdict().simulated()));
-        add(parts, "at a cost ", settings(facts, cell -> costly(cell) && !cell.verdict().simulated()));
-        add(parts, "by simulation alone use ", settings(facts, cell -> !costly(cell) && cell.verdict().simulated()));
-        add(parts, "by simulation alone, and at a cost, use ",
-                settings(facts, cell -> costly(cell) && cell.verdict().simulated()));
-        List<String> without = facts.worlds().stream().filter(world -> facts.recommended(world).isEmpty()).toList();
-        add(parts, "no setting that was tried works in ",
-                Words.list(without.stream().filter(world -> noneWorks(facts, world)).toList()));
-        Optional<String> busy = Busy.title(facts);
-        if (busy.isEmpty()) {
-            add(parts, "too little was measured in ",
-                    Words.list(without.stream().filter(world -> !noneWorks(facts, world)).toList()));
-        }
-        return Stream.of(busy.orElse(""), Words.sentence(String.join("; ", parts))).filter(part -> !part.isEmpty())
+        return facts.products() ? DecisionTitle.of(facts) : settings(facts);
+    }
+
+    /** Returns whether no configuration got a verdict from real trials, because of other programs. */
+    private static boolean tooBusy(Facts facts) {
+        return facts.analysis.machine().busy() && facts.analysis.cells().stream().allMatch(
+                result -> result.verdict().kind() == Verdict.Kind.NOT_ENOUGH_DATA || result.verdict().simulated());
+    }
+
+    private static String settings(Facts facts) {
+        Map<String, List<String>> answers = new LinkedHashMap<>();
+        facts.worlds().stream().sorted(Comparator.comparing(topology -> facts.recommended(topology).isEmpty())).forEach(
+                topology -> answers.computeIfAbsent(answer(facts, topology), any -> new ArrayList<>()).add(topology));
+        answers.remove("");
+        boolean everywhere = facts.worlds().size() > 1 && answers.containsValue(facts.worlds());
+        String text = answers.entrySet().stream()
+                .map(answer -> answer.getKey().formatted(everywhere ? "" : " in " + Words.list(answer.getValue())))
+                .collect(Collectors.joining("; "));
+        return Stream.of(tooBusy(facts) ? BUSY : "", Words.sentence(text)).filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(". "));
     }
 
-    private static void add(List<String> parts, String what, String where) {
-        if (!where.isEmpty()) {
-            parts.add(what + where);
+    /** Returns a format with one place for the topologies that share the answer. */
+    private static String answer(Facts facts, String topology) {
+        Optional<CellResult> best = facts.recommended(topology);
+        if (best.isEmpty()) {
+            return facts.allRejected(topology)
+                    ? "no tested setting works%s"
+                    : tooBusy(facts) ? "" : "not enough data to recommend a setting%s";
         }
+        String timeouts = facts.text(best.get().cell()).replace("%", "%%") + " election timeouts";
+        boolean alone = facts.usual(topology).size() == 1;
+        return switch (Status.of(best.get())) {
+            case MISSES_OBJECTIVE -> timeouts + (alone ? "" : " are best but") + " miss an objective%s";
+            case FRAGILE -> timeouts + (alone ? " work" : " are best") + "%s, but are fragile";
+            default -> alone ? timeouts + " work%s" : "use " + timeouts + "%s";
+        } + (best.get().verdict().simulated() ? " (based on simulation only)" : "");
     }
 
-    /** "150-300 ms in single-zone and three-az, 800-1200 ms in us-eu-ap": of what is recommended, the settings of this sort. */
-    private static String settings(Facts facts, Predicate<CellResult> sort) {
-        Map<String, List<String>> settings = new LinkedHashMap<>();
-        for (String world : facts.worlds()) {
-            facts.recommended(world).filter(sort).ifPresent(cell -> settings
-                    .computeIfAbsent(facts.text(cell.cell()), s -> new ArrayList<>()).add(world));
+    /** Returns why the recommended timeouts beat the others, or nothing if the table of verdicts has to say it. */
+    static String reason(Facts facts) {
+        List<CellResult> best = facts.worlds().stream().flatMap(topology -> facts.recommended(topology).stream())
+                .toList();
+        if (best.size() < facts.worlds().size()
+                || best.stream().map(result -> Setting.of(result.cell())).distinct().count() != 1) {
+            return "";
         }
-        return settings.entrySet().stream().map(e -> e.getKey() + " in " + Words.list(e.getValue()))
-                .collect(Collectors.joining(", "));
-    }
-
-    /** "Use 800-1200 ms", or that there is nothing to use. */
-    public static String of(Facts facts, String world) {
-        Optional<CellResult> recommended = facts.recommended(world);
-        if (recommended.isPresent()) {
-            String setting = facts.text(recommended.get().cell());
-            return (facts.usual(world).size() == 1 ? setting + " works" : "Use " + setting)
-                    + (recommended.get().verdict().simulated() ? ", by simulation alone" : "")
-                    + (costly(recommended.get()) ? ", at a cost" : "");
+        List<String> decisive = facts.worlds().stream().filter(topology -> others(facts, topology).findAny().isPresent()
+                && others(facts, topology).allMatch(Facts::rejected)).toList();
+        if (!decisive.isEmpty()) {
+            return "Every other setting tested in " + Words.list(decisive) + " fails.";
         }
-        if (facts.cells(world).isEmpty()) {
-            return "Not measured";
+        List<Status> others = facts.worlds().stream().flatMap(topology -> others(facts, topology)).map(Status::of)
+                .toList();
+        if (others.isEmpty() || others.contains(Status.UNKNOWN)) {
+            return "";
         }
-        return noneWorks(facts, world)
-                ? "No setting that was tried works"
-                : "Too little was measured for an advice";
+        return others.contains(Status.PASS) || others.contains(Status.PROVISIONAL)
+                || best.stream().map(Status::of).anyMatch(others::contains)
+                        ? "Longhaul ranks settings by objectives met, then tolerance of pauses, then failover speed."
+                        : "Every other setting tested is fragile, misses an objective or fails.";
     }
 
-    /** Only what was judged can be said not to work. */
-    public static boolean noneWorks(Facts facts, String world) {
-        return !facts.usual(world).isEmpty() && facts.usual(world).stream().allMatch(Facts::rejected);
-    }
-
-    /** "50-100 ms never keeps a leader; 150-300 ms stops taking writes when us-east-1 is lost": the settings that cannot be used. */
-    public static Optional<String> rejected(Facts facts, String world) {
-        List<String> all = facts.usual(world).stream().filter(Facts::rejected)
-                .map(cell -> facts.text(cell.cell()) + " " + VerdictWords.against(facts, cell)).toList();
-        return all.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", all));
-    }
-
-    private static boolean costly(CellResult cell) {
-        return cell.verdict().kind() == Verdict.Kind.AT_A_COST;
-    }
-
-    private static String lower(String text) {
-        return text.startsWith("Use") || text.startsWith("No") || text.startsWith("Too")
-                ? Character.toLowerCase(text.charAt(0)) + text.substring(1)
-                : text;
+    private static Stream<CellResult> others(Facts facts, String topology) {
+        return facts.usual(topology).stream().filter(result -> !facts.isRecommended(result.cell()));
     }
 }

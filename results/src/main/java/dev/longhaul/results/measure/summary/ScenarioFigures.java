@@ -1,0 +1,74 @@
+package dev.longhaul.results.measure.summary;
+
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Lateness;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.Wait;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+
+/**
+ * What the clients of each region saw while one schedule of faults ran.
+ *
+ * @param regions the client regions that sent a write during the schedule, by name
+ */
+@API(status = API.Status.INTERNAL)
+public record ScenarioFigures(TrialResult trial, List<Region> regions) {
+    /**
+     * The writes of one client region.
+     *
+     * @param downtime the longest {@link Wait} for an acknowledged write; empty if the client's own lateness hides it
+     * @param latency of the acknowledged writes
+     * @param failed writes that were refused or never answered
+     */
+    public record Region(String name, Sample downtime, Sample latency, long failed) {}
+
+    /** Returns the figures of every trial that ran a schedule, in the order of the run. */
+    public static List<ScenarioFigures> of(Analysis analysis) {
+        Lateness lateness = Lateness.of(analysis.run());
+        Map<String, List<Operation>> writes = analysis.run().operations().stream().filter(Operation::writes)
+                .collect(Collectors.groupingBy(Operation::trial));
+        return analysis.trials().stream().filter(trial -> trial.trial().kind() == TrialKind.SCHEDULE)
+                .map(trial -> new ScenarioFigures(trial,
+                        regions(trial.trial(), writes.getOrDefault(trial.trial().trial(), List.of()), lateness)))
+                .toList();
+    }
+
+    private static List<Region> regions(TrialRecord trial, List<Operation> writes, Lateness lateness) {
+        long from = trial.phases().from();
+        long to = trial.phases().to();
+        Map<String, List<Operation>> byRegion = writes.stream().filter(write -> write.t() >= from && write.t() < to)
+                .sorted(Comparator.comparingLong(Operation::t))
+                .collect(Collectors.groupingBy(Operation::client, TreeMap::new, Collectors.toList()));
+        List<Region> regions = new ArrayList<>();
+        byRegion.forEach((name, own) -> {
+            Sample latency = Sample.of(own.stream().filter(write -> write.outcome() == Operation.Outcome.OK)
+                    .mapToLong(write -> write.end() - write.t()));
+            Wait wait = Wait.longest(own, from, Math.max(to, trial.phases().end()),
+                    (since, until) -> lateness.of(trial.cluster(), name, since, until));
+            regions.add(new Region(name, wait.sample(), latency, own.size() - latency.n()));
+        });
+        return regions;
+    }
+
+    /** Returns the region with the longest write downtime. */
+    public Optional<Region> worst() {
+        return regions.stream().filter(region -> !region.downtime().isEmpty())
+                .max(Comparator.comparingLong(region -> region.downtime().longest()));
+    }
+
+    /** Returns the longest write downtime of any region in nanoseconds, or 0 if there is none. */
+    public long longestDowntime() {
+        return worst().map(region -> region.downtime().longest()).orElse(0L);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.MachineLoad;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.RoundTrips;
+import dev.longhaul.results.record.RunHeader;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import org.apiguardian.api.API;
+
+/** What every page says about a run before its results: its context, and any reason to doubt it. */
+@API(status = API.Status.INTERNAL)
+public final class RunNotes {
+    private RunNotes() {
+    }
+
+    /** Returns "136 trials in containers · 2026-12-26". */
+    public static String context(Facts facts) {
+        long invalid = facts.analysis.trials().stream().filter(trial -> !trial.trial().valid()).count();
+        return Words.count(facts.analysis.trials().size(), "trial", "trials") + " " + Backends.phrase(facts.header())
+                + (invalid == 0 ? "" : " (" + invalid + " invalid)") + " · " + date(facts.header());
+    }
+
+    /** Returns the day on which the run began, in UTC. */
+    public static String date(RunHeader run) {
+        try {
+            return OffsetDateTime.parse(run.startedAt()).withOffsetSameInstant(ZoneOffset.UTC).toLocalDate().toString();
+        } catch (DateTimeParseException notATimestamp) {
+            return run.startedAt();
+        }
+    }
+
+    /** Returns "RTT 70–202 ms", or nothing for a topology without configured links. */
+    public static String roundTrips(RunHeader.WorldRecord topology) {
+        Sample pairs = RoundTrips.betweenNodes(topology);
+        if (pairs.isEmpty()) {
+            return "";
+        }
+        String least = Numbers.milliseconds(pairs.min().orElseThrow());
+        String most = Numbers.milliseconds(pairs.longest());
+        return "RTT " + (least.equals(most) ? "" : least + "–") + most + " ms";
+    }
+
+    /** Adds a banner for a run that did not finish, for each harness failure, and for a busy host. */
+    public static void addWarnings(Section top, Facts facts) {
+        top.error(Prose.of(unfinished(facts.header())));
+        HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
+        MachineLoad host = facts.analysis.machine();
+        if (host.busy()) {
+            top.warning(new Prose().strong("Other programs kept the host busy. ").add(symptoms(host))
+                    .text(" The affected figures are excluded. Repeat the run on an idle host, or simulate it with ")
+                    .code("-Dcluster=simulated").text("."));
+        }
+    }
+
+    private static String unfinished(RunHeader run) {
+        String partial = " The results are partial.";
+        return switch (run.status()) {
+            case "complete" -> "";
+            case "interrupted" -> "The run was interrupted." + partial;
+            case "cut_short" -> "The run stopped early because its disk was full." + partial;
+            case "failed" -> "The run failed." + partial;
+            default -> "The run has no recorded end: it is still running, or it was killed." + partial;
+        };
+    }
+
+    private static Prose symptoms(MachineLoad host) {
+        if (host.late() == 0) {
+            return Prose.of("Longhaul skipped some planned trials.");
+        }
+        return Prose.of("Link latency was up to " + Numbers.duration(host.worst()) + " above target in ")
+                .figure(Numbers.count(host.late()) + " of " + Words.count(host.trials(), "trial", "trials"),
+                        "calibration")
+                .text(host.leftOut() ? ", and Longhaul skipped other trials." : ".");
+    }
+}

@@ -1,0 +1,109 @@
+package dev.longhaul.results.report.run;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.summary.ViolationGroup;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Role;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/** The faults, leader changes, manual steps and violations of a trial or a test, in the order of time. */
+final class EventLog {
+    private static final int VISIBLE = 12;
+    private static final int LISTED = 500;
+
+    private record Entry(long t, String text) {}
+
+    private final List<String> regions;
+    private final List<Entry> entries = new ArrayList<>();
+
+    /** @param included tests a record's cluster and time */
+    EventLog(Facts facts, RunHeader.WorldRecord topology, BiPredicate<String, Long> included) {
+        regions = topology.nodes();
+        Run run = facts.analysis.run();
+        run.faults().stream().filter(fault -> included.test(fault.cluster(), fault.inEffect())).forEach(this::add);
+        run.steps().stream().filter(step -> step.needed() && included.test(step.cluster(), step.t()))
+                .forEach(step -> entries.add(new Entry(step.t(), "Manual step: " + step.step())));
+        addLeaders(run.events().stream().filter(event -> included.test(event.cluster(), event.t())).toList());
+        ViolationGroup.of(facts.analysis.safety().violations()).stream()
+                .filter(group -> included.test(group.violations().get(0).cluster(), group.exposedAt()))
+                .forEach(group -> entries.add(
+                        new Entry(group.exposedAt(), Status.UNSAFE.symbol() + " " + SafetySummary.describe(group))));
+        entries.sort(Comparator.comparingLong(Entry::t));
+    }
+
+    private void add(FaultRecord fault) {
+        String nodes = Words.list(fault.nodes().stream().map(this::node).toList());
+        String what = name(fault) + (nodes.isEmpty() ? "" : ": " + nodes);
+        long length = fault.healed() - fault.inEffect();
+        entries.add(new Entry(fault.inEffect(), Words.sentence(what)
+                + (fault.healed() > 0 && length > 0 ? "; healed after " + Numbers.duration(length) : "")));
+    }
+
+    private static String name(FaultRecord fault) {
+        return switch (fault.nature()) {
+            case CUT_OFF -> "network partition";
+            case DEAF -> "inbound partition";
+            case MUTE -> "outbound partition";
+            case LOSS -> "packet loss";
+            case SLOW -> "added latency";
+            case GROWING -> "growing latency";
+            case ONE_LINK -> "link failure";
+            case POWER_CUT -> "power loss";
+            case REFUSE -> "refused connections";
+            default -> fault.kind().replace('_', ' ');
+        };
+    }
+
+    private void addLeaders(List<RunEvent> events) {
+        Set<Integer> leaders = new HashSet<>();
+        for (RunEvent event : events) {
+            if (event instanceof RunEvent.RoleChanged change && change.role() == Role.Leader) {
+                leaders.add(change.node());
+                entries.add(new Entry(change.t(), Words.sentence(node(change.node())) + " becomes leader"
+                        + (change.term() > 0 ? " in term " + change.term() : "")));
+            } else if (event instanceof RunEvent.RoleChanged change && leaders.remove(change.node())) {
+                entries.add(new Entry(change.t(), Words.sentence(node(change.node())) + " steps down"));
+            } else if (event instanceof RunEvent.Down down) {
+                leaders.remove(down.node());
+            }
+        }
+    }
+
+    private String node(int node) {
+        return "node " + node + (node >= 0 && node < regions.size() ? " (" + regions.get(node) + ")" : "");
+    }
+
+    /** Adds the first events as a table, and collapses the rest. Times count from {@code origin}. */
+    void addTo(Section section, String heading, long origin) {
+        if (entries.isEmpty()) {
+            return;
+        }
+        int visible = Math.min(entries.size(), VISIBLE);
+        section.heading(heading).table(heading, table(0, visible, origin));
+        section.details("Later events", table(visible, Math.min(entries.size(), LISTED), origin));
+        if (entries.size() > LISTED) {
+            section.note("The tables list the first " + LISTED + " of " + Numbers.count(entries.size())
+                    + " events. The files events.ndjson and faults.ndjson have the rest.");
+        }
+    }
+
+    private Table table(int from, int to, long origin) {
+        Table table = new Table("Time, s", "Event");
+        entries.subList(from, to).forEach(
+                entry -> table.row(Table.Cell.of(SafetySummary.seconds(entry.t() - origin), entry.t()), entry.text()));
+        return table;
+    }
+}

@@ -1,0 +1,106 @@
+package dev.longhaul.results.report.run;
+
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.summary.ViolationGroup;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FailedTest;
+import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.Document;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.RunNotes;
+import dev.longhaul.results.report.section.ReportSections;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** Assembles {@code report.html} and {@code report.md}. The first screen depends on what the run was for. */
+@API(status = API.Status.INTERNAL)
+public final class RunReport {
+    private final Facts facts;
+    private final Optional<FailedTest> test;
+
+    /** @param test the JUnit test that made the run, if it failed */
+    public RunReport(Facts facts, Optional<FailedTest> test) {
+        this.facts = facts;
+        this.test = test;
+    }
+
+    /** Returns the whole report. */
+    public Document page() {
+        Document page = firstScreen();
+        if (test.isPresent() && usersService()) {
+            ReportSections.addForService(page, facts);
+            return page;
+        }
+        if (!ScenarioSummary.applies(facts)) {
+            page.section("schedules", "Schedules").table("Schedules", ScenarioSummary.table(facts));
+        }
+        ReportSections.addTo(page, facts);
+        return page;
+    }
+
+    /** Returns the first screen as Markdown, for a pull request. */
+    public String markdown() {
+        Document page = firstScreen();
+        page.top().text(new Prose().link(Report.PAGE, Report.PAGE)
+                .text(" has the charts and the method. This command repeats the run:"))
+                .code(facts.header().command().replace('\n', ' '));
+        return page.markdown();
+    }
+
+    /** A user's own service reports no leaders, and its clients record no downtime. */
+    private boolean usersService() {
+        return facts.nobodyLeads()
+                && facts.analysis.cells().stream().allMatch(result -> facts.interruptions(result.cell()).isEmpty());
+    }
+
+    private Document firstScreen() {
+        if (test.isPresent()) {
+            return failedTest(test.get());
+        }
+        boolean scenario = ScenarioSummary.applies(facts);
+        Document page = new Document(
+                "Longhaul " + (scenario ? "scenario" : "latency-impact") + " report · " + subject(scenario)
+                        + RunNotes.context(facts),
+                Headline.of(facts));
+        boolean advice = !scenario && facts.analysis.safety().violations().isEmpty()
+                && HarnessNotes.title(facts.header()).isEmpty();
+        page.top().text(advice ? Headline.reason(facts) : "");
+        RunNotes.addWarnings(page.top(), facts);
+        SafetySummary.addViolations(page.top(), facts);
+        if (scenario) {
+            new ScenarioSummary(facts).addTo(page.top());
+        } else {
+            new Summary(facts).addTo(page.top());
+        }
+        return page;
+    }
+
+    private String subject(boolean scenario) {
+        ChoiceNames names = new ChoiceNames(facts.header());
+        List<Cell> cells = facts.analysis.cells().stream().map(CellResult::cell).toList();
+        if (scenario && cells.size() == 1) {
+            return names.of(cells.get(0)) + " · " + cells.get(0).world() + " · ";
+        }
+        return facts.systems().size() == 1 ? names.system(cells.get(0)) + " · " : "";
+    }
+
+    private Document failedTest(FailedTest failed) {
+        List<ViolationGroup> violations = ViolationGroup.of(facts.analysis.safety().violations());
+        Document page = new Document("Longhaul test report · " + String.join(", ", facts.worlds()) + " · "
+                + RunNotes.date(facts.header()),
+                violations.isEmpty()
+                        ? failed.test() + " failed"
+                        : SafetySummary.name(violations.get(0).kind()) + " in " + failed.test());
+        SafetySummary.addViolations(page.top(), facts);
+        RunNotes.addWarnings(page.top(), facts);
+        (violations.isEmpty() ? page.top() : page.top().details("test", "Failure message of the test"))
+                .code(failed.failure());
+        facts.header().worlds().stream().findFirst().ifPresent(
+                topology -> new EventLog(facts, topology, (cluster, t) -> true).addTo(page.top(), "What happened", 0));
+        return page;
+    }
+}

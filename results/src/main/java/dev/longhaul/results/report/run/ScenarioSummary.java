@@ -1,0 +1,135 @@
+package dev.longhaul.results.report.run;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.Schedules;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The first screen of a run that executed schedules of faults: what happened, not which setting to choose. */
+final class ScenarioSummary {
+    private final Facts facts;
+    private final List<ScenarioFigures> trials;
+
+    ScenarioSummary(Facts facts) {
+        this.facts = facts;
+        trials = ScenarioFigures.of(facts.analysis);
+    }
+
+    /** Returns whether the run consists of schedules. A cold start only precedes them. */
+    static boolean applies(Facts facts) {
+        List<TrialKind> kinds = facts.analysis.trials().stream().map(trial -> trial.trial().kind()).toList();
+        return kinds.contains(TrialKind.SCHEDULE)
+                && kinds.stream().allMatch(kind -> kind == TrialKind.SCHEDULE || kind == TrialKind.COLD_START);
+    }
+
+    /** Returns the trial to show: the first unsafe one, or else the valid one with the longest write downtime. */
+    private ScenarioFigures shown() {
+        Set<String> unsafe = facts.analysis.safety().violations().stream().map(Violation::trial)
+                .collect(Collectors.toSet());
+        return trials.stream().filter(one -> unsafe.contains(one.trial().trial().trial())).findFirst()
+                .orElseGet(() -> Collections.max(trials,
+                        Comparator.comparing((ScenarioFigures one) -> one.trial().trial().valid())
+                                .thenComparingLong(ScenarioFigures::longestDowntime)));
+    }
+
+    String title() {
+        ScenarioFigures shown = shown();
+        TrialRecord trial = shown.trial().trial();
+        if (!trial.valid()) {
+            return "The schedule did not run as planned";
+        }
+        if (trial.outcome() == TrialRecord.Outcome.FAILED_TO_START) {
+            return "The cluster did not become ready, so no fault was injected";
+        }
+        String safety = facts.analysis.safety().answer() == CheckResult.Answer.OK
+                ? "no safety violation"
+                : "safety undecided";
+        String downtime = shown.worst().map(region -> "Longest write downtime " + Words.longest(region.downtime())
+                + (shown.regions().size() > 1 ? ", in " + region.name() : "")).orElse("Write downtime not measured");
+        return downtime + "; " + safety + (trials.size() > 1 ? " in " + trials.size() + " schedules" : "");
+    }
+
+    void addTo(Section top) {
+        ScenarioFigures shown = shown();
+        TrialRecord trial = shown.trial().trial();
+        if (!trial.valid() || trial.outcome() != TrialRecord.Outcome.OK) {
+            top.warning(Prose.of(
+                    "Trial " + trial.trial() + (trial.valid() ? ": " + Words.outcome(trial.outcome()) : " is invalid")
+                            + (trial.reason().isEmpty() ? "." : " (" + trial.reason() + ").")));
+        }
+        if (trials.size() > 1) {
+            top.table("Schedules", table(facts));
+            top.text("The tables below describe trial " + trial.trial() + " (" + Words.cell(trial.cell())
+                    + "), which had the worst result.");
+        }
+        top.strip(SafetySummary.checks(facts));
+        if (!shown.regions().isEmpty()) {
+            top.heading("What clients saw").grid(clients(shown));
+        }
+        long end = Math.max(trial.phases().to(), trial.phases().end());
+        facts.world(trial.cell().world())
+                .ifPresent(topology -> new EventLog(facts, topology,
+                        (cluster, t) -> cluster.equals(trial.cluster()) && t >= trial.t() && t <= end)
+                        .addTo(top, "What happened", 0));
+    }
+
+    private static Grid clients(ScenarioFigures trial) {
+        Grid grid = new Grid(List.of(Value.of("Client region"), Value.of("Write downtime").note("longest"),
+                Value.of("Write latency").note("median"), Value.of("Failed writes").note("refused or unanswered")))
+                .bars().compact();
+        for (ScenarioFigures.Region region : trial.regions()) {
+            Sample latency = region.latency();
+            grid.row(List.of(Value.of(region.name()),
+                    region.downtime().isEmpty()
+                            ? Value.missing("Not measured")
+                            : Value.of(Words.longest(region.downtime())).bar(region.downtime().longest()),
+                    latency.isEmpty()
+                            ? Value.missing("No write succeeded")
+                            : Value.of(Words.middle(latency)).bar(latency.median().orElseThrow().value())
+                                    .note("n = " + Numbers.count(latency.n())),
+                    Value.of(Numbers.count(region.failed()))));
+        }
+        return grid;
+    }
+
+    /** Returns the outcomes of all schedules, one row for each configuration. */
+    static Table table(Facts facts) {
+        Table table = new Table("Configuration", "Schedules", "Unsafe (95% CI)", "Invalid", "Never ready",
+                "Did not recover", "Elections per hour", "Time without a leader");
+        for (Schedules all : facts.schedules()) {
+            String none = facts.header().leaderless(all.cell())
+                    ? Words.NO_LEADER
+                    : all.elections().nanos() == 0 ? "–" : "";
+            Interval unsafe = all.unsafe().interval();
+            table.row(Words.cell(all.cell()), count(all.unsafe().n()),
+                    Table.Cell.of(Numbers.count(all.unsafe().hits()) + " (" + Numbers.percent(unsafe.low()) + "–"
+                            + Numbers.percent(unsafe.high()) + ")", all.unsafe().share()),
+                    count(all.invalid().hits()), count(all.unready().hits()), count(all.unrecovered().hits()),
+                    Table.Cell.of(none.isEmpty() ? Numbers.significant(all.elections().perHour()) : none,
+                            all.elections().perHour()),
+                    Table.Cell.of(none.isEmpty() ? Numbers.percent(all.leaderless()) : none, all.leaderless()));
+        }
+        return table;
+    }
+
+    private static Table.Cell count(long number) {
+        return Table.Cell.of(Numbers.count(number), number);
+    }
+}
