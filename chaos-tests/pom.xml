@@ -184,7 +184,7 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The example of JUNIT.md is run by tests that choose its backend. -->
+        <!-- The example in docs/guides/junit.md is run by tests that choose its backend. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

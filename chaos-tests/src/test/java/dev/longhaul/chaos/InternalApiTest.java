@@ -46,7 +46,7 @@ public class InternalApiTest {
     @Test
     void newPublicTypesOutsideTheSupportedPackagesAreMarkedInternal()
             throws IOException, URISyntaxException, ClassNotFoundException {
-        List<String> supported = TABLE_ROW.matcher(Files.readString(Path.of("JAVA.md"))).results()
+        List<String> supported = TABLE_ROW.matcher(Files.readString(Path.of("../docs/guides/junit.md"))).results()
                 .map(row -> row.group(1)).toList();
         assertThat(supported).contains(Fault.class.getPackageName());
         List<String> names = new ArrayList<>();
@@ -64,7 +64,7 @@ public class InternalApiTest {
             }
         }
         assertThat(unmarked).as("new public types: make each package-private, or mark it"
-                + " @API(status = API.Status.INTERNAL); see JAVA.md").isEmpty();
+                + " @API(status = API.Status.INTERNAL); see CONTRIBUTING.md").isEmpty();
     }
 
     @Test

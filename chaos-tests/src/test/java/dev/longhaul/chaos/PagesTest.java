@@ -88,7 +88,7 @@ class PagesTest {
     @Test
     void theSchedulesOfThePageOfFaultsCanBeRead() throws IOException {
         List<World> worlds = List.of(World.load("us-eu-ap"));
-        for (String example : blocks(Path.of("FAULTS.md"), "yaml")) {
+        for (String example : blocks(ROOT.resolve("docs/reference/faults.md"), "yaml")) {
             Path file = Files.writeString(directory.resolve("example.yaml"), example);
             assertTrue(ScheduleReader.read(file, "simulated", worlds, Properties.SETTINGS).schedule().length() > 0);
         }
@@ -109,8 +109,8 @@ class PagesTest {
 
     @Test
     void thePackagesOfThePageOfJavaHaveTheTypesToBeginWith() throws IOException, ClassNotFoundException {
-        List<String> rows = Files.readAllLines(Path.of("JAVA.md")).stream().filter(line -> line.startsWith("| `"))
-                .toList();
+        List<String> rows = Files.readAllLines(ROOT.resolve("docs/guides/junit.md")).stream()
+                .filter(line -> line.startsWith("| `dev.longhaul.")).toList();
         assertFalse(rows.isEmpty());
         for (String row : rows) {
             String[] cells = row.replace("`", "").split(" *\\| *");
@@ -121,15 +121,14 @@ class PagesTest {
         }
     }
 
-    /** Each column of the decision page has its key on the page for those who document a vendor, and a row where columns are explained. */
+    /** The guide has each column's key for the file of documented products, and explains each column. */
     @Test
     void thePagesKnowEveryColumnOfTheDecisionPage() throws IOException {
-        String documenting = Files.readString(Path.of("README.md"));
+        String guide = Files.readString(ROOT.resolve("docs/guides/compare-systems.md"));
         String explained = Files.readString(ROOT.resolve("results/README.md")).toLowerCase(Locale.ROOT);
         for (Question question : Question.values()) {
-            assertTrue(documenting.contains("`" + question.key() + "`"), "chaos-tests/README.md: " + question.key());
-            assertTrue(explained.contains(question.head().split(",")[0].toLowerCase(Locale.ROOT)),
-                    "results/README.md: " + question.head());
+            assertTrue(guide.contains("`" + question.key() + "`"), question.key());
+            assertTrue(explained.contains(question.head().split(",")[0].toLowerCase(Locale.ROOT)), question.head());
         }
     }
 

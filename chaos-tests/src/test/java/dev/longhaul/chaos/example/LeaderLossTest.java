@@ -12,7 +12,7 @@ import dev.longhaul.chaos.workload.Workload;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-@LonghaulCluster(world = "us-eu-ap", timeouts = "800-1200")
+@LonghaulCluster(topology = "us-eu-ap", timeouts = "800-1200")
 class LeaderLossTest {
     @Test
     void aLostLeaderIsReplacedAndNoWriteIsLost(TestCluster cluster, Loads loads, Faults faults, TestRun run) {
@@ -22,7 +22,7 @@ class LeaderLossTest {
             faults.kill(LEADER);
             cluster.awaitLeader();
             faults.heal();
-            faults.cutOff(LEADER);
+            faults.partition(LEADER);
             cluster.awaitLeader();
             faults.heal();
         }

@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** PUT and GET of keys. Each node copies what it is told to its peers, and keeps whatever comes last. */
+/** A key-value store. Each node copies writes to its peers, and keeps whichever value arrives last. */
 final class Store implements AutoCloseable {
     private final Map<String, String> entries = new ConcurrentHashMap<>();
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<String> peers;
     private final HttpServer server;
 
-    /** @param peers host:port of each */
+    /** @param peers the host:port of each peer */
     Store(int port, List<String> peers) throws IOException {
         this.peers = peers;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);

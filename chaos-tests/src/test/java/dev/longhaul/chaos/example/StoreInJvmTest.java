@@ -5,7 +5,7 @@ import dev.longhaul.chaos.junit.service.NodeObject;
 import dev.longhaul.chaos.junit.service.NodePlace;
 import java.io.IOException;
 
-@LonghaulCluster(world = "us-eu-ap", service = StoreInJvmTest.StoreObjects.class)
+@LonghaulCluster(topology = "us-eu-ap", service = StoreInJvmTest.StoreObjects.class)
 class StoreInJvmTest extends StoreTest {
     static class StoreObjects implements NodeObject {
         @Override

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-@LonghaulCluster(world = "us-eu-ap", service = StoreTest.StoreNodes.class)
+@LonghaulCluster(topology = "us-eu-ap", service = StoreTest.StoreNodes.class)
 class StoreTest {
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -34,7 +34,7 @@ class StoreTest {
     @Test
     void noWriteIsLostWhenARegionIsCutOff(TestCluster cluster, Faults faults, Recorder recorder, TestRun run)
             throws Exception {
-        faults.cutOff(Target.node(0));
+        faults.partition(Target.node(0));
 
         Recorder.Write book = recorder.put("us-east-1", "cart", "book");
         put(cluster.address("us-east-1", 0), "book");

@@ -97,7 +97,7 @@ class IncidentsTest {
 
     @Test
     void everyScenarioCanBeReadWithWhatItNamesAndHasAPlaceOnThePage() throws IOException {
-        String page = Files.readString(Path.of("scenarios", "README.md"));
+        String page = Files.readString(Path.of("../docs/guides/incidents.md"));
         try (Stream<Path> files = Files.list(Path.of("scenarios"))) {
             List<Path> scenarios = files.filter(file -> file.toString().endsWith(".yaml")).toList();
             assertEquals(4, scenarios.size());

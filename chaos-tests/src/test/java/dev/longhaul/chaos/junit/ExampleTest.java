@@ -12,26 +12,27 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of JUNIT.md and SERVICE.md: their texts are those of the sources, and the first holds. */
+/** The examples in the JUnit guide match their sources, and the first one passes. */
 class ExampleTest {
     static final String EXAMPLE = "dev.longhaul.chaos.example.LeaderLossTest";
+    private static final Path PAGE = Path.of("../docs/guides/junit.md");
     private static final Path SOURCES = Path.of("src/test/java/dev/longhaul/chaos/example");
 
     @TempDir
     private Path runs;
 
-    private static void shows(String page, String type) throws IOException {
+    private static void shows(String type) throws IOException {
         String source = Files.readString(SOURCES.resolve(type + ".java"));
         String shown = "```java\n" + source.substring(source.indexOf("import ")) + "```\n";
-        assertTrue(Files.readString(Path.of(page)).contains(shown), () -> page + " has to show\n" + shown);
+        assertTrue(Files.readString(PAGE).contains(shown), () -> PAGE + " has to show\n" + shown);
     }
 
     @Test
     void thePagesShowTheSources() throws IOException {
-        shows("JUNIT.md", "LeaderLossTest");
-        shows("SERVICE.md", "Store");
-        shows("SERVICE.md", "StoreTest");
-        shows("SERVICE.md", "StoreInJvmTest");
+        shows("LeaderLossTest");
+        shows("Store");
+        shows("StoreTest");
+        shows("StoreInJvmTest");
     }
 
     @Test
@@ -41,7 +42,7 @@ class ExampleTest {
         assertTrue(version.find());
         Matcher shown = Pattern.compile("<groupId>dev.longhaul</groupId>\\s*<artifactId>chaos-tests</artifactId>"
                 + "\\s*<version>([^<]+)</version>\\s*<scope>test</scope>")
-                .matcher(Files.readString(Path.of("JUNIT.md")));
+                .matcher(Files.readString(PAGE));
         assertTrue(shown.find());
         assertEquals(version.group(1), shown.group(1));
     }

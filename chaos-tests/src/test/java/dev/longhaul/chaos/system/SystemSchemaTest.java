@@ -61,14 +61,14 @@ class SystemSchemaTest {
     @Test
     void theSchemaAndThePageHaveTheMethodsOfEveryProtocol() throws IOException {
         Pattern ask = Pattern.compile(schema().at("/$defs/ask/pattern").asText());
-        String page = Files.readString(Path.of("SYSTEMS.md"));
+        String page = Files.readString(Path.of("../docs/reference/descriptor.md"));
         for (Protocol protocol : Protocols.all()) {
             String example = protocol.example().replaceAll("^'|'$", "");
             for (String method : protocol.methods()) {
                 String asked = method + example.substring(example.indexOf(' '));
                 assertTrue(ask.matcher(asked).find(), "system.schema.json does not take " + asked);
             }
-            assertTrue(page.contains(protocol.name()), "SYSTEMS.md does not speak of " + protocol.name());
+            assertTrue(page.contains(protocol.name()), "descriptor.md does not speak of " + protocol.name());
         }
     }
 
@@ -115,7 +115,8 @@ class SystemSchemaTest {
 
     @Test
     void theExampleOfThePageIsADescriptor() throws IOException {
-        String example = Files.readString(Path.of("SYSTEMS.md")).split("```yaml\n")[1].split("```")[0];
+        String example = Files.readString(Path.of("../docs/guides/add-a-system.md")).split("```yaml\n")[1]
+                .split("```")[0];
 
         assertEquals("1.4.2", SystemReader.read("example", "example", Yaml.parse("example", example)).version());
         JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema());
@@ -124,11 +125,11 @@ class SystemSchemaTest {
 
     @Test
     void thePageExplainsEveryKey() throws IOException {
-        String page = Files.readString(Path.of("SYSTEMS.md"));
+        String page = Files.readString(Path.of("../docs/reference/descriptor.md"));
         for (JsonNode properties : schema().findValues("properties")) {
             properties.fieldNames()
                     .forEachRemaining(
-                            key -> assertTrue(page.contains("`" + key + "`"), "SYSTEMS.md says nothing of " + key));
+                            key -> assertTrue(page.contains("`" + key + "`"), "descriptor.md says nothing of " + key));
         }
     }
 }
