@@ -1,4 +1,4 @@
-what: A leader acknowledges a write when it is in its own log.
+what: A leader acknowledges a write as soon as the write is in its own log.
 changes:
   - file: dev/longhaul/raft/RaftServer.java
     snippet: |-

@@ -1,4 +1,4 @@
-what: A follower keeps its own entries where they conflict with the leader's.
+what: A follower keeps entries that conflict with the leader's.
 changes:
   - file: dev/longhaul/raft/Following.java
     snippet: |-

@@ -1,4 +1,4 @@
-what: A node answers reads from its own state, without asking a majority.
+what: A node serves reads from its own state without contacting a quorum.
 changes:
   - file: dev/longhaul/node/KvApi.java
     snippet: |-

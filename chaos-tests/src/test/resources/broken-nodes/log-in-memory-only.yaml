@@ -1,4 +1,4 @@
-what: Entries are never written to disk, only terms and votes are.
+what: A node writes terms and votes to disk but never entries.
 changes:
   - file: dev/longhaul/node/EventLoop.java
     snippet: |-

@@ -1,4 +1,4 @@
-what: One server fewer than a majority is enough, and nobody minds another leader or what is committed.
+what: The quorum size is one too small, and the guards against a second leader and against overwriting committed entries are disabled.
 mutant: majority-one-too-few
 changes:
   - file: dev/longhaul/raft/Following.java

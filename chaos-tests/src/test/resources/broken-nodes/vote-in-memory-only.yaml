@@ -1,3 +1,3 @@
-what: The vote is never written to disk, only the term is.
+what: A node writes its term to disk but not its vote.
 mutant: vote-in-memory-only
 verdict: SAME_TERM_LEADERS

@@ -1,4 +1,4 @@
-what: Votes and pre-votes are given whatever the log of the candidate, and what is committed is overwritten without a word.
+what: A node grants votes and pre-votes without checking the candidate's log, and silently overwrites committed entries.
 mutant: vote-without-log-check
 changes:
   - file: dev/longhaul/raft/Voting.java

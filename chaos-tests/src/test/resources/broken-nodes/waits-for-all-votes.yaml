@@ -1,4 +1,4 @@
-what: A candidate waits for the votes of all, not of a majority; so would the rehearsal of two, which is left out.
+what: A candidate needs every vote instead of a quorum. The node's warm-up is disabled, because the bug would block it.
 changes:
   - file: dev/longhaul/raft/Votes.java
     snippet: |-

@@ -1,4 +1,4 @@
-what: A follower answers with its own clock where the leader's is to be echoed.
+what: A follower replies with its own timestamp instead of echoing the leader's.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   true, matched, 0, 0, request.sentAt()

@@ -1,4 +1,4 @@
-what: A client's acknowledgement counts for the command that carries it, too.
+what: A session discards the result of the current command along with the acknowledged ones.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
   session.results.headMap(once.acknowledged() + 1).clear();

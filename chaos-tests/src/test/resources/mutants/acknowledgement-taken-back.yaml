@@ -1,4 +1,4 @@
-what: A follower acknowledges what the latest message has verified, not what all of the term have.
+what: A follower reports the match index of the latest message, even if an earlier message matched more.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   matched = Math.max(matched, prevLogIndex + request.entries().size());

@@ -1,4 +1,4 @@
-what: A candidate needs the votes of all, not of a majority.
+what: A candidate needs every vote instead of a quorum.
 file: dev/longhaul/raft/Votes.java
 snippet: |-
   Quorum.majority(members)

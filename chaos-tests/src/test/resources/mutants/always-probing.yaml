@@ -1,4 +1,4 @@
-what: A leader never sends ahead of the answers.
+what: A leader never pipelines entries and always waits for a reply.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   probing = false;

@@ -1,4 +1,4 @@
-what: Each acknowledgement is sent twice.
+what: A follower sends each acknowledgment twice.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   out.sendAfterWrite(leader, accept(request));

@@ -1,4 +1,4 @@
-what: A leader commits when its own disk is done, never when a follower acknowledges.
+what: A leader advances the commit index only after its own disk write, never after an acknowledgment.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   commitment.countReplicas(leadership);

@@ -1,4 +1,4 @@
-what: A new entry waits for the answer to a heartbeat before it is sent.
+what: A leader holds back a new entry until the next heartbeat reply.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   sendEntries(follower);

@@ -1,4 +1,4 @@
-what: A command is appended twice.
+what: A leader appends each command twice.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   out.append(new Entry(index, state.currentTerm, kind, command));

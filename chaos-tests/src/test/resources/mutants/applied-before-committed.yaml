@@ -1,4 +1,4 @@
-what: Entries are applied when they are durable, committed or not.
+what: A node applies durable entries that are not committed.
 file: dev/longhaul/raft/Commitment.java
 snippet: |-
   long last = Math.min(state.commitIndex, state.durability.durableIndex());

@@ -1,4 +1,4 @@
-what: Entries are applied when they are committed, durable here or not.
+what: A node applies committed entries before they are durable on its own disk.
 file: dev/longhaul/raft/Commitment.java
 snippet: |-
   long last = Math.min(state.commitIndex, state.durability.durableIndex());

@@ -1,4 +1,4 @@
-what: The entries of a batch are applied from its last to its first.
+what: A node applies the entries of a batch in reverse order.
 file: dev/longhaul/chaos/simulation/KeyValueStore.java
 snippet: |-
   Entry entry = entries.get(i);

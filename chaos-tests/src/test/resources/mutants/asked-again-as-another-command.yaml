@@ -1,4 +1,4 @@
-what: A client that gets no answer asks for the same under a new number.
+what: A client retries an unanswered command with a new sequence number.
 file: dev/longhaul/chaos/simulation/SessionTransport.java
 snippet: |-
                   line.send(node, call, once, 

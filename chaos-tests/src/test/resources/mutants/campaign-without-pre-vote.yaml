@@ -1,4 +1,4 @@
-what: A candidate raises its term without waiting for the pre-votes it asked for.
+what: A candidate increments its term without waiting for its pre-votes.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   if (asking.votes().isMajority()) {

@@ -1,4 +1,4 @@
-what: A candidate asks for votes before its own vote is durable.
+what: A candidate requests votes before its own vote is durable.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   out.sendAfterWrite(peer, request);

@@ -1,4 +1,4 @@
-what: A candidate claims that its log ends with an entry of its term.
+what: A candidate reports its current term as its last log term.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   Message request = new Message.RequestVote(state.currentTerm, state.log.lastIndex(), state.log.lastTerm(),

@@ -1,4 +1,4 @@
-what: A candidate claims an entry more than it has.
+what: A candidate reports a last log index that is one too high.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   new Message.RequestVote(state.currentTerm, state.log.lastIndex(), state

@@ -1,4 +1,4 @@
-what: A candidate does not adopt the later term of a refusal.
+what: A candidate ignores a higher term in a vote rejection.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   transitions.observeTerm(reply.term());

@@ -1,4 +1,4 @@
-what: A candidate counts its own vote but is free to give it to another.
+what: A candidate counts its own vote but can still vote for another node.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   raiseTerm(state.currentTerm + 1, Optional.of(state.id));

@@ -1,4 +1,4 @@
-what: A candidate does not raise its term.
+what: A candidate does not increment its term.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   raiseTerm(state.currentTerm + 1, Optional.of(state.id));

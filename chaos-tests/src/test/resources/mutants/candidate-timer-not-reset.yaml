@@ -1,4 +1,4 @@
-what: The election timer goes on running when a server becomes a candidate.
+what: A node does not reset its election timer when it becomes a candidate.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   become(new RoleState.Candidate(votes, state.durability.nextSequence()));

@@ -1,4 +1,4 @@
-what: A leader gives up after three quarters of T_min without a quorum.
+what: CheckQuorum makes a leader step down after only three quarters of the minimum election timeout.
 file: dev/longhaul/raft/CheckQuorum.java
 snippet: |-
   state.timeouts.min()

@@ -1,4 +1,4 @@
-what: A server that does not lead sends clients to itself.
+what: A non-leader redirects clients to itself.
 file: dev/longhaul/raft/PendingRequests.java
 snippet: |-
   state.leadership() == null ? state.leader : Optional.empty()

@@ -1,4 +1,4 @@
-what: A command of a session that was closed is applied as if it had none.
+what: A node applies a command from a closed session as if the command had no session.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
               return unknown;

@@ -1,4 +1,4 @@
-what: A server that starts with a snapshot takes nothing for committed (jraft issue 1092).
+what: A node that starts from a snapshot sets its commit index to zero (jraft issue 1092).
 file: dev/longhaul/raft/ServerState.java
 snippet: |-
   this.commitIndex = snapshot.lastIncludedIndex();

@@ -1,4 +1,4 @@
-what: A late message takes the commit index back.
+what: A delayed message lowers the commit index.
 file: dev/longhaul/raft/Commitment.java
 snippet: |-
   if (index > state.commitIndex) {

@@ -1,4 +1,4 @@
-what: A server goes by the members of the beginning, whatever its log says.
+what: A node uses the initial membership and ignores membership changes in its log.
 file: dev/longhaul/raft/Outbox.java
 snippet: |-
   if (state.membership.append(entry)) {

@@ -1,4 +1,4 @@
-what: Who begins with a snapshot goes by the members of the beginning.
+what: A node that starts from a snapshot uses the initial membership.
 file: dev/longhaul/raft/Membership.java
 snippet: |-
   snapshot.configuration().length() == 0

@@ -1,4 +1,4 @@
-what: The members are those of an entry that is not in the log any more.
+what: A node keeps a membership whose log entry has been truncated.
 file: dev/longhaul/raft/Membership.java
 snippet: |-
   while (placed.size() > 1 &&

@@ -1,4 +1,4 @@
-what: A leader steps back to the first entry of the conflicting term, though its log has that term too.
+what: A leader backs up to the first entry of the conflicting term, although its own log has entries of that term.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   return last == 0 ? refusal.conflictIndex() : last + 1;

@@ -1,4 +1,4 @@
-what: An entry that is there counts as the same entry, whatever its term.
+what: A follower treats two entries with the same index as equal, whatever their terms.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   if (state.log.term(entry.index()) == entry.term()) {

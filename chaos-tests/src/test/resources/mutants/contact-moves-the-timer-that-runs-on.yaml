@@ -1,4 +1,4 @@
-what: Each message of the leader sets a timer anew that is to run on and look at the last contact.
+what: Messages from the leader restart the last-contact timer, which should keep running.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   if (state.options.electionTimer() == ElectionTimer.RESET)

@@ -1,4 +1,4 @@
-what: A leader that steps down for want of a quorum goes on taking itself for the leader.
+what: A leader that steps down for lack of a quorum still records itself as the leader.
 file: dev/longhaul/raft/CheckQuorum.java
 snippet: |-
   transitions.becomeFollower(state.currentTerm, Optional.empty())

@@ -1,4 +1,4 @@
-what: A leader that is deposed has the election timer of its own candidacy.
+what: A deposed leader keeps the election deadline from its own candidacy.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   resetElectionTimer();

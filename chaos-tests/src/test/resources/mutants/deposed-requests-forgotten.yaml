@@ -1,4 +1,4 @@
-what: The clients of a deposed leader wait in vain.
+what: A deposed leader never answers its pending client requests.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   requests.leadershipLost();

@@ -1,4 +1,4 @@
-what: The client that came last is answered in the place of the first.
+what: A leader sends the oldest request's result to the newest request's client.
 file: dev/longhaul/raft/PendingRequests.java
 snippet: |-
   Waiting done = waiting.removeFirst();

@@ -1,4 +1,4 @@
-what: A client is answered when the entry after its own is applied.
+what: A leader answers a client only after applying the entry that follows the client's entry.
 file: dev/longhaul/raft/PendingRequests.java
 snippet: |-
   waiting.peekFirst().index() <= state.lastApplied

@@ -1,4 +1,4 @@
-what: A client is answered when its entry is committed, applied here or not.
+what: A leader answers a client once the entry is committed, before applying it.
 file: dev/longhaul/raft/PendingRequests.java
 snippet: |-
   waiting.peekFirst().index() <= state.lastApplied

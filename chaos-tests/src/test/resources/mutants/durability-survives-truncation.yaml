@@ -1,4 +1,4 @@
-what: What was durable before a truncation counts as durable after it.
+what: After a truncation, a node still treats the truncated log positions as durable.
 file: dev/longhaul/raft/Durability.java
 snippet: |-
   durableIndex = Math.min(durableIndex, index - 1);

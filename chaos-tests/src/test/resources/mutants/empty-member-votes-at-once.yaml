@@ -1,4 +1,4 @@
-what: A member whose disk was lost takes part at once, as in a new cluster.
+what: A member that lost its disk votes immediately, as if the cluster were new.
 file: dev/longhaul/raft/Recovered.java
 snippet: |-
   return new Recovered(HardState.INITIAL, Snapshot.NONE, List.of(), UNSURE);

@@ -1,4 +1,4 @@
-what: The commit that ends a failover is told with the index of another entry.
+what: A new leader reports its first commit with the wrong log index.
 file: dev/longhaul/raft/Commitment.java
 snippet: |-
   state.log.firstIndexOf(state.currentTerm)

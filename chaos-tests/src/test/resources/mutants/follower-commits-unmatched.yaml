@@ -1,4 +1,4 @@
-what: A follower commits what the leader has committed, whether or not its own entries match.
+what: A follower adopts the leader's commit index without checking that its own entries match.
 file: dev/longhaul/raft/Commitment.java
 snippet: |-
   long index = Math.min(leaderCommit, matched);

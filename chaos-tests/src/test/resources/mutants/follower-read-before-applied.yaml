@@ -1,4 +1,4 @@
-what: A follower answers a read when it has the leader's commit index, applied or not.
+what: A follower serves a read before it has applied up to the leader's commit index.
 file: dev/longhaul/raft/ReadRequests.java
 snippet: |-
   settled.peekFirst().readIndex() <= state.lastApplied

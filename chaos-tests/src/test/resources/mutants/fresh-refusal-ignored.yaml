@@ -1,4 +1,4 @@
-what: A leader takes the refusal of its latest try for an old one.
+what: A leader mistakes the rejection of its latest probe for an outdated one.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   refusedSentAt >= probingSince

@@ -1,4 +1,4 @@
-what: A follower whose log is too short asks for its last entry again.
+what: A follower with a short log asks the leader to resend the last entry that it already has.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   return refusal(state.log.lastIndex() + 1, 0, request);

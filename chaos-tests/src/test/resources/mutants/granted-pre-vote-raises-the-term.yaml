@@ -1,4 +1,4 @@
-what: The term in a granted pre-vote, which nobody is in yet, is adopted.
+what: A node adopts the proposed term from a granted pre-vote.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   if (!reply.voteGranted()) {

@@ -1,4 +1,4 @@
-what: In a cluster of an even number of servers, half of them are enough.
+what: In a cluster with an even number of nodes, half of them count as a quorum.
 file: dev/longhaul/raft/Quorum.java
 snippet: |-
   return members / 2 + 1;

@@ -1,4 +1,4 @@
-what: Term and vote are not written together with entries.
+what: A node omits its term and vote from a disk write that contains entries.
 file: dev/longhaul/raft/Outbox.java
 snippet: |-
   if (!sameTermAndVote) {

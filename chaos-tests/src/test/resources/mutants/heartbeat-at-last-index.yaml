@@ -1,4 +1,4 @@
-what: Heartbeats refer to the end of the leader's log, not to what has matched.
+what: Heartbeats carry the leader's last log index instead of the follower's match index.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   send(follower, follower.matchIndex(), SmallList.none(), state.now);

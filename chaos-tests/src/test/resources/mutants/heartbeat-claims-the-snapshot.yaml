@@ -1,4 +1,4 @@
-what: A heartbeat claims that a follower without the snapshot has all that it stands for.
+what: A heartbeat assumes that a follower has the snapshot's entries before it has received the snapshot.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   index < state.log.baseIndex() ? 0 : index;

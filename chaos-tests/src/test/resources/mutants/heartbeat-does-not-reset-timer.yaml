@@ -1,4 +1,4 @@
-what: A follower stands for election though it hears its leader.
+what: A follower starts an election although it receives heartbeats.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   transitions.contacted();

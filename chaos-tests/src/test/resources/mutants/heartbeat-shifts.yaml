@@ -1,4 +1,4 @@
-what: Heartbeats that were missed are made up for, one after the other.
+what: After a delay, a leader sends all missed heartbeats in a burst.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   leadership.heartbeatAt(next > state.now ? next : state.now + state.options.heartbeat());

@@ -1,4 +1,4 @@
-what: A follower learns what is committed from entries alone, not from heartbeats.
+what: A follower ignores the commit index in heartbeats.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   commitment.learn(request.leaderCommit(), matched);

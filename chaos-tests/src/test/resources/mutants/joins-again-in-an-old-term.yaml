@@ -1,4 +1,4 @@
-what: A server that lost its data and joins again hears leaders of terms long over.
+what: A node that rejoins after losing its data accepts leaders from old terms.
 file: dev/longhaul/raft/Recovered.java
 snippet: |-
   hardState.currentTerm() < term

@@ -1,4 +1,4 @@
-what: A follower whose timer runs on through all messages stands when it ends, whomever it heard.
+what: With the last-contact timer, a follower starts an election without checking when it last heard from the leader.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   state.now - state.lastContactAt < state.options.electionTimeoutMin()

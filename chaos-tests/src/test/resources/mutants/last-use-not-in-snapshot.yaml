@@ -1,4 +1,4 @@
-what: After a snapshot it is not known when a session was used last.
+what: A snapshot omits the time at which each session was last used.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
   session.lastUsed = one.lastUsed();

@@ -1,4 +1,4 @@
-what: A leader does not step down when an answer has a later term.
+what: A leader does not step down when a reply has a higher term.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   transitions.observeTerm(reply.term());

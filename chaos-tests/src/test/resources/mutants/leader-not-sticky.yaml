@@ -1,4 +1,4 @@
-what: A leader that a majority answers votes for another.
+what: A leader that is in contact with a quorum grants its vote to another node.
 file: dev/longhaul/raft/Stickiness.java
 snippet: |-
   leadership.acknowledgedByMajorityAt()

@@ -1,4 +1,4 @@
-what: A follower commits one entry only together with the next.
+what: A follower does not advance its commit index by a single entry.
 file: dev/longhaul/raft/Commitment.java
 snippet: |-
   if (index > state.commitIndex) {

@@ -1,4 +1,4 @@
-what: A server that counts in no majority stands for election all the same.
+what: A learner starts an election.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   if (!mayStand()) {

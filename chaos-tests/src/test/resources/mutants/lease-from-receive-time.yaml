@@ -1,4 +1,4 @@
-what: A leader counts its lease from when the answer came, not from when the question left.
+what: A leader starts its lease when the reply arrives instead of when it sent the request.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   progress.followed(reply.sentAt());

@@ -1,4 +1,4 @@
-what: A lease lasts longer than followers hold to their leader.
+what: A leader's lease outlasts the period in which its followers refuse other candidates.
 file: dev/longhaul/raft/Lease.java
 snippet: |-
   + state.options.lease()

@@ -1,4 +1,4 @@
-what: A leader that hands its leadership on goes on reading by its lease.
+what: A leader keeps serving lease reads during a leadership transfer.
 file: dev/longhaul/raft/Lease.java
 snippet: |-
   !leadership.wasToEnd()

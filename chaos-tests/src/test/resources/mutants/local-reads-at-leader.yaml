@@ -1,4 +1,4 @@
-what: A node that leads answers reads from its own state, without the log.
+what: A leader serves reads from its own state, bypassing the log.
 file: dev/longhaul/chaos/simulation/SimulatedRest.java
 snippet: |-
   if (get.stale()) {

@@ -1,4 +1,4 @@
-what: One message takes all entries, however many bytes.
+what: A leader puts all pending entries into one message, whatever their size.
 file: dev/longhaul/raft/Log.java
 snippet: |-
   while (last < lastIndex() && bytes + weight(last + 1) <= maxBytes) {

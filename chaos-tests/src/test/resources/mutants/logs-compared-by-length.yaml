@@ -1,4 +1,4 @@
-what: The longer log is taken for the newer one, whatever its last term.
+what: A voter treats the longer log as more up to date, whatever its last term.
 file: dev/longhaul/raft/Log.java
 snippet: |-
   return otherLastTerm != lastTerm() ? otherLastTerm > lastTerm() : otherLastIndex >= lastIndex();

@@ -1,4 +1,4 @@
-what: Logs that end in one term are taken for equally new, whatever their lengths.
+what: A voter treats logs with the same last term as equally up to date, whatever their lengths.
 file: dev/longhaul/raft/Log.java
 snippet: |-
   return otherLastTerm != lastTerm() ? otherLastTerm > lastTerm() : otherLastIndex >= lastIndex();

@@ -1,4 +1,4 @@
-what: A leader that has once lost messages stays as patient, however many arrive.
+what: A leader never reduces its retransmission backoff after a message loss.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   losses = Math.max(0, losses - 1);

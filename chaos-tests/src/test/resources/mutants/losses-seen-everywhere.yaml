@@ -1,4 +1,4 @@
-what: Whatever is not acknowledged yet is taken for lost.
+what: A leader treats every unacknowledged message as lost.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   heartbeat << losses

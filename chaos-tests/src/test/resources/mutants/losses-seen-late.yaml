@@ -1,4 +1,4 @@
-what: What is lost is sent again only after as long as after many losses.
+what: A leader always waits for the maximum backoff before it retransmits.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   heartbeat << losses

@@ -1,4 +1,4 @@
-what: What was lost on the way is never sent again.
+what: A leader never retransmits lost entries.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   return !inFlight.isEmpty() && answeredSentAt - inFlight.peekFirst().sentAt() >= heartbeat << losses;

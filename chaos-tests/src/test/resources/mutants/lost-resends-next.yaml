@@ -1,4 +1,4 @@
-what: What was lost is sent again but for its first entry.
+what: A leader omits the first entry when it retransmits lost entries.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   long firstIndex = inFlight.peekFirst().firstIndex();

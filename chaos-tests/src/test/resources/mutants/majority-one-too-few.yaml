@@ -1,4 +1,4 @@
-what: One server fewer than a majority is enough.
+what: The quorum size is one too small.
 file: dev/longhaul/raft/Quorum.java
 snippet: |-
   return members / 2 + 1;

@@ -1,4 +1,4 @@
-what: A late answer takes back what later ones have said.
+what: A delayed reply lowers a follower's match index.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   if (index <= matchIndex) {

@@ -1,4 +1,4 @@
-what: What matched the log of an earlier leader counts as matching that of the present one.
+what: A match index from an earlier leader's term carries over to the current leader.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   matched = 0;

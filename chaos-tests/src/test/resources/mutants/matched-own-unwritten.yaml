@@ -1,4 +1,4 @@
-what: A leader counts its own entries towards the majority before they are durable.
+what: A leader counts its own entries toward the quorum before they are durable.
 file: dev/longhaul/raft/Commitment.java
 snippet: |-
   leadership.matchedByMajority(state.durability.durableIndex())

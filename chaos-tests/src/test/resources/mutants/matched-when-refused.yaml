@@ -1,4 +1,4 @@
-what: What a follower refuses counts as matching from then on.
+what: A leader advances the match index over entries that the follower rejected.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   return refusal(Math.max(state.log.firstIndexOf(term), state.commitIndex + 1), term, request);

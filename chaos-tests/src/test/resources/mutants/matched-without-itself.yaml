@@ -1,4 +1,4 @@
-what: A leader does not count itself when it commits.
+what: A leader does not count itself toward the commit quorum.
 file: dev/longhaul/raft/Leadership.java
 snippet: |-
   return withOwn(voter, ownIndex);

@@ -1,4 +1,4 @@
-what: In a cluster of an even number of servers, half of them commit an entry.
+what: In a cluster with an even number of nodes, half of them can commit an entry.
 file: dev/longhaul/raft/Quorum.java
 snippet: |-
   reachedBy(values, value) >= majority(values.length)

@@ -1,4 +1,4 @@
-what: A leader changes the members before it has committed anything in its term (Ongaro, raft-dev 2015).
+what: A leader changes the membership before it has committed an entry in its term (Ongaro, raft-dev 2015).
 file: dev/longhaul/raft/MembershipChange.java
 snippet: |-
   state.commitIndex < leadership.firstIndex()

@@ -1,4 +1,4 @@
-what: A server that is added counts in majorities before it has the log.
+what: A new member counts toward quorums before it has caught up.
 file: dev/longhaul/raft/MembershipChange.java
 snippet: |-
   new Configuration.Member(Configuration.Kind.LEARNER,

@@ -1,4 +1,4 @@
-what: Who learns of a later term takes the leader of the earlier one for its leader.
+what: A node that learns of a higher term keeps the previous term's leader.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   becomeFollower(term, Optional.empty());

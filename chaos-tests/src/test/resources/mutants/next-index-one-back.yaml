@@ -1,4 +1,4 @@
-what: A new leader tries its last entry again with each follower.
+what: A new leader initializes each follower's next index one entry too low.
 file: dev/longhaul/raft/Leadership.java
 snippet: |-
   reconfigure(state, firstIndex);

@@ -1,4 +1,4 @@
-what: A leader that has no entries to send sends nothing.
+what: A leader sends no heartbeats when it has no entries to send.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   : state.now + state.options.heartbeat());

@@ -1,4 +1,4 @@
-what: A leader of an old term gets no answer (etcd pull request 5468).
+what: A node does not reply to a leader from an old term (etcd pull request 5468).
 file: dev/longhaul/raft/Following.java
 snippet: |-
   out.sendAfterWrite(leader, refusal(0, 0, request));

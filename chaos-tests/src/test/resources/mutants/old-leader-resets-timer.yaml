@@ -1,4 +1,4 @@
-what: A leader of an old term holds back the election of a new one.
+what: Messages from an old term's leader reset the election timer.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   out.sendAfterWrite(leader, refusal(0, 0, request));

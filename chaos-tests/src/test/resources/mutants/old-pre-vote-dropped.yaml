@@ -1,4 +1,4 @@
-what: A pre-vote for an old term gets no answer (etcd issue 8243).
+what: A node does not reply to a pre-vote request from an old term (etcd issue 8243).
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   boolean voteGranted = !stickiness.refuses(candidate)

@@ -1,4 +1,4 @@
-what: A follower takes entries of a leader of an old term.
+what: A follower accepts entries from an old term's leader.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   if (request.term() < state.currentTerm) {

@@ -1,4 +1,4 @@
-what: Entries of earlier terms are committed by counting replicas (Figure 8).
+what: A leader commits entries from earlier terms by counting replicas (Figure 8).
 file: dev/longhaul/raft/Commitment.java
 snippet: |-
   if (index > state.commitIndex && state.log.term(index) == state.currentTerm) {

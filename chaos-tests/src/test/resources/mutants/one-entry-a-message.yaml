@@ -1,4 +1,4 @@
-what: Each message takes one entry, however small.
+what: A leader sends only one entry per message, however small.
 file: dev/longhaul/raft/Log.java
 snippet: |-
   <= maxBytes

@@ -1,4 +1,4 @@
-what: A candidate counts its own vote only when the write after it is durable.
+what: A candidate counts its own vote only after the following disk write is durable.
 file: dev/longhaul/raft/Durability.java
 snippet: |-
   return sequence <= persisted;

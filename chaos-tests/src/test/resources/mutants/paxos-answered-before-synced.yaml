@@ -1,4 +1,4 @@
-what: Clients are answered while the write that made it so is under way.
+what: A node answers a client before the result is durable.
 file: dev/longhaul/chaos/simulation/PaxosNode.java
 snippet: |-
   afterSync.addLast(new Held(disk.lastWrite(), out));

@@ -1,4 +1,4 @@
-what: Messages leave while the write that they speak of is under way.
+what: A node sends messages before the state that they report is durable.
 file: dev/longhaul/chaos/simulation/PaxosNode.java
 snippet: |-
   afterSync.addLast(new Held(disk.lastWrite(), out));

@@ -1,4 +1,4 @@
-what: A write under way is taken to make durable what a later one truncates.
+what: A completed disk write marks entries as durable although they were truncated in the meantime.
 file: dev/longhaul/raft/Durability.java
 snippet: |-
   Math.min(p.lastIndex(), index - 1)

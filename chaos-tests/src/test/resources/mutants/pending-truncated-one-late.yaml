@@ -1,4 +1,4 @@
-what: A write under way is taken to make durable the first entry that a later one truncates.
+what: A completed disk write marks the first truncated entry as durable.
 file: dev/longhaul/raft/Durability.java
 snippet: |-
   Math.min(p.lastIndex(), index - 1)

@@ -1,4 +1,4 @@
-what: A server that asks for pre-votes still takes the old leader for one (etcd issue 8334).
+what: A pre-candidate still recognizes the old leader (etcd issue 8334).
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   setLeader(Optional.empty());

@@ -1,4 +1,4 @@
-what: Who asks for pre-votes goes on asking after it voted for another.
+what: A pre-candidate keeps collecting pre-votes after it has voted for another node.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   transitions.becomeFollower(state.currentTerm, state.leader);

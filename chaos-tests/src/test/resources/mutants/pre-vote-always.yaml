@@ -1,4 +1,4 @@
-what: PreVote cannot be switched off.
+what: A node uses PreVote even when PreVote is disabled.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   if (state.options.preVote()) {

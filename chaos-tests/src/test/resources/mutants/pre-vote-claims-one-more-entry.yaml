@@ -1,4 +1,4 @@
-what: Who asks for pre-votes claims an entry more than it has.
+what: A pre-candidate reports a last log index that is one too high.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   new Message.PreVote(state.currentTerm + 1, state.log.lastIndex(), state

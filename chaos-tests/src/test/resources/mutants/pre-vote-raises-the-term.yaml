@@ -1,4 +1,4 @@
-what: A server adopts the term of a pre-vote, though nobody is in it yet.
+what: A node adopts the proposed term from a pre-vote request.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   boolean voteGranted = !stickiness.refuses(candidate)

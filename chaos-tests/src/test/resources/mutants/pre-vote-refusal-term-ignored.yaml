@@ -1,4 +1,4 @@
-what: The later term of a refused pre-vote is not adopted.
+what: A pre-candidate ignores a higher term in a pre-vote rejection.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   transitions.observeTerm(reply.term());

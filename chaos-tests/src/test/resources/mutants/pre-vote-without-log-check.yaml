@@ -1,4 +1,4 @@
-what: Pre-votes are given whatever the log of who asks.
+what: A node grants pre-votes without checking the requester's log.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   boolean voteGranted = !stickiness.refuses(candidate) && mayVote(candidate, request.term())

@@ -1,4 +1,4 @@
-what: Pre-votes are granted while a leader is heard (thesis 4.2.3).
+what: A node grants pre-votes while it is in contact with a leader (thesis 4.2.3).
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   boolean voteGranted = !stickiness.refuses(candidate) && mayVote

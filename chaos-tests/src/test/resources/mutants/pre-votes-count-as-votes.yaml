@@ -1,4 +1,4 @@
-what: Who was promised a vote counts it as given (canonical/raft issue 196).
+what: A candidate counts pre-votes as real votes (canonical/raft issue 196).
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   transitions.becomeCandidate(new Votes(state.voters));

@@ -1,4 +1,4 @@
-what: A follower appends behind an entry of another term.
+what: A follower appends entries without checking the term of the preceding entry.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   if (term != request.prevLogTerm()) {

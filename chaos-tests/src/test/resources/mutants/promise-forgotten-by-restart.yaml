@@ -1,4 +1,4 @@
-what: A server that comes back votes at once, though a leader may count on it.
+what: A restarted node votes immediately, although a leader's lease may still depend on that node.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   if (state.currentTerm > 0) {

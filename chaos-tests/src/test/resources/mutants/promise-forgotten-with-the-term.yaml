@@ -1,4 +1,4 @@
-what: A follower that learns of a later term votes at once, though a leader counts on it.
+what: A follower votes as soon as it learns of a higher term, although a leader's lease still depends on that follower.
 file: dev/longhaul/raft/Stickiness.java
 snippet: |-
   state.options.lease() > 0 && state.now < state.promisedUntil

@@ -1,4 +1,4 @@
-what: A server asks all but one whether they would vote for it.
+what: A pre-candidate skips one node when it requests pre-votes.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   out.send(peer, question);

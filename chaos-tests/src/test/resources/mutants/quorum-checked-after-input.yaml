@@ -1,4 +1,4 @@
-what: A leader that was stopped for long prolongs its leadership with answers that waited for it.
+what: After a long pause, a leader processes queued replies before CheckQuorum and so stays leader.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   checkQuorum.stepDownIfDue();

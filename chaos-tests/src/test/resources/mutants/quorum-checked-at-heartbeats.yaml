@@ -1,4 +1,4 @@
-what: A leader does not ask to be woken when it must step down.
+what: A leader sets no timer for its CheckQuorum deadline and so steps down late.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   Math.min(leadership.heartbeatAt(), checkQuorum.deadline(leadership))

@@ -1,4 +1,4 @@
-what: A leader that nobody answers leads for ever, though CheckQuorum is on.
+what: A leader without a quorum never steps down, although CheckQuorum is enabled.
 file: dev/longhaul/raft/CheckQuorum.java
 snippet: |-
   if (!state.options.checkQuorum() || state.voters == 1 && state.votes) {

@@ -1,4 +1,4 @@
-what: A follower answers reads from its own state.
+what: A follower serves reads from its own state.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   append(read.request(), Entry.Kind.NO_OP, Bytes.EMPTY);

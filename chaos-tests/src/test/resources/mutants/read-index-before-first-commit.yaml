@@ -1,4 +1,4 @@
-what: A new leader answers reads from its commit index before it has committed anything (etcd issue 7331).
+what: A new leader serves ReadIndex reads before it has committed an entry in its term (etcd issue 7331).
 file: dev/longhaul/raft/Reads.java
 snippet: |-
   Math.max(state.commitIndex, leadership.firstIndex())

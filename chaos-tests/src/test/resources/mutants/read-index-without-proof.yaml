@@ -1,4 +1,4 @@
-what: A leader takes the commit index for current without asking whether it still leads.
+what: A leader serves ReadIndex reads without confirming its leadership.
 file: dev/longhaul/raft/Reads.java
 snippet: |-
   questions.peekFirst().round() <= answered

@@ -1,4 +1,4 @@
-what: What was sent before a read came is taken to prove that the leader still led then.
+what: A leader confirms a read with replies to messages that it sent before the read arrived.
 file: dev/longhaul/raft/Leadership.java
 snippet: |-
   lastRound = Math.max(now, lastRound) + 1;

@@ -1,4 +1,4 @@
-what: A leader answers reads from its own state as long as heartbeats are answered, though it has committed nothing in its term.
+what: A leader with working heartbeats serves local reads before it has committed an entry in its term.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   append(read.request(), Entry.Kind.NO_OP, Bytes.EMPTY);

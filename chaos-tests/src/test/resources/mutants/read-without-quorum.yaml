@@ -1,4 +1,4 @@
-what: A leader answers reads from what it has, without asking anybody.
+what: A leader serves reads from its own state without contacting a quorum.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   append(read.request(), Entry.Kind.NO_OP, Bytes.EMPTY);

@@ -1,4 +1,4 @@
-what: A server that comes back vouches for what it only read, though the sync of it had failed.
+what: A restarted node treats the data that it reads back as durable, although syncing that data had failed.
 file: dev/longhaul/chaos/simulation/Node.java
 snippet: |-
   disk.writeAnew();

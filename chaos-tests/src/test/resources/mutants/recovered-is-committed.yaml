@@ -1,4 +1,4 @@
-what: A server that comes back takes all that it recovered for committed.
+what: A restarted node treats its whole recovered log as committed.
 file: dev/longhaul/raft/ServerState.java
 snippet: |-
   this.durability = new Durability(log.lastIndex());

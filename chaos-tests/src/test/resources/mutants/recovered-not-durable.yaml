@@ -1,4 +1,4 @@
-what: A server that comes back does not know that what it recovered is durable.
+what: A restarted node does not treat its recovered log as durable.
 file: dev/longhaul/raft/ServerState.java
 snippet: |-
   new Durability(log.lastIndex())

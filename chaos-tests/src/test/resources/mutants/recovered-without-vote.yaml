@@ -1,4 +1,4 @@
-what: A server that comes back forgets for whom it voted.
+what: A restarted node forgets its vote.
 file: dev/longhaul/raft/ServerState.java
 snippet: |-
   this.votedFor = recovered.hardState().votedFor();

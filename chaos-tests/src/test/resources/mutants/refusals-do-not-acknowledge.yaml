@@ -1,4 +1,4 @@
-what: A follower that refuses does not count as one that answers.
+what: CheckQuorum does not count a follower's rejection as contact.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   leadership.acknowledged(progress, state.now);

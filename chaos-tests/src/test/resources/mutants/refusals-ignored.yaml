@@ -1,4 +1,4 @@
-what: A leader does not step back when a follower refuses.
+what: A leader does not lower a follower's next index after a rejection.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   progress.refused(nextTry(reply), state.now);

@@ -1,4 +1,4 @@
-what: Promises that are given are told as refused, and those refused are not.
+what: A node reports granted pre-votes as rejected, and does not report the rejected ones.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   if (!voteGranted) {

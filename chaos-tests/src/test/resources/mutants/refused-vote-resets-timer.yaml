@@ -1,4 +1,4 @@
-what: The election timer begins anew with every request for a vote, refused or not.
+what: Every vote request resets the election timer, even if the node rejects the request.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   out.sendAfterWrite(candidate,

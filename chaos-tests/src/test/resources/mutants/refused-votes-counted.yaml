@@ -1,4 +1,4 @@
-what: A refusal counts as a vote.
+what: A candidate counts a rejection as a vote.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   candidate && reply.voteGranted()

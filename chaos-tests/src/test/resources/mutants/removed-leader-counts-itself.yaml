@@ -1,4 +1,4 @@
-what: A leader that removes itself counts itself all the same.
+what: A leader that is removing itself still counts itself toward the quorum.
 file: dev/longhaul/raft/Leadership.java
 snippet: |-
   ownVote = state.votes;

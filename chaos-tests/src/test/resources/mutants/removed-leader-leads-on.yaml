@@ -1,4 +1,4 @@
-what: A leader whose removal is committed leads on (etcd issue 11038).
+what: A leader stays in office after its own removal is committed (etcd issue 11038).
 file: dev/longhaul/raft/MembershipChange.java
 snippet: |-
   : !state.mayLead &&

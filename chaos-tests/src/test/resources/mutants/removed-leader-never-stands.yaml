@@ -1,4 +1,4 @@
-what: A leader that removes itself does not stand again before that is committed, though nobody else can win (thesis 4.2.2).
+what: A node whose removal is uncommitted never starts an election, even if no other node can win (thesis 4.2.2).
 file: dev/longhaul/raft/Membership.java
 snippet: |-
   } else if (one.index() <= commitIndex) {

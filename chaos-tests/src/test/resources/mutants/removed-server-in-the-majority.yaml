@@ -1,4 +1,4 @@
-what: A leader goes on counting a server that was removed.
+what: A leader still counts a removed node toward the quorum.
 file: dev/longhaul/raft/ServerState.java
 snippet: |-
   if (leadership() != null) {

@@ -1,4 +1,4 @@
-what: A witness does not stand in any more once it has the entry that removes it, though the leader that wrote it has lost it.
+what: A witness whose removal is uncommitted never starts an election, even if no other node can win.
 file: dev/longhaul/raft/ServerState.java
 snippet: |-
   return !mayLead && (votes || membership.isWitnessUntilCommitted(id, commitIndex));

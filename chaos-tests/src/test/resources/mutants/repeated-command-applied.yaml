@@ -1,4 +1,4 @@
-what: A command of a session that comes again is applied again.
+what: A node applies a retried session command a second time.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
   if (known != null) {

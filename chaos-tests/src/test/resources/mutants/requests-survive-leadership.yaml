@@ -1,4 +1,4 @@
-what: A request whose leader was deposed is answered when anything is applied at its index.
+what: A deposed leader acknowledges a pending request when any entry is applied at that request's index.
 file: dev/longhaul/raft/PendingRequests.java
 snippet: |-
   if (one.index() <= state.commitIndex) {

@@ -1,4 +1,4 @@
-what: The result of a session's command is not kept.
+what: A session does not store the result of a command.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
   session.results.put(once.number(), result);

@@ -1,4 +1,4 @@
-what: Any success of a follower counts for all that was sent to it.
+what: A leader treats any successful reply as a match for everything that it has sent to that follower.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   progress.matched(reply.matchIndex(), state.now);

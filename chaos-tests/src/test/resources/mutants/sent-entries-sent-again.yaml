@@ -1,4 +1,4 @@
-what: A leader forgets what it has sent, and sends it again with each entry.
+what: A leader resends all unacknowledged entries with each new entry.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   inFlight.addLast(new InFlight(nextIndex, lastIndex, now));

@@ -1,4 +1,4 @@
-what: A node that begins with a snapshot knows no sessions.
+what: A node that starts from a snapshot loses all sessions.
 file: dev/longhaul/chaos/simulation/KeyValueStore.java
 snippet: |-
   sessions.restore(all);

@@ -1,4 +1,4 @@
-what: A server without data takes the cluster for new though some are silent, and may have data.
+what: A node without data assumes that the cluster is new, although some members have not replied.
 file: dev/longhaul/raft/Amnesia.java
 snippet: |-
   if (state.isVoter(peer) && !isEmpty(peer)) {

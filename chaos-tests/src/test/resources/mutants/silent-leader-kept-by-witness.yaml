@@ -1,4 +1,4 @@
-what: A witness whose timer has found its leader silent goes on refusing others for its sake.
+what: A witness keeps rejecting candidates after its timer has found the leader unresponsive.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   holdToNobody();

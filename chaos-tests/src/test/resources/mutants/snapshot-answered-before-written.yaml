@@ -1,4 +1,4 @@
-what: A follower says that it has a snapshot before that is durable.
+what: A follower acknowledges a snapshot before the snapshot is durable.
 file: dev/longhaul/raft/Snapshots.java
 snippet: |-
   out.sendAfterWrite(leader, new Message.InstallSnapshotReply(

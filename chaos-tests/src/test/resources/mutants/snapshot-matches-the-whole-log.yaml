@@ -1,4 +1,4 @@
-what: A follower that has the snapshot is taken to have the whole log.
+what: A leader assumes that a follower with the snapshot has the whole log.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   progress.matched(reply.lastIncludedIndex(), state.now);

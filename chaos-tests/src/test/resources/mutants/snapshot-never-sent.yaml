@@ -1,4 +1,4 @@
-what: A follower that needs entries which are gone gets nothing.
+what: A leader sends no snapshot to a follower that needs compacted entries.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   snapshots.send(follower);

@@ -1,4 +1,4 @@
-what: A snapshot holds what the state machine has when it is written, not when it was begun.
+what: A snapshot includes changes that were applied after the snapshot began.
 file: dev/longhaul/chaos/simulation/Node.java
 snippet: |-
   arrived(new SimDisk.Stored(snapshot, content));

@@ -1,4 +1,4 @@
-what: A part of a snapshot that got lost is not sent again.
+what: A leader does not retransmit a lost snapshot chunk.
 file: dev/longhaul/raft/Snapshots.java
 snippet: |-
   && follower.transfer().beginsAgain(state.now, 2 * state.options.electionTimeoutMax())

@@ -1,4 +1,4 @@
-what: A snapshot that comes late is taken, though more is committed (hashicorp/raft issue 697).
+what: A follower installs a delayed snapshot that is older than its commit index (hashicorp/raft issue 697).
 file: dev/longhaul/raft/Snapshots.java
 snippet: |-
   part.snapshot().lastIncludedIndex() <= state.commitIndex

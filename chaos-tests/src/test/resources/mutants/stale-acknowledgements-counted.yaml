@@ -1,4 +1,4 @@
-what: An acknowledgement of an earlier term counts in the present one.
+what: A leader counts an acknowledgment from an earlier term.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   if (progress == null || reply.term() < state.currentTerm) {

@@ -1,4 +1,4 @@
-what: A pre-vote that answers an earlier question counts for the present one.
+what: A pre-candidate counts a pre-vote from an earlier round.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   && reply.requestTerm() == state.currentTerm + 1

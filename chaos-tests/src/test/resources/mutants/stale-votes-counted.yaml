@@ -1,4 +1,4 @@
-what: A vote that was given to an earlier candidacy counts for the present one.
+what: A candidate counts a vote from an earlier candidacy.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   && reply.voteGranted()

@@ -1,4 +1,4 @@
-what: A server does not stand yet at the moment that it asked to be woken at, and asks for the same moment again.
+what: A node does not start an election exactly at its deadline, and sets its timer for that same deadline again.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   state.now < state.electionDeadline

@@ -1,4 +1,4 @@
-what: A server that starts has no election timeout, and stands at once.
+what: A node starts an election immediately at startup, without waiting for a timeout.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   transitions.resetElectionTimer();

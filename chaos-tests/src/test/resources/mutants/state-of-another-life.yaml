@@ -1,4 +1,4 @@
-what: A node that comes back goes on with the state machine of its earlier life.
+what: A restarted node keeps the state machine that it had before the restart.
 file: dev/longhaul/chaos/simulation/SimulatedRest.java
 snippet: |-
   private final KeyValueStore machine = new KeyValueStore();

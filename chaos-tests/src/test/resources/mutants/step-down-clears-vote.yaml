@@ -1,4 +1,4 @@
-what: A candidate that finds its leader forgets for whom it voted (microsoft/CCF pull request 8094).
+what: A candidate forgets its vote when it discovers the term's leader (microsoft/CCF pull request 8094).
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   setLeader(leader);

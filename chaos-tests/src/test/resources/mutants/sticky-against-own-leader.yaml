@@ -1,4 +1,4 @@
-what: A follower refuses the pre-vote of the very leader that it follows (hashicorp/raft issue 606).
+what: A follower rejects a pre-vote request from its own leader (hashicorp/raft issue 606).
 file: dev/longhaul/raft/Stickiness.java
 snippet: |-
   !state.leader.get().equals(candidate) && 

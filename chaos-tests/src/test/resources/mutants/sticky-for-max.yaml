@@ -1,4 +1,4 @@
-what: A leader is held to for T_max, not T_min.
+what: Leader stickiness lasts for the maximum election timeout instead of the minimum.
 file: dev/longhaul/raft/Stickiness.java
 snippet: |-
   state.timeouts.min()

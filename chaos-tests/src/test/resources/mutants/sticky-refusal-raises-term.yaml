@@ -1,4 +1,4 @@
-what: A request for a vote that is refused for the sake of a leader raises the term all the same.
+what: A node adopts the term of a vote request that it rejects because of leader stickiness.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   if (refused && request.term() > state.currentTerm) {

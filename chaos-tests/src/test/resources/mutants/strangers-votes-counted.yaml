@@ -1,4 +1,4 @@
-what: A candidate counts the votes of servers that are no members, or learners.
+what: A candidate counts votes from non-members and learners.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   if (state.isVoter(voter)) {

@@ -1,4 +1,4 @@
-what: A message whose first entry is there already is taken for old, and acknowledged as a whole.
+what: A follower that already has a message's first entry acknowledges the whole message without appending the rest.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   continue;

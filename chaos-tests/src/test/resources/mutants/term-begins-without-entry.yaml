@@ -1,4 +1,4 @@
-what: A leader does not begin its term with an entry (section 8).
+what: A new leader does not append a no-op entry at the start of its term (section 8).
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   leadership.heartbeatAt(state.now + state.options.heartbeat());

@@ -1,4 +1,4 @@
-what: Each election that comes to nothing doubles the election timeout, however long it is.
+what: Each failed election doubles the adaptive election timeout, without an upper limit.
 file: dev/longhaul/raft/ElectionTimeouts.java
 snippet: |-
   atLeast(Math.min(2 * min, options.electionTimeoutMin()), Math.min(2 * max, options.electionTimeoutMax()))

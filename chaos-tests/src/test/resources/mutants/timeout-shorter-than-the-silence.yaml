@@ -1,4 +1,4 @@
-what: A leader shortens its timeout though by the new one it would have had to give up before.
+what: A leader lowers its adaptive timeout below the time since it last heard from a quorum.
 file: dev/longhaul/raft/Pacing.java
 snippet: |-
   state.now - leadership.acknowledgedByMajorityAt() >= next

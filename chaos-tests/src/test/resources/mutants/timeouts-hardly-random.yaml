@@ -1,4 +1,4 @@
-what: Election timeouts lie in the lowest quarter of their range.
+what: Election timeouts come only from the lowest quarter of their range.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   random.nextLong(spread + 1)

@@ -1,4 +1,4 @@
-what: All servers have the same election timeout.
+what: All nodes use the same election timeout.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   random.nextLong(spread + 1)

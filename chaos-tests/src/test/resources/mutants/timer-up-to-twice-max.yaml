@@ -1,4 +1,4 @@
-what: The election timeout is drawn from twice its spread, so that it may be longer than T_max.
+what: Election timeouts come from a range twice as wide as configured, and can exceed the maximum.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   random.nextLong(spread + 1)

@@ -1,4 +1,4 @@
-what: A follower that is told how long to wait for its leader begins to wait anew.
+what: A follower restarts its election timer when it receives a new adaptive timeout.
 file: dev/longhaul/raft/Pacing.java
 snippet: |-
   state.timeouts.follow(pace.electionTimeoutMin());

@@ -1,4 +1,4 @@
-what: An election timeout that follows the links gets as short as they are.
+what: The adaptive election timeout has no lower limit.
 file: dev/longhaul/raft/ElectionTimeouts.java
 snippet: |-
   Math.max(least(options), Math.min(most(options), timeout))

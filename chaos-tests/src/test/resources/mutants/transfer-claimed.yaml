@@ -1,4 +1,4 @@
-what: Every candidate says that the leader told it to stand.
+what: Every candidate claims that its election is a leadership transfer.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   state.log.lastTerm(),

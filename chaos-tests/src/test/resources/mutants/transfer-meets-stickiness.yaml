@@ -1,4 +1,4 @@
-what: Voters hold to a leader that wants another to lead.
+what: Voters apply leader stickiness to a leadership transfer.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   !request.transfer() && stickiness

@@ -1,4 +1,4 @@
-what: A leader whose chosen successor does not take over waits for it for ever.
+what: A leader never aborts a leadership transfer that does not complete.
 file: dev/longhaul/raft/Transfer.java
 snippet: |-
   state.now >= handover.until()

@@ -1,4 +1,4 @@
-what: A server obeys a leader of the past that wants it to stand.
+what: A node obeys a leadership transfer request from an old term.
 file: dev/longhaul/raft/Transfer.java
 snippet: |-
   order.term() == state.currentTerm && state.leader.equals(Optional.of(leader))

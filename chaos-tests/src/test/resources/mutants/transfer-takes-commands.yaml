@@ -1,4 +1,4 @@
-what: A leader takes commands while it hands its leadership on.
+what: A leader accepts commands during a leadership transfer.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   leadership == null || leadership.handover() != null

@@ -1,4 +1,4 @@
-what: A leader hands its leadership to a server that does not have all of its log yet.
+what: A leader transfers leadership to a node that has not caught up.
 file: dev/longhaul/raft/Transfer.java
 snippet: |-
   (handover.target()).matchIndex() == state.log.lastIndex()

@@ -1,4 +1,4 @@
-what: Every append cuts off what follows it, as if it conflicted (openraft issue 511).
+what: Every append truncates the entries after it, even without a conflict (openraft issue 511).
 file: dev/longhaul/raft/Following.java
 snippet: |-
   for (Entry entry : entries) {

@@ -1,4 +1,4 @@
-what: A conflict is removed from memory, but not from the disk.
+what: A follower removes conflicting entries from memory but not from disk.
 file: dev/longhaul/raft/Outbox.java
 snippet: |-
   truncateFrom = OptionalLong.of(index);

@@ -1,4 +1,4 @@
-what: A conflicting entry itself is not removed from the disk, only what follows it.
+what: A follower truncates its log on disk after the conflicting entry, and so keeps that entry.
 file: dev/longhaul/raft/Outbox.java
 snippet: |-
   truncateFrom = OptionalLong.of(index);

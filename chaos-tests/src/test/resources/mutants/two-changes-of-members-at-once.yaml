@@ -1,4 +1,4 @@
-what: A leader begins to change the members while its last change is not committed.
+what: A leader starts a membership change before the previous one is committed.
 file: dev/longhaul/raft/MembershipChange.java
 snippet: |-
   leadership.joining() != null || state.membership.latestIndex() > state.commitIndex

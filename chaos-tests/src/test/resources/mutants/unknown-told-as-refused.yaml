@@ -1,4 +1,4 @@
-what: A client whose entry may still be committed is told that nothing was appended.
+what: A node tells a client that its write was rejected, although the entry may still be committed.
 file: dev/longhaul/raft/PendingRequests.java
 snippet: |-
   out.reply(new Reply.Unknown(one.request(), state.leader));

@@ -1,4 +1,4 @@
-what: A client whose entry may still be committed is told to try elsewhere.
+what: A node tells a client to retry elsewhere, although the entry may still be committed.
 file: dev/longhaul/chaos/simulation/SimulatedRest.java
 snippet: |-
   } else if (reply instanceof Reply.Unknown) {

@@ -1,4 +1,4 @@
-what: The answer to a request for a vote names the term of the request, not of the voter.
+what: A vote reply carries the request's term instead of the voter's term.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   new Message.RequestVoteReply(state.currentTerm, voteGranted)

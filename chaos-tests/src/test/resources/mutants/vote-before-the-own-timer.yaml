@@ -1,4 +1,4 @@
-what: A follower votes T_min after it last heard its leader, though its own timer has not found that one silent.
+what: With the last-contact timer, a follower votes after the minimum election timeout, before its own timer has expired.
 file: dev/longhaul/raft/Stickiness.java
 snippet: |-
   leadership == null && state.options.electionTimer() == ElectionTimer.LAST_CONTACT

@@ -1,4 +1,4 @@
-what: A request of an old term is granted, and takes the place of the vote of the present term.
+what: A node grants a vote request from an old term, and overwrites its vote of the current term.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   return term > state.currentTerm

@@ -1,4 +1,4 @@
-what: The vote is never written to disk, only the term is.
+what: A node writes its term to disk but not its vote.
 file: dev/longhaul/raft/Outbox.java
 snippet: |-
   hardState = Optional.of(written);

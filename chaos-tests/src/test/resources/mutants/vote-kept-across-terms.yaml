@@ -1,4 +1,4 @@
-what: A new term does not clear the vote of the term before it.
+what: A node keeps its vote when it enters a new term.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   raiseTerm(term, Optional.empty());

@@ -1,4 +1,4 @@
-what: A server does not remember for whom it voted.
+what: A node does not record its vote.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   state.votedFor = Optional.of(candidate);

@@ -1,4 +1,4 @@
-what: A vote leaves before it is durable (thesis 3.8).
+what: A node sends its vote before the vote is durable (thesis 3.8).
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   out.sendAfterWrite(candidate,

@@ -1,4 +1,4 @@
-what: Votes are given whatever the log of the candidate (section 5.4.1).
+what: A node grants votes without checking the candidate's log (section 5.4.1).
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   boolean voteGranted = !refused && mayVote(candidate, request.term())

@@ -1,4 +1,4 @@
-what: Votes are given while a leader is heard (thesis 4.2.3).
+what: A node grants votes while it is in contact with a leader (thesis 4.2.3).
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   boolean refused = !request.transfer() && stickiness.refuses(candidate);

@@ -1,4 +1,4 @@
-what: A vote is written only if the term has changed in the same step.
+what: A node writes its vote to disk only if its term changed in the same step.
 file: dev/longhaul/raft/Outbox.java
 snippet: |-
   boolean sameTermAndVote = written.currentTerm() == state.currentTerm

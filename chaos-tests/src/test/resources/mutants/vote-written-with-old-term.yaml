@@ -1,4 +1,4 @@
-what: Vote and term are written apart, and the new vote with the old term first (hashicorp/raft issue 661).
+what: A node writes its vote and term separately, and stores the new vote with the old term first (hashicorp/raft issue 661).
 file: dev/longhaul/raft/Outbox.java
 snippet: |-
   written = new HardState(state.currentTerm, state.votedFor);

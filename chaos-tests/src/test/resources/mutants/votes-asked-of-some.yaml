@@ -1,4 +1,4 @@
-what: A candidate asks all but one for their votes.
+what: A candidate skips one node when it requests votes.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   out.sendAfterWrite(peer, request);

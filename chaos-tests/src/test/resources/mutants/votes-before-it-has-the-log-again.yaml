@@ -1,4 +1,4 @@
-what: A server that lost its data and joins again votes before it has what was committed.
+what: A node that rejoins after losing its data votes before it has all committed entries.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   if (state.isBlank()) {

@@ -1,4 +1,4 @@
-what: A vote that arrives twice counts twice.
+what: A candidate counts a duplicated vote twice.
 file: dev/longhaul/raft/Votes.java
 snippet: |-
   private final TreeSet<ServerId> granted = new TreeSet<>();

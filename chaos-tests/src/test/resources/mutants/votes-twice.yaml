@@ -1,4 +1,4 @@
-what: A server votes for everyone who asks in its term, not only for the first.
+what: A node votes for every candidate in a term, not only the first.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   && (state.votedFor.isEmpty() || state.votedFor.get().equals(candidate));

@@ -1,4 +1,4 @@
-what: A follower acknowledges its whole log, not only what the message has verified.
+what: A follower acknowledges its whole log instead of only the part that the message verified.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   new Message.AppendEntriesReply(state.currentTerm, true, matched, 0, 0, request.sentAt())

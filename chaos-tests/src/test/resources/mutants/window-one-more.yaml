@@ -1,4 +1,4 @@
-what: A leader has one message more under way than it may.
+what: A leader keeps one more message in flight than its window allows.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   inFlight.size() < (probing

@@ -1,4 +1,4 @@
-what: A witness never leads, though it may be the only one that has all that is committed.
+what: A witness never becomes leader, even if it is the only node with all committed entries.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   state.hasMoreThanACandidate |= !upToDate;

@@ -1,4 +1,4 @@
-what: A client is told that its entry is done when it is appended.
+what: A leader acknowledges a write as soon as it appends the entry.
 file: dev/longhaul/raft/PendingRequests.java
 snippet: |-
   waiting.addLast(new Waiting(index, request));

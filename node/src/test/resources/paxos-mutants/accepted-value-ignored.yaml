@@ -1,4 +1,4 @@
-what: A proposer puts its own value where a majority's promises show that another may be decided.
+what: A proposer proposes its own value although the promises show that another value may be chosen.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   if (!highest.isNone()) {

@@ -1,4 +1,4 @@
-what: A server accepts a proposal under a lower ballot than it has promised.
+what: An acceptor accepts a proposal with a lower ballot than it has promised.
 file: dev/longhaul/paxos/Held.java
 snippet: |-
   other.accepted.ballot().compareTo(promise) >= 0

@@ -1,4 +1,4 @@
-what: A late answer to an earlier question counts for the present one.
+what: A node treats a delayed reply to an earlier request as a reply to the current one.
 file: dev/longhaul/paxos/Acceptance.java
 snippet: |-
   message.answer() == key.question

@@ -1,4 +1,4 @@
-what: Each answer asks for an answer.
+what: Every reply triggers another reply.
 file: dev/longhaul/paxos/Outbox.java
 snippet: |-
   telling.asks ? Optional.of(key.progressOf(peer)) : Optional.empty()

@@ -1,4 +1,4 @@
-what: A proposer that gets no answers makes another proposal under the same ballot.
+what: A proposer that gets no replies proposes a different value with the same ballot.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   if (key.hasWork()) {

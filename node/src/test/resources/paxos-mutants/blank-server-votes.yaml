@@ -1,4 +1,4 @@
-what: A server without data takes part at once.
+what: A node without data votes immediately.
 file: dev/longhaul/paxos/ServerState.java
 snippet: |-
   return birth == founders.getOrDefault(id, 0L);

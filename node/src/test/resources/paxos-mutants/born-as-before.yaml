@@ -1,4 +1,4 @@
-what: A server that has lost its data calls itself by the number of the lost storage.
+what: A node that lost its data reuses the identity of the lost storage.
 file: dev/longhaul/paxos/TestNode.java
 snippet: |-
   birth++;

@@ -1,4 +1,4 @@
-what: Whether an operation is in the value is seen only in this server's own proposals.
+what: A node looks for a completed operation only in its own proposals, and misses one that another node completed.
 file: dev/longhaul/paxos/Decisions.java
 snippet: |-
   boolean isDone = one.isIn(value);

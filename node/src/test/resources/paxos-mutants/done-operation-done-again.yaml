@@ -1,4 +1,4 @@
-what: An operation that another server has done, and whose result is on its way, is done here, too.
+what: A node repeats an operation that another node has completed and whose result is still in transit.
 file: dev/longhaul/paxos/Waiting.java
 snippet: |-
   handedTo.isEmpty() && !done

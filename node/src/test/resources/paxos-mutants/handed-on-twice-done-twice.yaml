@@ -1,4 +1,4 @@
-what: An operation that comes twice from another server is done twice.
+what: A node executes a forwarded operation twice if the message is duplicated.
 file: dev/longhaul/paxos/HandingOn.java
 snippet: |-
   if (message.number() > last) {

@@ -1,4 +1,4 @@
-what: A proposer waits for ever for answers that were lost.
+what: A proposer never retransmits, and waits forever for lost replies.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   if (key.hasWork()) {

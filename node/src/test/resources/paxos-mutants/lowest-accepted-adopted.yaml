@@ -1,4 +1,4 @@
-what: Of the values that others have accepted a proposer takes up that of the lowest ballot.
+what: A proposer adopts the accepted value with the lowest ballot instead of the highest.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   one.accepted().ballot().compareTo(highest.ballot()) > 0 ? one.accepted() : highest

@@ -1,4 +1,4 @@
-what: A promise is kept in memory alone.
+what: An acceptor keeps its promise only in memory.
 file: dev/longhaul/paxos/Outbox.java
 snippet: |-
   held.put(key.key, key.held);

@@ -1,4 +1,4 @@
-what: A server promises whatever it heard last, be it lower.
+what: An acceptor promises the most recent ballot, even if that ballot is lower than an earlier promise.
 file: dev/longhaul/paxos/Held.java
 snippet: |-
   Ballot promise = Ballot.max(promised, other.promised);

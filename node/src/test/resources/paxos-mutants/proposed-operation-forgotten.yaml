@@ -1,4 +1,4 @@
-what: An operation that nobody waits for any more is left out, though others may have the proposal.
+what: A node drops an abandoned operation although other nodes may have accepted its proposal.
 file: dev/longhaul/paxos/PaxosServer.java
 snippet: |-
   one.abandoned && !one.proposed

@@ -1,4 +1,4 @@
-what: Reads are answered without asking anybody.
+what: A node serves reads from its own state without contacting a quorum.
 file: dev/longhaul/paxos/PaxosServer.java
 snippet: |-
   asking.begin(key);

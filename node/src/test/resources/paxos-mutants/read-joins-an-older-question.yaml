@@ -1,4 +1,4 @@
-what: A read is answered by what the others said before it came.
+what: A node serves a read from replies to a request that it sent before the read arrived.
 file: dev/longhaul/paxos/Asking.java
 snippet: |-
   one.arrival > key.lastAsked || 

@@ -1,4 +1,4 @@
-what: A read is answered though a majority has accepted something newer.
+what: A node serves a read although a quorum has accepted a newer value.
 file: dev/longhaul/paxos/Asking.java
 snippet: |-
   answer.instance() < key.held.instance() || answer.accepted().isNone()

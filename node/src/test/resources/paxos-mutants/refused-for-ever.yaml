@@ -1,4 +1,4 @@
-what: Who was refused rests for good.
+what: A rejected proposer never retries.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   state.now + 1 + state.random.nextLong(longest)

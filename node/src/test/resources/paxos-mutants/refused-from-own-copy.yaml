@@ -1,4 +1,4 @@
-what: A write whose condition does not hold here is refused without asking anybody.
+what: A node rejects a conditional write based on its own state, without contacting a quorum.
 file: dev/longhaul/paxos/PaxosServer.java
 snippet: |-
   asking.begin(key);

@@ -1,4 +1,4 @@
-what: Who wrote last skips the promises though another server's ballot has been seen.
+what: A key's last writer skips the prepare phase although it has seen another node's ballot.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   key.held.promised().isNone() && key.held.accepted().isNone()

@@ -1,4 +1,4 @@
-what: A server that did not write the key last skips the promises all the same.
+what: A node skips the prepare phase although it is not the key's last writer.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   key.held.value().isOf(state.id)

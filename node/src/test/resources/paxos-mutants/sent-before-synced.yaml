@@ -1,4 +1,4 @@
-what: Messages leave while the write that they speak of is under way.
+what: A node sends messages before the state that they report is durable.
 file: dev/longhaul/paxos/TestNode.java
 snippet: |-
   written.add(output);

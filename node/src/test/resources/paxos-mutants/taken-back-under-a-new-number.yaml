@@ -1,4 +1,4 @@
-what: An operation that was handed on in vain is done under another number.
+what: After an unanswered forward, a node retries the operation with a new ID.
 file: dev/longhaul/paxos/HandingOn.java
 snippet: |-
   one.handedTo = Optional.empty();

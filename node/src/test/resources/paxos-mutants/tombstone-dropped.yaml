@@ -1,4 +1,4 @@
-what: What is held of a deleted key is forgotten.
+what: A node discards the state of a deleted key.
 file: dev/longhaul/paxos/Decisions.java
 snippet: |-
   key.held = Held.after(instance, value);

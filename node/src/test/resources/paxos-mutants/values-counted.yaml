@@ -1,4 +1,4 @@
-what: A value counts as decided when a majority has accepted it, be it under several ballots.
+what: A node treats a value as chosen when a quorum has accepted it, even under different ballots.
 file: dev/longhaul/paxos/Decisions.java
 snippet: |-
   if (one.accepted().ballot().equals(ballot)) {

@@ -73,7 +73,7 @@ class PagesTest {
 
     @Test
     void theWorldsOfThePageOfRegionsCanBeRead() throws IOException {
-        Path page = ROOT.resolve("regions/README.md");
+        Path page = ROOT.resolve("docs/guides/define-a-topology.md");
         List<String> worlds = blocks(page, "yaml");
         List<String> matrices = blocks(page, "csv");
         Path world = Files.writeString(directory.resolve("three-cities.yaml"), worlds.get(0) + worlds.get(2));
@@ -96,7 +96,7 @@ class PagesTest {
 
     @Test
     void theHistoryOfThePageOfChecksIsToldAsItSays() throws IOException {
-        Path page = ROOT.resolve("results/CHECKING.md");
+        Path page = ROOT.resolve("docs/guides/check-histories.md");
         Path file = Files.writeString(directory.resolve("history.json"), blocks(page, "json").get(0));
         StringWriter out = new StringWriter();
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Writes down for each mutant the first run that catches it, and the table of all; to be asked for by name. */
 class MutantsSearch {
-    private static final Path TABLE = Path.of("MUTANTS.md");
+    private static final Path TABLE = Path.of("..", "docs", "generated", "paxos-mutants.md");
     private static final int MOST_SEEDS = 20_000;
 
     @Test

@@ -22,7 +22,8 @@ class MutantsTest {
     @ParameterizedTest
     @MethodSource("mutants")
     void aMutantIsCaughtWhereItWasCaughtBefore(Mutant mutant) throws Exception {
-        assertTrue(mutant.data().seed() != null, "nobody has caught it yet; see node/MUTANTS.md how to search");
+        assertTrue(mutant.data().seed() != null,
+                "this mutant has no seed; run the search command in docs/generated/paxos-mutants.md");
         assertEquals(mutant.data().seed() + " " + mutant.data().invariant(),
                 MutantLoader.search(mutant, mutant.data().seed(), 1));
     }
@@ -37,6 +38,6 @@ class MutantsTest {
     @Test
     void theTableTellsWhatTheFilesSay() throws IOException {
         assertEquals(MutantsSearch.rows(), MutantsSearch.lines().stream().skip(MutantsSearch.head()).toList(),
-                "node/MUTANTS.md is not what the mutants' files say; it tells itself how to write it anew");
+                "docs/generated/paxos-mutants.md is out of date; regenerate it with the command on that page");
     }
 }

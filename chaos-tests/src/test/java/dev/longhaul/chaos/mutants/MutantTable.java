@@ -3,32 +3,40 @@ package dev.longhaul.chaos.mutants;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code MUTANTS.md}: which invariant catches which mutant, where; and what runs say of broken nodes. */
+/** Generates {@code docs/generated/raft-mutants.md}: each planted bug, and the check that catches it. */
 final class MutantTable {
     private static final String HEAD = """
-            # Planted bugs, and what catches them
+            # Raft mutants
 
-            Each row is a bug that is planted in the core, or in what answers clients in the simulator as the node does (`src/test/resources/mutants`),
-            the invariant of the simulator that it violates, the seed of the first world in which it does, and the number of events until then.
-            Those called `paxos-` are in the core without a leader. `mvn verify -Dlong=true` replays every row; this table and the last three columns are written by
+            A mutant is a bug planted on purpose, to prove that Longhaul's checks catch it. Each row names a mutant, the simulator
+            invariant that it violates, the first fuzzer seed that exposes it, and the number of events until the violation.
+
+            The mutants change the Raft core or the simulated node's request handling. Those named `paxos-` change the Paxos node.
+            Sections and figures refer to the Raft paper, and "thesis" to Ongaro's dissertation.
+
+            `mvn verify -Dlong=true` replays every row. The mutants are defined in `chaos-tests/src/test/resources/mutants`. This
+            command searches for their seeds and regenerates this page:
 
                 mvn test -pl chaos-tests -am -Dtest=MutantsSearch -Dmutants.search -Dsurefire.failIfNoSpecifiedTests=false
 
-            | mutant | what | invariant | seed | events |
+            | Mutant | Bug | Invariant | Seed | Events |
             | --- | --- | --- | ---: | ---: |
             """;
 
     private static final String BROKEN_NODES = """
 
-            ## Broken nodes, and what a run says of them
+            ## Bugs planted in real nodes
 
-            Each row is a node that runs as a process with a bug planted in it (`src/test/resources/broken-nodes`), the trial that is to find it (a
-            schedule in its folder `schedules`, or a word of `-Dfaults=`), and what the run has to say of it: the kind of a violation, or the verdict on
-            the cell. Three such nodes make a cluster at 150-300 ms, in three-az with clients in each zone; those that forget votes in single-zone.
-            `mvn verify -Dlong=true` runs every row, what chance decides several times until it is found, and the same trials on nodes that are not broken, which
-            have to pass (`BrokenNodesIT`, `ForgottenVoteIT`).
+            Each row is a bug planted in a node that runs as a real process. The row names the trial that must expose the bug, and
+            the violation or verdict that the run must report. A trial is a schedule file or a value of `-Dfaults`.
 
-            | broken node | what | trial | the run says |
+            Three such nodes form a cluster with 150-300 ms election timeouts, in `three-az` with clients in each zone. Nodes that
+            forget their votes run in `single-zone`. The bugs are defined in `chaos-tests/src/test/resources/broken-nodes`.
+
+            `mvn verify -Dlong=true` runs every row in `BrokenNodesIT` and `ForgottenVoteIT`, and repeats trials that depend on
+            chance. The same trials must pass on unmodified nodes.
+
+            | Node | Bug | Trial | Expected result |
             | --- | --- | --- | --- |
             """;
 
@@ -47,9 +55,17 @@ final class MutantTable {
         text.append(BROKEN_NODES);
         for (BrokenNode node : nodes) {
             text.append("| ").append(node.name()).append(" | ").append(node.what()).append(" | ")
-                    .append(node.trial().orElse("by events: `ForgottenVoteIT`")).append(" | ")
-                    .append(node.verdict().toLowerCase(Locale.ROOT).replace('_', ' ')).append(" |\n");
+                    .append(node.trial().orElse("scripted in `ForgottenVoteIT`")).append(" | ")
+                    .append(result(node)).append(" |\n");
         }
         return text.toString();
+    }
+
+    private static String result(BrokenNode node) {
+        return switch (node.verdict()) {
+            case "UNFIT" -> "verdict Fail";
+            case "SAME_TERM_LEADERS" -> "two leaders in one term";
+            default -> node.verdict().toLowerCase(Locale.ROOT).replace('_', ' ');
+        };
     }
 }

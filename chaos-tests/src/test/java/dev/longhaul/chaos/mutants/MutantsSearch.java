@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Searches a seed for every mutant, or with {@code -Dmutants.search=NAME,NAME} for those named, and writes it into the mutant's file and
- * into {@code MUTANTS.md}. Only run when asked for.
+ * into {@code docs/generated/raft-mutants.md}. Only run when asked for.
  */
 @EnabledIfSystemProperty(named = "mutants.search", matches = ".*")
 class MutantsSearch {

@@ -47,7 +47,7 @@ class MutantsTest {
     @MethodSource("mutants")
     void aMutantIsCaughtWhereItWasCaughtBefore(Mutant mutant) throws IOException {
         assertTrue(mutant.caught().isPresent(),
-                "nobody has caught mutant " + mutant + " yet; see MUTANTS.md how to search");
+                "mutant " + mutant + " has no seed; run the search command in docs/generated/raft-mutants.md");
         long seed = mutant.caught().get().seed();
         assertEquals(mutant.caught(), Fuzzing.of(compiler.compile(mutant)).search(seed, 1, LONG_ENOUGH));
     }
@@ -99,6 +99,6 @@ class MutantsTest {
     @Test
     void theTableTellsWhatTheFilesSay() throws IOException {
         assertEquals(MutantTable.of(mutants(), BrokenNode.all()), Files.readString(SOURCES.table()),
-                "MUTANTS.md is not what the mutants' files say; it tells itself how to write it anew");
+                "docs/generated/raft-mutants.md is out of date; regenerate it with the command on that page");
     }
 }

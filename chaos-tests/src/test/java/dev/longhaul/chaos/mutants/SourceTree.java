@@ -46,6 +46,6 @@ record SourceTree(Path root) {
 
     /** The generated table. */
     Path table() {
-        return root.resolve(Path.of("chaos-tests", "MUTANTS.md"));
+        return root.resolve(Path.of("docs", "generated", "raft-mutants.md"));
     }
 }

@@ -6,76 +6,118 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Where the embedded server differs from Toxiproxy 2.12 on purpose, in the words of {@code DEVIATIONS.md}: the matter, what Toxiproxy does,
+ * Where the embedded server differs from Toxiproxy 2.12 on purpose, in the words of {@code docs/generated/toxiproxy-deviations.md}: the matter, what Toxiproxy does,
  * what ours does. Which of the two a server does is seen by one {@link Observation} and never taken from here.
  */
 enum Deviation {
 
-    SENSELESS_ATTRIBUTES("attributes without sense: a negative time or rate, a jitter of 2^63-1, a slicer without size",
-            "accepted", "400 with the range"),
+    SENSELESS_ATTRIBUTES(
+            "Invalid attributes: a negative time or rate, a jitter of 2^63-1, or a slicer without a size",
+            "Accepted",
+            "Rejected with 400 and the valid range"),
     //
-    SENSELESS_ATTRIBUTES_AT_WORK("bytes through a slicer without size, a jitter of 2^63-1, a negative rate",
-            "end the whole server", "cannot come about; the others' links live on", "not tried: crashes it"),
+    SENSELESS_ATTRIBUTES_AT_WORK(
+            "Traffic through a toxic with such invalid attributes",
+            "The server crashes",
+            "Cannot occur, and other links keep working",
+            "Not tested, because it crashes Toxiproxy"),
     //
-    TOXICITY_OUT_OF_RANGE("toxicity outside 0..1", "accepted", "400"),
+    TOXICITY_OUT_OF_RANGE("A toxicity outside 0 to 1", "Accepted", "Rejected with 400"),
     //
-    NO_LISTEN_ADDRESS("a proxy without a listen address", "listens on every interface", "listens on loopback"),
+    NO_LISTEN_ADDRESS("A proxy without a listen address", "Listens on all interfaces", "Listens on loopback"),
     //
-    LOGGER("field `Logger` of a proxy", "there, empty", "absent"),
+    LOGGER("The `Logger` field of a proxy", "Present and empty", "Absent"),
     //
-    LARGE_BODY("a request's body of more than 1 MiB", "read", "413"),
+    LARGE_BODY("A request body larger than 1 MiB", "Accepted", "Rejected with 413"),
     //
-    MANY_TOXICS("toxics of one proxy", "more than 64", "64, then 400"),
+    MANY_TOXICS("More than 64 toxics on one proxy", "Accepted", "Rejected with 400"),
     //
-    MANY_PROXIES("proxies of one server", "more than 1,000", "1,000, then 400"),
+    MANY_PROXIES("More than 1,000 proxies on one server", "Accepted", "Rejected with 400"),
     //
-    MANY_API_CONNECTIONS("connections to the API at once", "more than 256", "256; more are closed at once"),
+    MANY_API_CONNECTIONS("More than 256 concurrent API connections", "Accepted", "Closed immediately"),
     //
-    SILENT_UPSTREAM("an upstream that does not answer the dial",
-            "is dialled inside the accept loop: disabling the proxy waits for it",
-            "is dialled apart, for at most 10 s; no request waits"),
+    SILENT_UPSTREAM(
+            "The upstream does not answer a connection attempt",
+            "The attempt blocks the accept loop, so disabling the proxy waits",
+            "The attempt runs in the background for up to 10 s and blocks no request"),
     //
-    REFUSED_UPSTREAM("an upstream that refuses", "connect, then end at once",
-            "tried again for up to about 1 s, then end"),
+    REFUSED_UPSTREAM(
+            "The upstream refuses a connection",
+            "The client connects and is closed immediately",
+            "The proxy retries for about 1 s, then closes the client"),
     //
-    DIAL_WHILE_CUT("a new connection while the upstream latency is 3,600,000 or more (a cut)", "is dialled",
-            "is accepted, and dialled when the latency falls; not if the client has hung up by then"),
+    DIAL_WHILE_CUT(
+            "A client connects during a partition (an upstream latency of 3,600,000 ms or more)",
+            "The proxy connects upstream immediately",
+            "The proxy connects upstream when the latency drops, unless the client has left"),
     //
-    HALF_CLOSE("half-close", "closes both directions", "is passed on; the other direction lives"),
+    HALF_CLOSE(
+            "One side half-closes the connection",
+            "Both directions close",
+            "The half-close is forwarded, and the other direction stays open"),
     //
-    RESET("RST of one side", "the other side sees FIN", "the other side sees RST"),
+    RESET("One side sends RST", "The other side sees FIN", "The other side sees RST"),
     //
-    END_UNDER_LATENCY("end of an idle stream under latency", "is not delayed", "is delayed like a byte"),
+    END_UNDER_LATENCY(
+            "An idle stream closes under a latency toxic",
+            "The close is not delayed",
+            "The close is delayed like data"),
     //
-    END_UNDER_CUT("RST of one side while its latency is 3,600,000 (a cut)", "ends the other side at once",
-            "is held until the latency falls"),
+    END_UNDER_CUT(
+            "One side sends RST during a partition (a latency of 3,600,000 ms)",
+            "The other side is closed immediately",
+            "The RST is held until the latency drops"),
     //
-    END_UNDER_RATE_ZERO("end of an idle stream under bandwidth 0", "passes at once", "is held"),
+    END_UNDER_RATE_ZERO(
+            "An idle stream closes under a bandwidth of 0",
+            "The close passes immediately",
+            "The close is held"),
     //
-    LATENCIES_IN_A_ROW("two latencies in a row, one message a millisecond", "do not add up", "add up"),
+    LATENCIES_IN_A_ROW(
+            "Two latency toxics in series, with one message per millisecond",
+            "The delays do not add up",
+            "The delays add up"),
     //
-    VOID_UPDATE("a latency update that changes nothing", "lets the chunk being waited on go", "touches nothing"),
+    VOID_UPDATE(
+            "A latency toxic is updated with unchanged values",
+            "The waiting chunk is released early",
+            "Nothing changes"),
     //
-    BANDWIDTH_UPDATE("updating a bandwidth", "the chunk being waited on leaves at once",
-            "all that waits leaves at the new rate"),
+    BANDWIDTH_UPDATE(
+            "A bandwidth toxic is updated",
+            "The waiting chunk is released immediately",
+            "All waiting data is sent at the new rate"),
     //
-    REMOVAL_WHILE_STALLED("removing a latency that holds more than its receiver takes",
-            "waits 5 s for each chunk and drops it", "drops nothing and does not wait"),
+    REMOVAL_WHILE_STALLED(
+            "A latency toxic is removed while it holds more data than the receiver accepts",
+            "The proxy waits 5 s for each chunk, then drops it",
+            "The proxy neither waits nor drops data"),
     //
-    TIMEOUT_REMOVAL("removing a timeout", "closes also the connections that its toxicity spared",
-            "closes those that it touched"),
+    TIMEOUT_REMOVAL(
+            "A timeout toxic is removed",
+            "All connections close, including those that the toxic did not affect",
+            "Only the affected connections close"),
     //
-    RESET_REMOVAL("removing a reset_peer during its wait", "the request waits as well",
-            "breaks the connection off at once"),
+    RESET_REMOVAL(
+            "A reset_peer toxic is removed during its timeout",
+            "The API request waits for the timeout",
+            "The connection is reset immediately"),
     //
-    TOXICITY_OF_NEIGHBOURS("which connections a toxic touches, after a toxic was added behind it", "is drawn anew",
-            "stays as drawn"),
+    TOXICITY_OF_NEIGHBOURS(
+            "Another toxic is added after a toxic with partial toxicity",
+            "The affected connections are chosen again",
+            "The same connections stay affected"),
     //
-    TOXICITY_UPDATE("which connections a toxic touches, after its toxicity went to 0 and back", "is drawn anew",
-            "stays as drawn"),
+    TOXICITY_UPDATE(
+            "A toxic's toxicity is set to 0 and back",
+            "The affected connections are chosen again",
+            "The same connections stay affected"),
     //
-    SEED("flag `-seed`", "without effect", "the same seed touches the same connections",
-            "not observed: a seed is given when a server starts");
+    SEED(
+            "The `-seed` flag",
+            "No effect",
+            "The same seed affects the same connections",
+            "Not tested, because the seed is set at startup");
 
     /** What a server was seen to do. */
     enum Shown {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** {@code DEVIATIONS.md}: what each deviation was seen to be on each server. Nothing is told that was not seen. */
+/** Generates {@code docs/generated/toxiproxy-deviations.md} from the behavior observed on each server. */
 final class DeviationPage {
 
     /** A column of the table. */
@@ -17,28 +17,28 @@ final class DeviationPage {
     }
 
     private static final String ABOVE = """
-            # Where the embedded server differs from Toxiproxy
+            # Differences from Toxiproxy
 
-            The embedded link server (`EmbeddedToxiproxy` inside a JVM, `longhaul-links` as a command) has Toxiproxy's API and
-            toxics, and differs on purpose in what follows. `Settings.withStock(true)`, or the flag `-stock`, brings Toxiproxy's
-            behaviour back where the table says so.
+            The [embedded proxy](../reference/proxy.md) has the API and toxics of Toxiproxy, and differs from it on purpose in the
+            cases below. The flag `-stock`, or `Settings.withStock(true)` in Java, restores Toxiproxy's behavior in some of them.
 
-            This page is written by `DeviationsTest` from what it saw the servers do, and `mvn verify -Dlong=true` fails when the embedded
-            server no longer does so. To write it anew, with a Toxiproxy on this machine, here at port 8474:
+            `DeviationsTest` generates this page from the behavior that it observes, and `mvn verify -Dlong=true` fails if the page
+            is out of date. To regenerate the page, start a Toxiproxy on port 8474 of this host and run:
 
                 mvn verify -pl regions -Dlinks.server=127.0.0.1:8474 -Ddeviations.write
 
-            The same without `-Ddeviations.write` runs all tests of the links against that Toxiproxy and compares its column as
-            well. It must reach what tests listen on at 127.0.0.1, and they what it listens on: in a container it needs the
-            host's network.
+            Without `-Ddeviations.write`, the command runs all link tests against that Toxiproxy and also checks its column. The
+            Toxiproxy must share 127.0.0.1 with the tests, so a container needs host networking.
 
             """;
     private static final String BELOW = """
 
-            No test sees these: a proxy of the embedded server has at most 4,096 connections, bytes under way take at most a
-            quarter of the heap. With `-runtime-metrics` the page `/metrics` has the state of a process and of a JVM, not of Go; with
-            `-proxy-metrics` bytes count as they pass, not at the end of their connection, also those for an upstream that was never
-            reached.
+            These differences are not covered by the test:
+
+            - The embedded proxy allows 4,096 connections per proxy, and limits the bytes in flight to a quarter of the heap.
+            - With `-runtime-metrics`, `/metrics` shows process and JVM metrics instead of Go metrics.
+            - With `-proxy-metrics`, bytes are counted as they pass, not when their connection ends. The count includes bytes for an
+              upstream that was never reached.
             """;
 
     private final Map<Deviation, String> tests;
@@ -64,7 +64,7 @@ final class DeviationPage {
 
     String markdown() {
         StringBuilder page = new StringBuilder(ABOVE)
-                .append(row("matter", "Toxiproxy" + version, "embedded server", "with `-stock`", "seen by"))
+                .append(row("Case", "Toxiproxy" + version, "Embedded proxy", "With `-stock`", "Test"))
                 .append(row("---", "---", "---", "---", "---"));
         for (Deviation deviation : Deviation.values()) {
             page.append(row(deviation.matter(), cell(Server.TOXIPROXY, deviation), cell(Server.EMBEDDED, deviation),
@@ -78,7 +78,7 @@ final class DeviationPage {
         if (shown != null) {
             return deviation.words(shown);
         }
-        return server == Server.TOXIPROXY && deviation.untried() != null ? deviation.untried() : "not observed";
+        return server == Server.TOXIPROXY && deviation.untried() != null ? deviation.untried() : "Not tested";
     }
 
     private static String row(String... cells) {

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Sees every {@link Deviation} on the embedded server, by default and in stock mode, and on the Toxiproxy at {@code -Dlinks.server}, and
- * compares what it saw with {@code DEVIATIONS.md}. With {@code -Ddeviations.write} that file is written instead.
+ * compares what it saw with {@code docs/generated/toxiproxy-deviations.md}. With {@code -Ddeviations.write} that file is written instead.
  */
 @Tag("long")
 class DeviationsTest {
 
-    private static final Path PAGE = Path.of("DEVIATIONS.md");
-    private static final Path SEEN = Path.of("target", "DEVIATIONS.md");
+    private static final Path PAGE = Path.of("..", "docs", "generated", "toxiproxy-deviations.md");
+    private static final Path SEEN = Path.of("target", "toxiproxy-deviations.md");
 
     private final Map<Deviation, Method> observations = observations();
     private final DeviationPage page = new DeviationPage(names(observations));
@@ -103,7 +103,7 @@ class DeviationsTest {
             Files.writeString(PAGE, seen);
         }
         String told = Files.readString(PAGE);
-        String message = "DEVIATIONS.md does not tell what was seen, " + SEEN + " does; see there how to write it anew";
+        String message = PAGE + " differs from the observed " + SEEN + "; regenerate it with the command on that page";
         if (toxiproxy) {
             assertEquals(told, seen, message);
         } else {
