@@ -1,19 +1,21 @@
-# A node. The context is a folder with this file, jvm.options and longhaul-node.jar (target/ has it after mvn package -DskipTests).
-# Flags of the node go behind the image's name. Its data are below /data, where a volume may be.
+# Image of the built-in node. The build context must contain this file, jvm.options and longhaul-node.jar
+# (mvn package -DskipTests builds the jar in target/).
+# Pass node flags after the image name. The node stores its data under /data, where you can mount a volume.
 ARG JRE=eclipse-temurin:17-jre
 FROM ${JRE}
 LABEL dev.longhaul.image=node
 COPY jvm.options longhaul-node.jar /longhaul/
-# An archive of the classes that a node loads while it starts, is elected and answers (AppCDS, JEP 350): a start then takes 40 % less of a
-# processor. Where this JVM writes none, nodes start without. The path of the jar has to be the same as below.
+# Archive the classes that a node loads to start, win an election and serve a request (AppCDS, JEP 350).
+# The archive cuts the CPU time of startup by 40%. If this JVM cannot write it, nodes start without it.
+# The jar path must match the one in ENTRYPOINT.
 RUN run="-cp /longhaul/longhaul-node.jar dev.longhaul.node.Main"; \
     timeout -k 30 60 java @/longhaul/jvm.options -XX:ArchiveClassesAtExit=/longhaul/node.jsa $run 0 \
         --listen 127.0.0.1:7000 --rest 127.0.0.1:8080 --peers 0=127.0.0.1:7000 --data-dir /tmp/archive & \
     timeout 30 java @/longhaul/jvm.options $run monitor --nodes 127.0.0.1:8080 | grep -m 1 Leader; \
     kill $!; wait; rm -rf /tmp/archive
-# Any user may write here, also into a new volume, which takes its mode over: `docker run --user` works.
+# World-writable so that `docker run --user` works. A new volume inherits this mode.
 RUN mkdir -m 1777 /data
 WORKDIR /data
-# No shell in between: the JVM is process 1 and gets the signals.
+# Exec form, so that the JVM is PID 1 and receives signals.
 ENTRYPOINT ["java", "@/longhaul/jvm.options", "-XX:SharedArchiveFile=/longhaul/node.jsa", \
         "-cp", "/longhaul/longhaul-node.jar", "dev.longhaul.node.Main"]

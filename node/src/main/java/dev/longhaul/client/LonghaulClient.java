@@ -45,7 +45,8 @@ public final class LonghaulClient implements AutoCloseable {
     public LonghaulClient(List<URI> nodes, Duration patience) {
         if (nodes.isEmpty() || patience.toMillis() < 1) {
             throw new IllegalArgumentException(
-                    "at least one node and one millisecond are needed, not " + nodes + " and "
+                    "the client needs at least one node and a timeout of at least 1 ms, but got "
+                            + nodes + " and "
                             + patience);
         }
         cluster = new ReachableNodes(nodes, patience);
@@ -132,7 +133,8 @@ public final class LonghaulClient implements AutoCloseable {
 
     private static HttpResponse<byte[]> done(HttpResponse<byte[]> response) {
         if (response.statusCode() != OK) {
-            throw new IllegalArgumentException("refused with status " + response.statusCode() + ": " + text(response));
+            throw new IllegalArgumentException(
+                    "the node rejected the request with status " + response.statusCode() + ": " + text(response));
         }
         return response;
     }
@@ -140,7 +142,8 @@ public final class LonghaulClient implements AutoCloseable {
     private static long number(HttpResponse<byte[]> response, String field) {
         Matcher found = Pattern.compile("\"" + field + "\":(-?[0-9]+)").matcher(text(response));
         if (!found.find()) {
-            throw new IllegalStateException("no " + field + " in " + text(response) + "; is this a Longhaul node?");
+            throw new IllegalStateException("the response has no field '" + field + "': " + text(response)
+                    + ". Check that the address belongs to a Longhaul node.");
         }
         return Long.parseLong(found.group(1));
     }

@@ -63,7 +63,7 @@ final class ReachableNodes {
     HttpResponse<byte[]> ask(Call call) {
         long end = System.nanoTime() + patienceMs * 1_000_000;
         boolean maybe = false;
-        String last = "no time";
+        String last = "no attempt was made";
         for (long left = patienceMs; left > 0; left = (end - System.nanoTime()) / 1_000_000) {
             URI node = nodes.get(current);
             try {
@@ -71,7 +71,8 @@ final class ReachableNodes {
                         HttpResponse.BodyHandlers.ofByteArray());
                 if (response.statusCode() == GONE && maybe) {
                     throw new UnknownOutcomeException(call.method() + " " + call.path()
-                            + ": its session was closed before an answer came");
+                            + ": the session was closed before a response arrived, so the outcome is"
+                            + " unknown");
                 }
                 if (response.statusCode() < 500 || response.statusCode() == NOT_IMPLEMENTED) {
                     return response;
@@ -79,7 +80,7 @@ final class ReachableNodes {
                 maybe |= response.statusCode() != 503;
                 last = node + ": " + new String(response.body(), StandardCharsets.UTF_8);
             } catch (ConnectException | HttpConnectTimeoutException e) {
-                last = node + " is not reached";
+                last = node + " is unreachable";
             } catch (IOException e) {
                 maybe = true;
                 last = node + ": " + e;
@@ -94,7 +95,8 @@ final class ReachableNodes {
                 break;
             }
         }
-        String text = call.method() + " " + call.path() + ": no answer in " + patienceMs + " ms; " + last;
+        String text = call.method() + " " + call.path() + ": did not succeed within " + patienceMs + " ms. Last error: "
+                + last;
         if (maybe && !call.method().equals("GET")) {
             throw new UnknownOutcomeException(text);
         }

@@ -62,9 +62,9 @@ final class Acceptor {
 
     private static CannotStart refused(String flag, Address address, Throwable cause) {
         String why = address.socket().isUnresolved()
-                ? "the host is not known; right would be an address of this machine, 127.0.0.1 say"
-                : "cannot be listened on (" + cause.getMessage() + "); end what uses it, or name another with --"
-                        + flag;
+                ? "unknown host. Use an address of this host, such as 127.0.0.1."
+                : "cannot listen on this address (" + cause.getMessage()
+                        + "). Stop the process that uses it, or choose another address with --" + flag + ".";
         return new CannotStart(CannotStart.ADDRESS, "--" + flag + " " + address + ": " + why);
     }
 

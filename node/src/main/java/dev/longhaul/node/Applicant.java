@@ -71,7 +71,7 @@ final class Applicant implements Runnable {
             boolean passes = status >= SERVER_ERROR;
             tries++;
             if (!reason.contains(Refusal.MEMBER_ALREADY.text()) && (!passes || tries > SILENT_TRIES)) {
-                remarks.say("the cluster does not take this node in" + (passes ? " yet: " : ": ") + reason);
+                remarks.say("the cluster has not accepted this node" + (passes ? " yet: " : ": ") + reason);
             }
             return !passes && !reason.contains(Refusal.TOO_SLOW.text());
         }

@@ -37,9 +37,9 @@ final class ConfigFile {
         } catch (JsonProcessingException e) {
             String at = e.getLocation() == null ? "" : ":" + e.getLocation().getLineNr();
             throw new BadConfig(
-                    file + at + ": not YAML; right would be lines of key: value, each bracket and quote closed");
+                    file + at + ": invalid YAML. Write one 'key: value' per line, and close every bracket and quote.");
         } catch (IOException e) {
-            throw new UncheckedIOException("a text in memory cannot fail", e);
+            throw new UncheckedIOException("cannot read YAML from memory", e);
         }
         return reading.settings;
     }
@@ -48,7 +48,8 @@ final class ConfigFile {
         List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).matches(" *\\t\\s*[^\\s#].*")) {
-                throw new BadConfig(file + ":" + (i + 1) + ": a tab before the text; YAML is indented with spaces");
+                throw new BadConfig(file + ":" + (i + 1) + ": this line is indented with a tab, which YAML does"
+                        + " not allow. Use spaces.");
             }
         }
     }
@@ -59,7 +60,7 @@ final class ConfigFile {
             return;
         }
         if (first != JsonToken.START_OBJECT) {
-            throw new BadConfig(at(parser) + ": not a map; right would be lines of key: value");
+            throw new BadConfig(at(parser) + ": expected a YAML mapping. Write one 'key: value' per line.");
         }
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String name = parser.currentName();
@@ -67,17 +68,17 @@ final class ConfigFile {
             Key key = Key.named(name);
             if (key == null) {
                 List<String> names = Arrays.stream(Key.values()).map(Key::text).toList();
-                throw new BadConfig(where + ": unknown key; did you mean " + Nearest.of(name, names) + "? There are "
+                throw new BadConfig(where + ": unknown key. Did you mean " + Nearest.of(name, names) + "? Valid keys: "
                         + String.join(", ", names));
             }
             GivenValue setting = new GivenValue(where, value(parser, where, key));
             if (settings.put(key, setting) != null) {
-                throw new BadConfig(where + ": given twice; once is enough");
+                throw new BadConfig(where + ": duplicate key. Keep only one.");
             }
         }
         if (parser.nextToken() != null) {
             throw new BadConfig(
-                    at(parser) + ": a second document; take out the --- above it, so that all keys are in one");
+                    at(parser) + ": the file contains a second YAML document. Remove the '---' above this line.");
         }
     }
 
@@ -114,11 +115,11 @@ final class ConfigFile {
 
     private String scalar(YAMLParser parser, String where) throws IOException {
         if (parser.isCurrentAlias()) {
-            throw new BadConfig(where + ": aliases (*name) are not read here; write the value out");
+            throw new BadConfig(where + ": YAML aliases (*name) are not supported. Repeat the value instead.");
         }
         JsonToken token = parser.currentToken();
         if (token == null || !token.isScalarValue() || token == JsonToken.VALUE_NULL) {
-            throw new BadConfig(where + ": needs one plain value; --help says which");
+            throw new BadConfig(where + ": expected a single value. See --help for the valid values.");
         }
         return parser.getText();
     }

@@ -71,8 +71,8 @@ final class ConfigReader {
         boolean isPaxos = oneOf(Key.PROTOCOL, "raft", "paxos").equals("paxos");
         for (Key key : isPaxos ? OF_RAFT : OF_PAXOS) {
             if (given.containsKey(key)) {
-                throw given.get(key).bad("not with --protocol " + (isPaxos ? "paxos" : "raft"),
-                        isPaxos ? "it has no leader: leave it out" : "leave it out, or --protocol paxos");
+                throw given.get(key).bad("not supported with --protocol " + (isPaxos ? "paxos" : "raft"),
+                        "Remove this setting, or use --protocol " + (isPaxos ? "raft." : "paxos."));
             }
         }
         return isPaxos
@@ -94,19 +94,20 @@ final class ConfigReader {
     private ServerId id(SortedMap<ServerId, Address> peers) {
         GivenValue setting = given.get(Key.ID);
         if (setting == null) {
-            throw new BadConfig("ID is missing: which node is this? One of " + peers.keySet()
-                    + " as the first argument, or id: in the file");
+            throw new BadConfig("the node ID is missing. Pass one of " + peers.keySet()
+                    + " as the first argument, or set 'id' in the configuration file.");
         }
         ServerId id = memberId(setting, setting.value());
         if (!given.containsKey(Key.JOIN) && !peers.containsKey(id)) {
-            throw setting.bad("not a member", "--peers names " + peers.keySet());
+            throw setting.bad("this node is not listed in --peers", "Use one of " + peers.keySet() + ", or add"
+                    + " it to --peers.");
         }
         return id;
     }
 
     private static ServerId memberId(GivenValue setting, String text) {
         if (!text.matches("[0-9]{1,3}")) {
-            throw setting.bad("'" + text + "' is no id of a node", "ids are whole numbers from 0 to " + MAX_ID);
+            throw setting.bad("invalid node ID '" + text + "'", "Use an integer from 0 to " + MAX_ID + ".");
         }
         return new ServerId(Integer.parseInt(text));
     }
@@ -119,15 +120,15 @@ final class ConfigReader {
             Address address = equals < 0 ? null : Address.parse(part.substring(equals + 1).strip());
             if (address == null || address.port() == 0) {
                 throw setting.bad("'" + part + "' is not ID=HOST:PORT",
-                        "right would be " + DEFAULT_PEERS);
+                        "Example: " + DEFAULT_PEERS);
             }
             ServerId id = memberId(setting, part.substring(0, equals).strip());
             if (peers.put(id, address) != null) {
-                throw setting.bad("node " + id + " is named twice", "each member once");
+                throw setting.bad("node " + id + " is listed twice", "List each member once.");
             }
         }
         if (peers.size() > MAX_MEMBERS) {
-            throw setting.bad(peers.size() + " members", "at most " + MAX_MEMBERS);
+            throw setting.bad(peers.size() + " members are too many", "List at most " + MAX_MEMBERS + ".");
         }
         return peers;
     }
@@ -141,8 +142,9 @@ final class ConfigReader {
         for (String part : words(setting.value())) {
             ServerId leader = memberId(setting, part);
             if (!peers.isEmpty() && !peers.containsKey(leader) || leaders.contains(leader)) {
-                throw setting.bad("node " + leader + (leaders.contains(leader) ? " is named twice" : " is no member"),
-                        "some of " + peers.keySet() + ", each once");
+                throw setting.bad(
+                        "node " + leader + (leaders.contains(leader) ? " is listed twice" : " is not a member"),
+                        "Choose from " + peers.keySet() + ", and list each node once.");
             }
             leaders.add(leader);
         }
@@ -161,8 +163,8 @@ final class ConfigReader {
         GivenValue setting = get(key, "127.0.0.1:" + defaultPort);
         Address address = Address.parse(setting.value());
         if (address == null) {
-            throw setting.bad("not HOST:PORT",
-                    "right would be 127.0.0.1:" + defaultPort + ", or port 0 for any free one");
+            throw setting.bad("invalid address",
+                    "Use HOST:PORT, such as 127.0.0.1:" + defaultPort + ". Port 0 selects any free port.");
         }
         return address;
     }
@@ -181,8 +183,8 @@ final class ConfigReader {
     }
 
     private BadConfig notWithAdaptive(Key key) {
-        return given.get(key).bad("not with --" + Key.ELECTION_TIMEOUT.text() + " " + ADAPTIVE,
-                "leave it out, or give a fixed timeout such as 800-1200");
+        return given.get(key).bad("not supported with --" + Key.ELECTION_TIMEOUT.text() + " " + ADAPTIVE,
+                "Remove this setting, or use a fixed election timeout such as 800-1200.");
     }
 
     private long[] electionTimeout() {
@@ -192,13 +194,12 @@ final class ConfigReader {
         GivenValue setting = get(Key.ELECTION_TIMEOUT, "800-1200");
         String[] ends = TimeText.ends(setting.value());
         if (ends.length != 2) {
-            throw setting.bad("not a range MIN-MAX in milliseconds",
-                    "right would be 800-1200, or " + ADAPTIVE);
+            throw setting.bad("invalid range", "Use MIN-MAX in milliseconds, such as 800-1200, or " + ADAPTIVE + ".");
         }
         long min = nanos(setting, ends[0]);
         long max = nanos(setting, ends[1]);
         if (max < min) {
-            throw setting.bad("it ends before it begins", "right would be " + ms(max) + "-" + ms(min));
+            throw setting.bad("the maximum is less than the minimum", "Did you mean " + ms(max) + "-" + ms(min) + "?");
         }
         return new long[]{min, max};
     }
@@ -217,9 +218,9 @@ final class ConfigReader {
         long heartbeat = nanos(setting, setting.value().strip());
         if (heartbeat >= electionTimeoutMin) {
             throw setting.bad(
-                    "a heartbeat must be shorter than the election timeout, which begins at " + ms(electionTimeoutMin)
-                            + " ms",
-                    "right would be " + ms(electionTimeoutMin / 2));
+                    "the heartbeat interval must be shorter than the minimum election timeout of "
+                            + ms(electionTimeoutMin) + " ms",
+                    "Use a smaller value, such as " + ms(electionTimeoutMin / 2) + ".");
         }
         return heartbeat;
     }
@@ -231,12 +232,13 @@ final class ConfigReader {
         }
         Address address = Address.parse(setting.value().strip());
         if (address == null || given.containsKey(Key.PEERS)) {
-            throw setting.bad(address == null ? "not HOST:PORT" : "the cluster tells who its members are",
-                    "where clients reach a member, say 127.0.0.1:8081, without --peers");
+            throw setting.bad(address == null ? "invalid address" : "cannot be combined with --peers",
+                    "Pass the REST address of a running member, such as 127.0.0.1:8081, and omit --peers.");
         }
         GivenValue listen = given.get(Key.LISTEN);
         if (listen != null && listen.value().strip().matches("0\\.0\\.0\\.0:.*|\\[::\\]:.*")) {
-            throw listen.bad("the other members cannot dial that", "the name or address by which they reach this node");
+            throw listen.bad("other members cannot connect to a wildcard address",
+                    "With --join, use the host name or IP address at which they reach this node.");
         }
         return Optional.of(address);
     }
@@ -244,7 +246,8 @@ final class ConfigReader {
     private Configuration.Kind role() {
         GivenValue setting = get(Key.ROLE, "voter");
         if (given.containsKey(Key.ROLE) && !given.containsKey(Key.JOIN)) {
-            throw setting.bad("only for a node that joins", "--join HOST:PORT with it, or neither");
+            throw setting.bad("this setting applies only to a node that joins a cluster",
+                    "Add --join HOST:PORT, or remove --role.");
         }
         return Configuration.Kind.named(oneOf(Key.ROLE, "voter", "learner", "witness"));
     }
@@ -257,14 +260,16 @@ final class ConfigReader {
     private static long nanos(GivenValue setting, String text) {
         BigDecimal value = TimeText.milliseconds(text);
         if (value == null) {
-            throw setting.bad("'" + text + "' is not a number of milliseconds", "right would be, say, 150 or 0.5");
+            throw setting.bad("invalid duration '" + text + "'", "Use a number of milliseconds, such as 150 or 0.5.");
         }
         if (value.compareTo(LONGEST_MS) > 0 || value.signum() == 0) {
-            throw setting.bad("'" + text + "' is out of range", "more than 0, at most " + LONGEST_MS + " ms");
+            throw setting.bad("'" + text + "' is out of range",
+                    "Use a value above 0 and at most " + LONGEST_MS + " ms.");
         }
         if (TimeText.mayBeThousands(text)) {
             System.err.println("longhaul-node: " + setting.where() + " " + setting.value() + ": '" + text
-                    + "' is read as " + value.stripTrailingZeros().toPlainString() + " ms; a thousand has no point");
+                    + "' is read as " + value.stripTrailingZeros().toPlainString() + " ms. If the point is a"
+                    + " thousands separator, remove it.");
         }
         return value.movePointRight(6).longValueExact();
     }
@@ -287,8 +292,8 @@ final class ConfigReader {
             if (!PROTECTIONS.contains(name)) {
                 List<String> choices = new ArrayList<>(PROTECTIONS);
                 choices.addAll(List.of("all", "none"));
-                throw setting.bad("'" + name + "' is not known", "did you mean " + Nearest.of(name, choices)
-                        + "? There are all, none, or some of prevote,checkquorum,stickiness");
+                throw setting.bad("unknown protection '" + name + "'", "Did you mean " + Nearest.of(name, choices)
+                        + "? Use all, none, or a list of prevote, checkquorum and stickiness.");
             }
         }
         return PROTECTIONS.stream().filter(wanted::contains).toList();
@@ -299,8 +304,9 @@ final class ConfigReader {
         String text = setting.value().strip();
         long bytes = text.matches("[0-9]{1,10}") ? Long.parseLong(text) : 0;
         if (bytes < SnapshotWriter.BLOCK || bytes > LONGEST_SEGMENT) {
-            throw setting.bad("not a number of bytes from " + SnapshotWriter.BLOCK + " to " + LONGEST_SEGMENT,
-                    "right would be " + FileStorage.SEGMENT_BYTES);
+            throw setting.bad("invalid size",
+                    "Use a number of bytes from " + SnapshotWriter.BLOCK + " to " + LONGEST_SEGMENT + ", such as "
+                            + FileStorage.SEGMENT_BYTES + ".");
         }
         return bytes;
     }
@@ -310,7 +316,7 @@ final class ConfigReader {
         if (!setting.value().isBlank()) {
             return ConfigText.path(setting.where(), setting.value());
         }
-        throw setting.bad("empty", "right would be longhaul-data/node-" + id);
+        throw setting.bad("the path is empty", "Use a directory such as longhaul-data/node-" + id + ".");
     }
 
     private ReadKind reads() {
@@ -326,8 +332,8 @@ final class ConfigReader {
             throw notWithAdaptive(Key.READS);
         }
         if (!protection.contains("stickiness")) {
-            throw given.get(Key.READS).bad("leases rest on followers that hold to their leader",
-                    "--protection with stickiness, or --reads index");
+            throw given.get(Key.READS).bad("lease reads require leader stickiness",
+                    "Add stickiness to --protection, or use --reads index.");
         }
         return electionTimeoutMin / 10 * 9;
     }
@@ -339,8 +345,9 @@ final class ConfigReader {
         String value = List.of(choices).contains("off") ? SWITCH.getOrDefault(word, word) : word;
         if (!List.of(choices).contains(value)) {
             int last = choices.length - 1;
-            throw setting.bad("not known", "did you mean " + Nearest.of(setting.value(), List.of(choices))
-                    + "? There are " + String.join(", ", Arrays.copyOf(choices, last)) + " and " + choices[last]);
+            throw setting.bad("unknown value", "Did you mean " + Nearest.of(setting.value(), List.of(choices))
+                    + "? Valid values: " + String.join(", ", Arrays.copyOf(choices, last)) + " and " + choices[last]
+                    + ".");
         }
         return value;
     }
@@ -354,7 +361,7 @@ final class ConfigReader {
         try {
             return Long.parseLong(setting.value().strip());
         } catch (NumberFormatException e) {
-            throw setting.bad("not a whole number of 64 bits", "right would be, say, 42");
+            throw setting.bad("invalid seed", "Use a 64-bit integer, such as 42.");
         }
     }
 }

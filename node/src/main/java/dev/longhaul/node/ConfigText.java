@@ -23,17 +23,17 @@ final class ConfigText {
         String where = "--config " + file + ": ";
         try {
             if (Files.size(file) > MAX_BYTES) {
-                throw new BadConfig(where + "longer than " + MAX_BYTES + " bytes; is it the right file?");
+                throw new BadConfig(where + "the file exceeds the limit of " + MAX_BYTES + " bytes. Check the path.");
             }
             return decode(file, Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
-            throw new BadConfig(where + "there is no such file; is the path right?");
+            throw new BadConfig(where + "no such file. Check the path.");
         } catch (AccessDeniedException e) {
-            throw new BadConfig(where + "there is no permission to read it; chmod a+r gives it");
+            throw new BadConfig(where + "permission denied. Make the file readable, for example with chmod a+r.");
         } catch (IOException e) {
             throw new BadConfig(where + (Files.isDirectory(file)
-                    ? "this is a directory; name a file in it"
-                    : "cannot be read; the disk that it lies on fails"));
+                    ? "is a directory. Specify a file."
+                    : "cannot be read because of an I/O error. Check the disk."));
         }
     }
 
@@ -45,7 +45,7 @@ final class ConfigText {
         if (wrong || text.indexOf('\0') >= 0) {
             String read = wrong ? text : text.substring(0, text.indexOf('\0'));
             long line = read.chars().filter(letter -> letter == '\n').count() + 1;
-            throw new BadConfig(file + ":" + line + ": this is no UTF-8 text; save the file as UTF-8");
+            throw new BadConfig(file + ":" + line + ": invalid UTF-8 text. Save the file as UTF-8.");
         }
         String plain = (text.startsWith("\uFEFF") ? text.substring(1) : text).replace('\u00A0', ' ');
         // copied with the Markdown round it
@@ -69,9 +69,9 @@ final class ConfigText {
             return text.startsWith("~/") ? Path.of(System.getProperty("user.home"), text.substring(2)) : Path.of(text);
         } catch (InvalidPathException e) {
             boolean letters = text.chars().anyMatch(letter -> letter > 127);
-            throw new BadConfig(where + " " + text.replaceAll("\\p{Cntrl}", "?") + ": not a path; " + (letters
-                    ? "this locale has no such letters, right would be LC_ALL=C.UTF-8 in the environment"
-                    : "right would be the name of a file"));
+            throw new BadConfig(where + " " + text.replaceAll("\\p{Cntrl}", "?") + ": invalid path. " + (letters
+                    ? "The current locale cannot encode this file name. Set LC_ALL=C.UTF-8."
+                    : "Remove the characters that are not allowed in a file name."));
         }
     }
 }

@@ -36,8 +36,9 @@ final class DataDirectory implements AutoCloseable {
             make(path, disk);
             lockFile = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException e) {
-            throw new BadConfig("--data-dir " + path + ": cannot be made or written (" + e.getClass().getSimpleName()
-                    + "); right would be a directory of this user");
+            throw new BadConfig("--data-dir " + path + ": cannot create or write to"
+                    + " this directory (" + e.getClass().getSimpleName()
+                    + "). Choose a directory that this user can write to.");
         }
         try {
             lock(lockFile, path);
@@ -80,7 +81,9 @@ final class DataDirectory implements AutoCloseable {
         }
         if (lock == null) {
             throw new BadConfig(
-                    "--data-dir " + path + ": another process uses it; stop that one, or name another directory");
+                    "--data-dir " + path + ": the directory is locked by another process. Stop that process, or"
+                            + " choose another"
+                            + " directory.");
         }
     }
 
@@ -92,11 +95,14 @@ final class DataDirectory implements AutoCloseable {
         }
         String text = Files.readString(owner, StandardCharsets.ISO_8859_1);
         if (!text.matches("[0-9]{1,9}\n")) {
-            throw new CannotStart(CannotStart.STORAGE, owner + " at byte 0: damaged, it should hold the id of a node");
+            throw new CannotStart(CannotStart.STORAGE, owner + " at byte 0: the file is corrupt. It must"
+                    + " contain the ID of the node that owns this"
+                    + " directory.");
         }
         if (!text.strip().equals(id.toString())) {
-            throw new BadConfig("--data-dir " + path + ": belongs to node " + text.strip() + ", this is node " + id
-                    + "; right would be a directory of its own, as the default longhaul-data/node-" + id);
+            throw new BadConfig("--data-dir " + path + ": the directory belongs to node " + text.strip()
+                    + ", but this is node " + id + ". Give each node its own directory, such as the default"
+                    + " longhaul-data/node-" + id + ".");
         }
     }
 

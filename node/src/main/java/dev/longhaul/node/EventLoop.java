@@ -110,7 +110,7 @@ final class EventLoop implements Runnable {
             onFailure.accept(Hardware.outOfMemory());
         } catch (RuntimeException | Error e) {
             e.printStackTrace();
-            onFailure.accept("defect in this program: " + e);
+            onFailure.accept("internal error (a bug in Longhaul): " + e);
         } finally {
             snapshots.ended();
             clients.abandon();

@@ -37,16 +37,16 @@ final class FaultApi {
 
     /** What is answered where no faults may be injected. */
     static FullHttpResponse absent() {
-        return RestAnswer.error(HttpResponseStatus.NOT_FOUND, "no faults can be injected into this node",
-                "start it with --" + Key.FAULT_INJECTION.text() + " on");
+        return RestAnswer.error(HttpResponseStatus.NOT_FOUND, "fault injection is disabled on this node",
+                "start the node with --" + Key.FAULT_INJECTION.text() + " on");
     }
 
     /** Gives {@code sink} one answer, unless it throws {@link BadRequest} or ends the process. */
     void handle(RestRequest request, Consumer<FullHttpResponse> sink) {
         String resource = request.path().size() == 1 ? "" : request.path().get(1);
         if (request.path().size() > 2 || !List.of("", CLOCK, DISK, POWER_CUT).contains(resource)) {
-            sink.accept(RestAnswer.error(HttpResponseStatus.NOT_FOUND, "nothing is here",
-                    "there are /faults, /faults/clock, /faults/disk, /faults/power_cut"));
+            sink.accept(RestAnswer.error(HttpResponseStatus.NOT_FOUND, "unknown path",
+                    "use /faults, /faults/clock, /faults/disk or /faults/power_cut"));
             return;
         }
         if (resource.equals(POWER_CUT)) {
@@ -71,15 +71,15 @@ final class FaultApi {
     private static void allow(RestRequest request, Collection<String> names) {
         for (String name : request.query().keySet()) {
             if (names.isEmpty()) {
-                throw new BadRequest("the parameter " + name + " has no meaning here", "leave it out");
+                throw new BadRequest("unexpected parameter " + name, "remove it; this request takes no parameters");
             }
             if (!names.contains(name)) {
-                throw new BadRequest("there is no parameter " + name,
-                        "did you mean " + Nearest.of(name, names) + "? There are " + String.join(", ", names));
+                throw new BadRequest("unknown parameter " + name,
+                        "did you mean " + Nearest.of(name, names) + "? Valid parameters: " + String.join(", ", names));
             }
         }
         if (request.body().length() > 0) {
-            throw new BadRequest("a body has no meaning here", "give parameters, as ?name=value");
+            throw new BadRequest("unexpected request body", "pass query parameters instead, as in ?name=value");
         }
     }
 
@@ -93,8 +93,8 @@ final class FaultApi {
         }
         long ahead = request.number("ahead_ns", clock.ahead(), 0, MOST_AHEAD);
         if (ahead < clock.ahead()) {
-            throw new BadRequest("ahead_ns is less than the " + clock.ahead() + " in effect",
-                    "a monotonic clock does not go back: give that, or more");
+            throw new BadRequest("ahead_ns is less than the current offset of " + clock.ahead() + " ns",
+                    "use at least the current offset; a monotonic clock cannot go backward");
         }
         double rate = rate(request.query().getOrDefault("rate", "1"));
         FaultyDisk.Trouble trouble = new FaultyDisk.Trouble(request.number("delay_ns", 0, 0, MOST_DELAY),
@@ -126,7 +126,7 @@ final class FaultApi {
             }
         }
         throw new BadRequest("rate is not a number from " + FaultyClock.SLOWEST + " to " + FaultyClock.FASTEST,
-                "1 is right, 1.5 half as fast again");
+                "use 1 for normal speed, or 1.5 for a clock that runs 50% fast");
     }
 
     private void write(JsonGenerator out, String resource) throws IOException {

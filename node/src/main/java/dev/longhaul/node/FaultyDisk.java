@@ -130,7 +130,7 @@ final class FaultyDisk implements Disk {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while a sync was held");
+            throw new InterruptedIOException("interrupted while waiting for a stalled sync");
         }
     }
 
@@ -184,11 +184,11 @@ final class FaultyDisk implements Disk {
             unsynced.removeIf(written -> !written.channel.isOpen());
             long all = unsyncedBytes();
             long kept = draw(random);
-            String told = "power cut: of " + all + " bytes that were not synced the first " + kept + " stay";
+            String told = "power cut: kept the first " + kept + " of " + all + " unsynced bytes";
             try {
                 keep(all, kept);
             } catch (IOException e) {
-                told += ", or more: " + e;
+                told += ", or more, because discarding the rest failed: " + e;
             }
             off.accept(told);
         } finally {

@@ -89,7 +89,8 @@ final class FileStorage implements AutoCloseable {
     /** What is refused at start: damage other than a torn tail. */
     static CannotStart corrupt(Path file, long offset, String what) {
         return new CannotStart(CannotStart.STORAGE, file + " at byte " + offset + ": " + what
-                + "; bring the data directory back from a sound copy (without it this node could undo acknowledged writes)");
+                + ". Restore the data directory from an intact copy. Starting with corrupt data could lose"
+                + " acknowledged writes.");
     }
 
     private Recovered recover() throws IOException {
@@ -137,7 +138,7 @@ final class FileStorage implements AutoCloseable {
         }
         if (!log.follows(snapshot)) {
             throw corrupt(files.get(0), 0,
-                    "the log does not go on where the snapshot ends, behind entry " + (next - 1));
+                    "the log does not continue from the snapshot, which ends at entry " + (next - 1));
         }
         if (!synced) {
             Files.createFile(directory.path().resolve(SYNCED));
@@ -150,8 +151,8 @@ final class FileStorage implements AutoCloseable {
     private void refuseALogGone() throws CannotStart {
         long term = hardStateFile.state().currentTerm();
         if (term > 0) {
-            throw corrupt(directory.path().resolve("log-*"), 0, "no segment of the log is there, though term " + term
-                    + " was written after the first");
+            throw corrupt(directory.path().resolve("log-*"), 0, "all log segments are missing, although this"
+                    + " node has already reached term " + term);
         }
     }
 

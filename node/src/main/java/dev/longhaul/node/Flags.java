@@ -71,7 +71,8 @@ final class Flags {
         CommandSpec spec = CommandSpec.create().name("longhaul-node");
         spec.usageMessage()
                 .description(
-                        "One node of a cluster of Raft, or of Paxos. `longhaul-node monitor --help` explains the monitor.");
+                        "Runs one node of a Raft or Paxos cluster. To watch a cluster, see `longhaul-node"
+                                + " monitor --help`.");
         spec.addPositional(PositionalParamSpec.builder().index("0").arity("0..1").type(String.class)
                 .paramLabel(Key.ID.label()).description(Key.ID.meaning()).build());
         for (Key key : Key.values()) {
@@ -79,7 +80,9 @@ final class Flags {
                 spec.addOption(text("--" + key.text(), key.label(), key.meaning()));
             }
         }
-        spec.addOption(text("--config", "FILE", "YAML with the same names, without the dashes, and id; a flag wins"));
+        spec.addOption(text("--config", "FILE", "YAML file with these settings. Its keys are 'id' and the flag"
+                + " names without the leading"
+                + " dashes. Flags override the file."));
         return spec;
     }
 
@@ -90,7 +93,7 @@ final class Flags {
     /** Null when help was asked for and printed. */
     static ParseResult parse(CommandSpec spec, String[] args) {
         spec.addOption(OptionSpec.builder("--help", "-h").usageHelp(true).arity("0").type(boolean.class)
-                .description("this text").build());
+                .description("Print this help and exit.").build());
         CommandLine command = new CommandLine(spec);
         try {
             ParseResult parsed = command.parseArgs(args);
@@ -104,9 +107,9 @@ final class Flags {
         } catch (OverwrittenOptionException e) {
             throw new BadConfig(e.getOverwritten().paramLabel().isEmpty()
                     ? e.getMessage()
-                    : ((OptionSpec) e.getOverwritten()).longestName() + ": given twice; once is enough");
+                    : ((OptionSpec) e.getOverwritten()).longestName() + ": specified twice. Keep only one.");
         } catch (MissingParameterException e) {
-            throw new BadConfig(e.getMessage() + "; --help explains it");
+            throw new BadConfig(e.getMessage() + ". See --help.");
         } catch (ParameterException e) {
             throw new BadConfig(e.getMessage());
         }
@@ -114,13 +117,13 @@ final class Flags {
 
     private static BadConfig unknown(CommandSpec spec, String argument) {
         if (!argument.startsWith("-")) {
-            return new BadConfig(argument + ": one argument too many; --help explains them");
+            return new BadConfig(argument + ": unexpected argument. See --help.");
         }
         List<String> names = new ArrayList<>();
         spec.options().forEach(option -> names.add(option.longestName()));
         int equals = argument.indexOf('=');
         String word = equals < 0 ? argument : argument.substring(0, equals);
         return new BadConfig(
-                word + ": unknown flag; did you mean " + Nearest.of(word, names) + "? --help lists them all");
+                word + ": unknown flag. Did you mean " + Nearest.of(word, names) + "? See --help for all flags.");
     }
 }

@@ -8,6 +8,6 @@ package dev.longhaul.node;
 record GivenValue(String where, String value) {
     /** {@code problem} says what is wrong; {@code cure} what would be right. */
     BadConfig bad(String problem, String cure) {
-        return new BadConfig(where + " " + value + ": " + problem + "; " + cure);
+        return new BadConfig(where + " " + value + ": " + problem + ". " + cure);
     }
 }

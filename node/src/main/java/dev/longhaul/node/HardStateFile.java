@@ -62,7 +62,7 @@ final class HardStateFile implements AutoCloseable {
         Path file = directory.path().resolve(NAME);
         if (!Files.exists(file)) {
             if (!fresh) {
-                throw FileStorage.corrupt(file, 0, "term and vote are missing");
+                throw FileStorage.corrupt(file, 0, "the file that stores the term and vote is missing");
             }
             directory.replace(file, encode(new Copy(0, HardState.INITIAL), ByteBuffer.allocate(2 * PAGE)));
         }
@@ -82,14 +82,14 @@ final class HardStateFile implements AutoCloseable {
     private static Copy read(Path file) throws IOException {
         ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
         if (content.limit() != 2 * PAGE) {
-            throw FileStorage.corrupt(file, 0, "term and vote are damaged");
+            throw FileStorage.corrupt(file, 0, "the stored term and vote are corrupt");
         }
         Optional<Copy> first = decode(content, 0);
         Optional<Copy> second = decode(content, PAGE);
         Optional<Copy> newest = first.isEmpty() || second.isPresent() && second.get().sequence > first.get().sequence
                 ? second
                 : first;
-        return newest.orElseThrow(() -> FileStorage.corrupt(file, 0, "both copies of term and vote are damaged"));
+        return newest.orElseThrow(() -> FileStorage.corrupt(file, 0, "both copies of the term and vote are corrupt"));
     }
 
     private static Optional<Copy> decode(ByteBuffer in, int offset) {

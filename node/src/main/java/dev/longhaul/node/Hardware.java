@@ -17,8 +17,8 @@ record Hardware(LoopClock clock, Disk disk, Optional<Faults> faults) {
     /** What to say when the heap is full, and what helps. */
     static String outOfMemory() {
         long mib = Runtime.getRuntime().maxMemory() >> 20;
-        return "out of memory: all keys and values, and the end of the log, have to fit into " + mib
-                + " MiB; start it again with more, say java -Xmx" + 2 * mib + "m -jar ...";
+        return "out of memory: all keys, values and recent log entries must fit in the heap of " + mib
+                + " MiB. Restart the node with a larger heap, such as java -Xmx" + 2 * mib + "m -jar ...";
     }
 
     static Hardware of(NodeConfig config) {

@@ -52,8 +52,9 @@ record Invitation(NodeConfig config, long term, long committed) {
                 refuseIfLost(config, ask(member, false));
             }
             if (waited > PATIENCE) {
-                throw new BadConfig("--join " + member + ": the cluster has no leader, so that nobody can say who"
-                        + " belongs to it; start more of its members first");
+                throw new BadConfig("--join " + member + ": the cluster has no leader, so its membership cannot"
+                        + " be confirmed. Start a quorum of"
+                        + " its members first.");
             }
             LockSupport.parkNanos(PAUSE);
         }
@@ -69,10 +70,10 @@ record Invitation(NodeConfig config, long term, long committed) {
     private static void refuseIfLost(NodeConfig config, byte[] told) throws IOException {
         if (told != null && members(told).containsKey(config.id()) && isEmpty(config.dataDir())) {
             Address member = config.join().orElseThrow();
-            throw new BadConfig("--join " + member + ": the cluster has a node " + config.id()
-                    + ", and --data-dir " + config.dataDir()
-                    + " is empty; right would be another ID or its old directory."
-                    + " If its data are gone, remove it first: curl -L -X DELETE http://" + member + "/members/"
+            throw new BadConfig("--join " + member + ": node " + config.id() + " is already a member, but --data-dir "
+                    + config.dataDir()
+                    + " is empty. Use another ID, or the original data directory of this node. If the data is lost,"
+                    + " remove the member first: curl -L -X DELETE http://" + member + "/members/"
                     + config.id());
         }
     }
@@ -127,11 +128,12 @@ record Invitation(NodeConfig config, long term, long committed) {
                 return body.readNBytes(MOST_BYTES);
             }
         } catch (FileNotFoundException e) {
-            throw new BadConfig("--join " + member + ": that is no node of this version; start all members with this"
-                    + " version first, one after the other");
+            throw new BadConfig("--join " + member + ": the server at this address does not support joining. If"
+                    + " it is an older Longhaul node,"
+                    + " first upgrade all members, one at a time.");
         } catch (IOException e) {
-            throw new BadConfig("--join " + member + ": no member answers there (" + e.getMessage()
-                    + "); right would be where clients reach a node that runs");
+            throw new BadConfig("--join " + member + ": no member responds at this address (" + e.getMessage()
+                    + "). Use the REST address of a running member.");
         } finally {
             connection.disconnect();
         }

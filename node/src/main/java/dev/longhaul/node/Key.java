@@ -2,72 +2,88 @@ package dev.longhaul.node;
 
 /** The settings of a node: flags {@code --name}, and keys {@code name} of the YAML file. */
 enum Key {
-    ID("id", "ID", "this node, a member of --peers"),
+    ID("id", "ID", "ID of this node. It must be listed in --peers, unless you use --join."),
     PEERS("peers", "ID=HOST:PORT,...",
-            "all members; where this node dials each of the others"),
+            "All cluster members, with the addresses at which this node reaches them."),
     LISTEN("listen", "HOST:PORT",
-            "where the other members reach this node; default 127.0.0.1:(7081+ID)"),
+            "Address to listen on for other members. Default: 127.0.0.1:(7081+ID)."),
     REST("rest", "HOST:PORT",
-            "where clients reach this node; default 127.0.0.1:(8081+ID)"),
+            "Address to listen on for clients (REST API). Default: 127.0.0.1:(8081+ID)."),
     ELECTION_TIMEOUT(
             "election-timeout", "MIN-MAX",
-            "milliseconds, or with a unit (1s-2s); default 800-1200; or adaptive: it follows the round trips that the leader measures"),
+            "Election timeout range, in milliseconds or with a unit (1s-2s). Use 'adaptive' to derive it"
+                    + " from the RTTs that the leader measures. Default: 800-1200."),
     HEARTBEAT("heartbeat", "MS",
-            "milliseconds, less than MIN; default half of it"),
+            "Heartbeat interval in milliseconds. It must be less than the minimum election timeout."
+                    + " Default: half of that minimum."),
     PROTECTION("protection",
             "LIST",
-            "all (default), none, or some of prevote,checkquorum,stickiness"),
+            "Protections against disruptive elections and stale leaders: all (default), none, or a"
+                    + " comma-separated list of prevote, checkquorum and stickiness."),
     DATA_DIR(
             "data-dir", "DIR",
-            "default longhaul-data/node-ID"),
+            "Directory for the log, vote and snapshots. Default: longhaul-data/node-ID."),
     FOLLOWER("follower",
             "MODE",
-            "what a follower does with a client's operation: forward (default) or redirect"),
+            "How a follower handles a client request: forward it to the leader (default), or redirect the"
+                    + " client."),
     SEED(
             "seed", "NUMBER",
-            "of the randomised election timeouts; default random"),
+            "Seed for the randomized election timeouts. Default: random."),
     FAULT_INJECTION(
             "fault-injection", "MODE",
-            "on: whoever reaches --rest can bend this node's clock and disk by /faults, for tests; default off"),
+            "on or off (default). When on, any REST client can inject clock and disk faults through"
+                    + " /faults. For tests only."),
     SEGMENT_BYTES(
             "segment-bytes", "BYTES",
-            "size of a file of the log, which is compacted when it is longer; default 16777216"),
+            "Size of a log segment file. A log that grows beyond this size is compacted. Default:"
+                    + " 16777216."),
     PREFERRED_LEADERS(
             "preferred-leaders",
             "ID,...",
-            "another leader makes way for one of these that is up to date; default none; the same at every node"),
+            "Nodes that should be leader. Any other leader transfers leadership to one of them that is up"
+                    + " to date. Use the same list on every node. Default: none."),
     ON_STOP(
             "on-stop",
             "MODE",
-            "what a leader does that is told to stop: transfer (default) hands its leadership on first, leave does not"),
+            "What a leader does on shutdown: transfer (default) hands over leadership first; leave stops"
+                    + " without a handover."),
     READS(
             "reads",
             "KIND",
-            "how a read is made sure to be current: log (default), index, lease or follower; lease at every node or none"),
+            "How reads are kept linearizable: log (default), index, lease or follower. Set lease on all"
+                    + " nodes or on none."),
     SESSION_TIMEOUT(
             "session-timeout",
             "MS",
-            "after which a client's session that nobody uses is closed; default 600000"),
+            "Idle time in milliseconds after which a client session is closed. Default: 600000."),
     JOIN(
             "join",
             "HOST:PORT",
-            "where clients reach a member of a cluster that this node joins, in the place of --peers"),
+            "Join an existing cluster through the REST address of one of its members. Use this flag"
+                    + " instead of --peers."),
     ROLE(
             "role",
             "KIND",
-            "what a node that joins is to be: voter (default), learner, which has all data but counts in no majority, or witness, which votes but serves no clients"),
+            "Role of a joining node: voter (default), learner (replicates all data but does not count"
+                    + " toward a quorum) or witness (votes but does not serve clients)."),
     ELECTION_TIMER(
             "election-timer",
             "RULE",
-            "what sets a follower's election timer anew: reset (default), each message of the leader; last-contact, nothing, as in OpenBao, Vault and Consul: when it ends the follower looks whether the leader was heard within MIN"),
+            "How a follower's election timer works. With reset (default), every message from the leader"
+                    + " restarts the timer. With last-contact, as in OpenBao, Vault and Consul, messages do not"
+                    + " restart it: when it expires, the follower starts an election unless it heard from the"
+                    + " leader within the minimum election timeout."),
     PROTOCOL(
             "protocol",
             "NAME",
-            "how nodes agree: raft (default), by a leader; paxos, without one; the same at every node"),
+            "Consensus protocol: raft (default) or paxos (leaderless). Use the same protocol on every"
+                    + " node."),
     CONFLICTS(
             "conflicts",
             "MODE",
-            "with paxos, what a node does about a key that another wrote last: hand-on (default) asks that one to change it, race does not");
+            "Paxos only. How to write a key that another node wrote last: hand-on (default) forwards the"
+                    + " write to that node; race proposes it directly.");
 
     private final String text;
     private final String label;

@@ -127,7 +127,7 @@ sealed interface KeyOperation {
     record Once(Sessions.Once once, Command command) implements Command {
         public Once {
             if (command.key().length() == 0 || command instanceof Once) {
-                throw new IllegalArgumentException("only a change of a key is a command of a session");
+                throw new IllegalArgumentException("a session command must modify a key");
             }
         }
 
@@ -149,14 +149,14 @@ sealed interface KeyOperation {
 
     private static void checkKey(Bytes key) {
         if (key.length() < 1 || key.length() > MAX_KEY) {
-            throw new IllegalArgumentException("key of " + key.length() + " bytes; 1 to " + MAX_KEY + " are allowed");
+            throw new IllegalArgumentException("the key has " + key.length() + " bytes, but must have 1 to " + MAX_KEY);
         }
     }
 
     private static void checkValue(Bytes value) {
         if (value.length() > MAX_VALUE) {
             throw new IllegalArgumentException(
-                    "value of " + value.length() + " bytes; at most " + MAX_VALUE + " are allowed");
+                    "the value has " + value.length() + " bytes, but the limit is " + MAX_VALUE);
         }
     }
 

@@ -59,13 +59,14 @@ final class KvApi {
     private void write(RestRequest request, Bytes key, Precondition condition, KeyOperation operation,
             Consumer<FullHttpResponse> sink) {
         if (request.path().size() > 2) {
-            throw new BadRequest("a condition for " + request.path().get(2), "PUT the whole value under If-Match");
+            throw new BadRequest("conditional requests are not supported for " + request.path().get(2),
+                    "PUT the whole value with If-Match");
         }
         if (condition.version().isPresent()) {
             submitter.submit(request, once(request, operation), sink);
         } else if (request.headers().contains(ONCE)) {
-            throw new BadRequest(ONCE + " with a condition that may hold for several versions",
-                    "one version in If-Match, or If-None-Match: *");
+            throw new BadRequest(ONCE + " cannot be combined with a condition that matches several versions",
+                    "use a single version in If-Match, or If-None-Match: *");
         } else {
             new ConditionalWrite(request, condition,
                     version -> operation(request, key, "", OptionalLong.of(version)), submitter, answers, sink)
@@ -81,7 +82,8 @@ final class KvApi {
         }
         String[] numbers = text.split("/", -1);
         if (numbers.length < 2 || numbers.length > 3) {
-            throw new BadRequest(ONCE + ": " + text, "SESSION/NUMBER, say 17/1 for the first command of session 17");
+            throw new BadRequest("invalid " + ONCE + " header: " + text, "use SESSION/NUMBER, such as 17/1 for"
+                    + " the first command of session 17");
         }
         long number = RestRequest.number(ONCE, numbers[1], 1, Long.MAX_VALUE);
         long acknowledged = numbers.length == 2 ? number - 1 : RestRequest.number(ONCE, numbers[2], 0, number - 1);
@@ -90,15 +92,15 @@ final class KvApi {
                     new Sessions.Once(RestRequest.number(ONCE, numbers[0], 1, Long.MAX_VALUE), number, acknowledged),
                     command);
         } catch (IllegalArgumentException e) {
-            throw new BadRequest(ONCE + ": " + e.getMessage(), "fewer commands under way");
+            throw new BadRequest(ONCE + ": " + e.getMessage(), "acknowledge earlier commands before you send more");
         }
     }
 
     private static Bytes key(RestRequest request) {
         Bytes key = Bytes.ofUtf8(request.path().get(1));
         if (key.length() < 1 || key.length() > KeyOperation.MAX_KEY) {
-            throw new BadRequest("key of " + key.length() + " bytes",
-                    "1 to " + KeyOperation.MAX_KEY + " bytes of UTF-8");
+            throw new BadRequest("invalid key length: " + key.length() + " bytes",
+                    "use a key of 1 to " + KeyOperation.MAX_KEY + " bytes of UTF-8");
         }
         return key;
     }
@@ -132,7 +134,7 @@ final class KvApi {
                 return kind;
             }
         }
-        throw new BadRequest("read=" + wanted, "log, index, lease, follower or stale");
+        throw new BadRequest("invalid parameter read=" + wanted, "use log, index, lease, follower or stale");
     }
 
     private FullHttpResponse mark(FullHttpResponse response) {

@@ -56,7 +56,8 @@ final class LeaderApi {
             }
         }));
         network.schedule(() -> once.accept(RestAnswer.error(HttpResponseStatus.GATEWAY_TIMEOUT,
-                "nothing came of it yet", "look at /status and /members")),
+                "the request has not completed yet",
+                "check GET /status and GET /members for the result")),
                 PATIENCE_TIMEOUTS * config.options().electionTimeoutMax(),
                 TimeUnit.NANOSECONDS);
     }
@@ -69,8 +70,8 @@ final class LeaderApi {
             } else if (reply instanceof Reply.Refused refused) {
                 sink.accept(RestAnswer.error(HttpResponseStatus.CONFLICT, refused.reason().text(),
                         refused.reason() == Refusal.NO_SUCH_TARGET
-                                ? "name one of " + peers.traffic().keySet() + " that runs"
-                                : "look at /status, and try again"));
+                                ? "choose a running member from " + peers.traffic().keySet()
+                                : "check GET /status, then retry"));
             } else {
                 sink.accept(RestAnswer.tryAgain("no leader"));
             }
@@ -83,7 +84,7 @@ final class LeaderApi {
             return RestAnswer.tryAgain("no leader");
         }
         FullHttpResponse response = RestAnswer.error(HttpResponseStatus.TEMPORARY_REDIRECT,
-                "node " + leader.get() + " leads", "ask it");
+                "node " + leader.get() + " is the leader", "send the request to the leader");
         response.headers().set(HttpHeaderNames.LOCATION, "http://" + address + request.target());
         return response;
     }

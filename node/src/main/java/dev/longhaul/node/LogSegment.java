@@ -77,10 +77,10 @@ final class LogSegment implements AutoCloseable {
         ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
         long firstIndex = log.nextIndex();
         if (!file.getFileName().toString().equals(name(firstIndex))) {
-            throw FileStorage.corrupt(file, 0, "a segment beginning with entry " + firstIndex + " should come here");
+            throw FileStorage.corrupt(file, 0, "expected a log segment that starts at entry " + firstIndex);
         }
         if (content.limit() < HEADER || !content.slice(0, HEADER).equals(header(node, firstIndex))) {
-            throw FileStorage.corrupt(file, 0, "the header is damaged, or of another node");
+            throw FileStorage.corrupt(file, 0, "the segment header is corrupt or belongs to another node");
         }
         LogSegment segment = new LogSegment(directory, file, open(file), firstIndex);
         try {
@@ -105,7 +105,7 @@ final class LogSegment implements AutoCloseable {
                 if (last && isTorn(content, offset)) {
                     return;
                 }
-                throw FileStorage.corrupt(file, offset, "the record of entry " + log.nextIndex() + " is damaged");
+                throw FileStorage.corrupt(file, offset, "the record of entry " + log.nextIndex() + " is corrupt");
             }
             if (entry.index() != log.nextIndex() || entry.term() < log.lastTerm()) {
                 throw FileStorage.corrupt(file, offset, "entry " + entry.index() + " of term " + entry.term()

@@ -88,7 +88,7 @@ public final class Main {
                 node.close();
             }
         } catch (IOException e) {
-            System.err.println("longhaul-node: while stopping: " + e);
+            System.err.println("longhaul-node: error during shutdown: " + e);
         }
     }
 

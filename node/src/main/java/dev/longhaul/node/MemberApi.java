@@ -81,13 +81,14 @@ final class MemberApi {
     private static Configuration.Member member(RestRequest request) {
         String address = request.query().getOrDefault("address", "");
         if (Address.parse(address) == null) {
-            throw new BadRequest("address=" + address, "HOST:PORT where the others reach the new node");
+            throw new BadRequest("invalid parameter address=" + address,
+                    "use the HOST:PORT at which the other members reach the new node");
         }
         String role = request.query().getOrDefault("role", Configuration.Kind.VOTER.text());
         try {
             return new Configuration.Member(Configuration.Kind.named(role), address);
         } catch (IllegalArgumentException e) {
-            throw new BadRequest("role=" + role, "voter, learner or witness");
+            throw new BadRequest("invalid parameter role=" + role, "use voter, learner or witness");
         }
     }
 
@@ -110,20 +111,23 @@ final class MemberApi {
     }
 
     private void change(ServerId id, Optional<Configuration.Member> wanted, Consumer<FullHttpResponse> sink) {
-        inbox.offer(new Work.ChangeMembership(id, wanted, reply -> sink.accept(response(reply))));
+        inbox.offer(new Work.ChangeMembership(id, wanted, reply -> sink.accept(response(id, reply))));
     }
 
-    private static FullHttpResponse response(Reply reply) {
+    private static FullHttpResponse response(ServerId id, Reply reply) {
         if (reply instanceof Reply.Done done) {
             return RestAnswer.json(HttpResponseStatus.OK, out -> out.writeNumberField("index", done.index()));
         } else if (reply instanceof Reply.Refused refused) {
             boolean soon = SOON.contains(refused.reason());
             return soon
                     ? RestAnswer.tryAgain(refused.reason().text())
-                    : RestAnswer.error(HttpResponseStatus.CONFLICT, refused.reason().text(), "look at GET /members");
+                    : RestAnswer.error(HttpResponseStatus.CONFLICT,
+                            "cannot change the membership of node " + id + ": " + refused.reason().text(),
+                            "check GET /members");
         } else if (reply instanceof Reply.Unknown) {
-            return RestAnswer.error(HttpResponseStatus.GATEWAY_TIMEOUT, "leadership was lost meanwhile",
-                    "look at GET /members, and ask again");
+            return RestAnswer.error(HttpResponseStatus.GATEWAY_TIMEOUT, "leadership was lost during the"
+                    + " membership change",
+                    "check GET /members, and retry if the change is missing");
         }
         return RestAnswer.tryAgain("no leader");
     }

@@ -35,9 +35,10 @@ final class Monitor {
     static void run(String[] args) {
         CommandSpec spec = CommandSpec.create().name("longhaul-node monitor");
         spec.usageMessage().description("Shows the nodes of a cluster in one table, refreshed twice a second.");
-        spec.addOption(Flags.text("--nodes", "HOST:PORT,...", "REST addresses; default " + DEFAULT_NODES));
+        spec.addOption(Flags.text("--nodes", "HOST:PORT,...", "REST addresses of the"
+                + " nodes. Default: " + DEFAULT_NODES));
         spec.addOption(OptionSpec.builder("--once").arity("0").type(boolean.class)
-                .description("print one table and end").build());
+                .description("Print the table once and exit.").build());
         ParseResult parsed = Flags.parse(spec, args);
         if (parsed == null) {
             return;
@@ -56,7 +57,7 @@ final class Monitor {
             Address address = Address.parse(part);
             if (address == null || address.port() == 0) {
                 throw new GivenValue("--nodes", text).bad("'" + part + "' is not HOST:PORT",
-                        "right would be " + DEFAULT_NODES);
+                        "Example: " + DEFAULT_NODES);
             }
             addresses.add(address);
         }

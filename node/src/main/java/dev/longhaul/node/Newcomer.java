@@ -25,9 +25,10 @@ final class Newcomer {
         // a leader just elected has entries of which it does not know yet that they are committed
         long entries = Math.max(append.leaderCommit(), append.prevLogIndex());
         if (entries > 1) {
-            remarks.say("--data-dir " + config.dataDir() + " was empty, and the cluster has " + entries
-                    + " entries in term " + append.term()
-                    + "; this node gets them from the leader, and votes when it has what was committed");
+            remarks.say("--data-dir " + config.dataDir() + " was empty, but the cluster already has " + entries
+                    + " log entries (term " + append.term()
+                    + "). This node will copy them from the leader, and will vote once it has all committed"
+                    + " entries.");
         }
     }
 }

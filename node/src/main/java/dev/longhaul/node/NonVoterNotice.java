@@ -53,31 +53,33 @@ final class NonVoterNotice {
         times = text.equals(last) ? times + 1 : 1;
         last = text;
         if (times == SURE && view.abstention().get().votesFrom().isEmpty()) {
-            remarks.say("this node does not vote yet. It waits for " + text);
+            remarks.say("this node cannot vote yet. It is waiting for " + text);
         }
     }
 
     /** What it waits for, and how to come by it. */
     static String text(Path dataDir, Abstention why, Optional<ServerId> leader) {
         if (why.votesFrom().isPresent()) {
-            return "entry " + why.votesFrom().getAsLong() + ", up to which the cluster had committed when this node"
-                    + " came without data";
+            return "log entry " + why.votesFrom().getAsLong()
+                    + ", the cluster's commit index when this node started without data";
         }
         String empty = "--data-dir " + dataDir + " was empty";
         if (leader.isPresent()) {
-            return "node " + leader.get() + ", which leads, to tell how much was committed: " + empty
-                    + ". A leader of the first release cannot tell; start a newer version there";
+            return "the leader, node " + leader.get() + ", to report its commit index, because " + empty
+                    + ". A leader that runs the first Longhaul release cannot report it and must be upgraded";
         }
         if (why.withData().isEmpty()) {
-            return nodes(why.silent()) + " to answer: " + empty
-                    + ", and who is silent may have the data of this cluster."
-                    + " A new one begins when all members that --peers names have been started";
+            return nodes(why.silent()) + " to respond, because " + empty
+                    + " and an unreachable member may hold this cluster's data. A new cluster forms only after"
+                    + " every member in --peers has started";
         }
-        return "a leader: " + empty + ", and " + nodes(why.withData()) + " has data. Only members that have theirs can"
-                + " elect one, by a majority of all: start "
-                + (why.silent().isEmpty() ? "those that are down" : nodes(why.silent()))
-                + ", or bring lost directories back. Where a majority is lost for good, start the one that has most with"
-                + " itself alone in --peers, and the others with --join and empty directories";
+        return "a leader, because " + empty + " and there is data on " + nodes(why.withData())
+                + ". Only members that still have their data can vote, and they must form a quorum of the whole"
+                + " cluster. Start "
+                + (why.silent().isEmpty() ? "the members that are down" : nodes(why.silent()))
+                + ", or restore the lost data directories. If the quorum is permanently lost, start the node"
+                + " that has the most data with only itself in --peers, then start the others with --join and"
+                + " empty data directories";
     }
 
     private static String nodes(Collection<?> ids) {

@@ -35,25 +35,29 @@ final class OperationAnswers {
         } else if (answer instanceof Outcome.Current read) {
             return read(response(Optional.empty(), read.result()), "majority");
         } else if (answer instanceof Outcome.Abstains) {
-            return RestAnswer.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "this node takes no part",
-                    "nothing was done; ask another node. waits_for in /status says why");
+            return RestAnswer.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "this node is not participating"
+                    + " in the cluster",
+                    "the request was not applied; use another node, and see waits_for in GET /status for the"
+                            + " reason");
         } else if (answer instanceof Outcome.NoSessions) {
             return RestAnswer.error(HttpResponseStatus.NOT_IMPLEMENTED,
-                    "a cluster of --protocol paxos has no sessions", "nothing was done; leave out Longhaul-Once");
+                    "sessions are not supported with --protocol paxos",
+                    "the request was not applied; omit the Longhaul-Once header");
         } else if (answer instanceof Outcome.NotLeader notLeader) {
             return notLeader(request, notLeader.leader());
         } else if (answer instanceof Outcome.Unknown unknown) {
             return RestAnswer.error(HttpResponseStatus.GATEWAY_TIMEOUT, "unknown outcome: " + unknown.reason().text(),
                     operation instanceof KeyOperation.Read
-                            ? "a read changes nothing; ask again"
-                            : "it may take effect, now or later, or never; read before you try again");
+                            ? "retry the read"
+                            : "the write may still take effect; read the key before you retry");
         } else if (answer instanceof Outcome.Busy) {
             return RestAnswer.tryAgain("too busy");
         } else if (answer instanceof Outcome.Full) {
             return RestAnswer.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "the node's memory is full",
-                    "nothing was done; delete keys, or start the nodes with a larger heap (java -Xmx)");
+                    "the request was not applied; delete keys, or restart the nodes with a larger heap"
+                            + " (java -Xmx)");
         } else if (answer instanceof Outcome.Outdated) {
-            return RestAnswer.tryAgain("a member of the cluster is of an older version, which knows no sessions");
+            return RestAnswer.tryAgain("a cluster member runs an older version that does not support sessions");
         }
         throw new AssertionError("unhandled " + answer);
     }
@@ -63,8 +67,7 @@ final class OperationAnswers {
             return RestAnswer.tryAgain("no leader");
         }
         FullHttpResponse response = RestAnswer.error(HttpResponseStatus.TEMPORARY_REDIRECT,
-                "node " + leader.get() + " leads",
-                "ask it");
+                "node " + leader.get() + " is the leader", "send the request to the leader");
         response.headers().set("Longhaul-Leader", leader.get());
         String address = peers.restAddress(leader.get());
         if (address != null) {
@@ -83,14 +86,16 @@ final class OperationAnswers {
         } else if (result instanceof Result.Value value) {
             return value(index, value);
         } else if (result instanceof Result.Absent) {
-            return RestAnswer.error(HttpResponseStatus.NOT_FOUND, "no such key", "PUT it first");
+            return RestAnswer.error(HttpResponseStatus.NOT_FOUND, "no such key", "create the key with PUT");
         } else if (result instanceof Result.NoSession) {
-            return RestAnswer.error(HttpResponseStatus.GONE, "the session is closed, or the command acknowledged",
-                    "nothing was done now; whether the same command was applied before nobody knows; open a new session");
+            return RestAnswer.error(HttpResponseStatus.GONE, "the session is closed, or this command was"
+                    + " already acknowledged",
+                    "this request was not applied, but an earlier attempt may have been; open a new session");
         } else if (result instanceof Result.Mismatch mismatch) {
-            return refused(HttpResponseStatus.PRECONDITION_FAILED, "the key has another version", mismatch.version());
+            return refused(HttpResponseStatus.PRECONDITION_FAILED, "the version of the key does not match"
+                    + " the condition", mismatch.version());
         } else if (result instanceof Result.NotANumber notANumber) {
-            return refused(CONFLICT, "value or sum is not a whole number of 64 bits", notANumber.version());
+            return refused(CONFLICT, "the value or the sum is not a 64-bit integer", notANumber.version());
         } else if (result instanceof Result.TooLong tooLong) {
             return refused(CONFLICT, "the value would be longer than " + KeyOperation.MAX_VALUE + " bytes",
                     tooLong.version());

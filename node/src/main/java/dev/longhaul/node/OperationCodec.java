@@ -56,7 +56,7 @@ final class OperationCodec {
         if (operation instanceof KeyOperation.Command command) {
             return command;
         }
-        throw new BadFrame("a read is no command");
+        throw new BadFrame("expected a command, but found a read");
     }
 
     static void write(KeyOperation operation, ByteBuf out) {
@@ -104,7 +104,7 @@ final class OperationCodec {
                 if (ofKey(in.readByte(), in) instanceof KeyOperation.Command command) {
                     return new KeyOperation.Once(once, command);
                 }
-                throw new BadFrame("a read is no command");
+                throw new BadFrame("expected a command, but found a read");
             default :
                 return ofKey(kind, in);
         }

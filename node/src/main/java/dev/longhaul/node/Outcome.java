@@ -52,11 +52,11 @@ sealed interface Outcome {
     /** Why the outcome is unknown. */
     enum Reason {
         /** Leadership was lost after the entry was appended. */
-        LEADERSHIP_LOST("leadership was lost while the operation was under way"),
+        LEADERSHIP_LOST("leadership was lost while the operation was in progress"),
         /** The client's time was over first. */
-        TIMED_OUT("no answer in time"),
+        TIMED_OUT("the request timed out"),
         /** Another node finished the operation, and its result went by. */
-        RESULT_LOST("another node may have finished it");
+        RESULT_LOST("another node may have completed the operation");
 
         private final String text;
 

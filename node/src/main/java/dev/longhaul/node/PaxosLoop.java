@@ -101,7 +101,7 @@ final class PaxosLoop implements Runnable {
             onFailure.accept(Hardware.outOfMemory());
         } catch (RuntimeException | Error e) {
             e.printStackTrace();
-            onFailure.accept("defect in this program: " + e);
+            onFailure.accept("internal error (a bug in Longhaul): " + e);
         } finally {
             snapshots.ended();
             calls.values().forEach(call -> call.answer(new Outcome.Unknown(Outcome.Reason.RESULT_LOST)));
@@ -251,7 +251,7 @@ final class PaxosLoop implements Runnable {
         Optional<String> aside = waitsFor(config, core.view().abstention());
         secondsAside = aside.isPresent() ? secondsAside + 1 : 0;
         if (secondsAside == SURE) {
-            remarks.say("this node takes no part. It waits for " + aside.get());
+            remarks.say("this node is not participating in the cluster. It is waiting for " + aside.get());
         }
     }
 
@@ -260,11 +260,12 @@ final class PaxosLoop implements Runnable {
         String empty = "--data-dir " + config.dataDir() + " was empty";
         return switch (why) {
             case NONE -> Optional.empty();
-            case NOT_BEGUN -> Optional.of("all members to be there at once: " + empty
-                    + ", and a new cluster begins when each member that --peers names has been started");
-            case DATA_LOST -> Optional.of("its data: " + empty + ", and the cluster has begun with other data of this"
-                    + " node, so it never votes again. The others go on as long as they are a majority;"
-                    + " bring the lost directory back");
+            case NOT_BEGUN -> Optional.of("all members to be up at the same time, because " + empty
+                    + ". A new cluster forms only after every member in --peers has started");
+            case DATA_LOST -> Optional.of("its lost data: " + empty
+                    + ", but the cluster was formed with an earlier data directory of this node. Restore that"
+                    + " directory, or this node will never vote again. The other members keep working while they"
+                    + " form a quorum");
         };
     }
 }

@@ -96,8 +96,9 @@ final class PaxosStorage implements AutoCloseable {
         boolean hasPaxos = Files.exists(config.dataDir().resolve(FOLDER));
         boolean hasRaft = Files.exists(config.dataDir().resolve(HardStateFile.NAME));
         if (config.isPaxos() ? hasRaft : hasPaxos) {
-            throw new BadConfig("--data-dir " + config.dataDir() + ": has the data of a node of --protocol "
-                    + (hasPaxos ? "paxos" : "raft") + "; right would be that protocol, or another directory");
+            throw new BadConfig("--data-dir " + config.dataDir() + ": the directory contains data written"
+                    + " with --protocol "
+                    + (hasPaxos ? "paxos" : "raft") + ". Use that protocol, or choose another directory.");
         }
     }
 
@@ -120,7 +121,7 @@ final class PaxosStorage implements AutoCloseable {
             } else if (kind == KEY) {
                 found.put(PaxosCodec.readKey(in), PaxosCodec.readHeld(in));
             } else {
-                throw new BadFrame("kind " + kind + " is not known to this version");
+                throw new BadFrame("this version does not support record kind " + kind);
             }
             return kind;
         });

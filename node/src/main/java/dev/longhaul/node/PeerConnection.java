@@ -49,16 +49,18 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     private void introduce(Frame frame) {
         if (frame instanceof Frame.Hello other && other.cluster() == config.clusterOfOtherProtocol()) {
-            remarks.say("node " + other.from() + " wants to talk, but runs another --protocol than this node;"
-                    + " every node needs the same: start it anew with " + (config.isPaxos() ? "paxos" : "raft"));
+            remarks.say("node " + other.from() + " tried to connect, but uses a different --protocol. All nodes"
+                    + " must use the same protocol."
+                    + " Restart that node with --protocol " + (config.isPaxos() ? "paxos" : "raft"));
         } else if (frame instanceof Frame.Hello other && other.cluster() != config.cluster()) {
-            remarks.say("node " + other.from() + " wants to talk, but was started with other members than this node;"
-                    + " every node needs the same ids in --peers: start all of them anew with the new list");
+            remarks.say("node " + other.from() + " tried to connect, but was started with a different member"
+                    + " list. All nodes must have the"
+                    + " same IDs in --peers. Restart every node with the same list.");
         }
         if (!(frame instanceof Frame.Hello hello) || hello.cluster() != config.cluster()
                 || !hello.to().equals(config.id())
                 || hello.from().value() > ConfigReader.MAX_ID) {
-            throw new BadFrame("a stranger, or a member of another cluster");
+            throw new BadFrame("the sender is not a member of this cluster");
         }
         from = hello.from();
         peers.introduced(from, hello.rest());

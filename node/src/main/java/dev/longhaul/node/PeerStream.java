@@ -226,8 +226,9 @@ final class PeerStream {
                 hungUp = NEVER;
             } else if (++hungUp == MOST_HUNG_UP) {
                 remarks.say("node " + hello.to() + " at " + address
-                        + " answers and hangs up at once; if it runs, it was"
-                        + " started with other members: every node needs the same ids in --peers, the others too");
+                        + " accepts connections but closes them immediately. If that node is running, it"
+                        + " was started with a different member list. All nodes must have the same IDs in"
+                        + " --peers.");
             }
             redialLater();
         }

@@ -45,8 +45,8 @@ record Precondition(Optional<Tags> match, Optional<Tags> noneMatch) {
             }
             boolean any = text.equals("*");
             if (!any && (all.isEmpty() || end < text.length())) {
-                throw new BadRequest(name + ": " + text, "versions in quotation marks as ETag gives them, or *;"
-                        + " \"0\" stands for a key that is absent");
+                throw new BadRequest("invalid " + name + " header: " + text, "use * or quoted versions as"
+                        + " returned in ETag; \"0\" matches a key that does not exist");
             }
             return Optional.of(new Tags(any, strong, all));
         }

@@ -34,7 +34,8 @@ final class RestAnswer {
     }
 
     static FullHttpResponse methodNotAllowed(String method, String allowed) {
-        FullHttpResponse response = error(HttpResponseStatus.METHOD_NOT_ALLOWED, method + " is not possible here",
+        FullHttpResponse response = error(HttpResponseStatus.METHOD_NOT_ALLOWED, method + " is not"
+                + " allowed on this path",
                 "use " + allowed);
         response.headers().set(HttpHeaderNames.ALLOW, allowed.replace("GET", "GET, HEAD"));
         return response;
@@ -42,7 +43,8 @@ final class RestAnswer {
 
     /** Nothing was done; the same may succeed in a second. */
     static FullHttpResponse tryAgain(String error) {
-        FullHttpResponse response = error(HttpResponseStatus.SERVICE_UNAVAILABLE, error, "nothing was done; try again");
+        FullHttpResponse response = error(HttpResponseStatus.SERVICE_UNAVAILABLE, error, "the request was not"
+                + " applied; try again");
         response.headers().set(HttpHeaderNames.RETRY_AFTER, 1);
         return response;
     }

@@ -26,7 +26,8 @@ final class RestApi {
         /** Of what a protocol does not have. */
         static Handler absent(String what) {
             return (request, sink) -> sink.accept(RestAnswer.error(HttpResponseStatus.NOT_IMPLEMENTED,
-                    "a cluster of --protocol paxos has no " + what, "nothing was done; --protocol raft has"));
+                    "--protocol paxos does not support " + what,
+                    "the request was not applied; this feature requires --protocol raft"));
         }
     }
 
@@ -55,8 +56,8 @@ final class RestApi {
         if (first.equals("status") && path.size() == 1) {
             status(request, sink);
         } else if (peers.isWitness() && (first.equals("kv") || first.equals("sessions"))) {
-            sink.accept(RestAnswer.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "a witness serves no clients",
-                    "ask another member"));
+            sink.accept(RestAnswer.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "a witness does not serve clients",
+                    "send the request to another member"));
         } else if (first.equals("kv") && isKv(path)) {
             protocol.kv.handle(request, sink);
         } else if (first.equals("leader") && path.size() == 1) {
@@ -72,9 +73,9 @@ final class RestApi {
         } else if (first.equals("events") && path.size() == 1) {
             sink.accept(RestAnswer.methodNotAllowed(request.method(), "GET"));
         } else {
-            sink.accept(RestAnswer.error(HttpResponseStatus.NOT_FOUND, "nothing is here",
-                    "there are /status, /kv/KEY, /kv/KEY/append, /kv/KEY/increment, /sessions, /members, /leader,"
-                            + " /probe/PEER, /events"));
+            sink.accept(RestAnswer.error(HttpResponseStatus.NOT_FOUND, "unknown path",
+                    "use /status, /kv/KEY, /kv/KEY/append, /kv/KEY/increment, /sessions, /members, /leader,"
+                            + " /probe/PEER or /events"));
         }
     }
 
@@ -98,10 +99,11 @@ final class RestApi {
             sink.accept(RestAnswer.methodNotAllowed(request.method(), "POST"));
             return;
         }
-        int id = (int) RestRequest.number("the peer", request.path().get(1), 0, Integer.MAX_VALUE);
+        int id = (int) RestRequest.number("the peer ID", request.path().get(1), 0, Integer.MAX_VALUE);
         ServerId peer = new ServerId(id);
         if (!peers.contains(peer)) {
-            throw new BadRequest("node " + id + " is not a peer of this node", "one of " + peers.traffic().keySet());
+            throw new BadRequest("node " + id + " is not a peer of this node",
+                    "use one of " + peers.traffic().keySet());
         }
         Probes.Plan plan = new Probes.Plan(peer, (int) request.number("count", 5, 1, 100),
                 request.number("spacing_ms", 2, 0, 1000), request.number("timeout_ms", 5000, 1, 60_000));

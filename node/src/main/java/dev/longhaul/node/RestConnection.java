@@ -91,14 +91,15 @@ final class RestConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private static FullHttpResponse garbled(Throwable cause) {
         if (cause instanceof TooLongHttpLineException) {
-            return RestAnswer.error(HttpResponseStatus.REQUEST_URI_TOO_LONG, "the target is too long",
-                    "at most " + RestServer.MAX_LINE + " bytes");
+            return RestAnswer.error(HttpResponseStatus.REQUEST_URI_TOO_LONG, "the request line is too long",
+                    "use at most " + RestServer.MAX_LINE + " bytes");
         }
         if (cause instanceof TooLongHttpHeaderException) {
             return RestAnswer.error(HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE, "the headers are too long",
-                    "at most " + RestServer.MAX_HEADERS + " bytes");
+                    "use at most " + RestServer.MAX_HEADERS + " bytes");
         }
-        return RestAnswer.error(HttpResponseStatus.BAD_REQUEST, "not HTTP/1.1", "GET /status HTTP/1.1, say");
+        return RestAnswer.error(HttpResponseStatus.BAD_REQUEST, "malformed HTTP request",
+                "send an HTTP/1.1 request, such as GET /status HTTP/1.1");
     }
 
     private void openEvents(ChannelHandlerContext context, RestRequest request) {

@@ -29,7 +29,7 @@ record RestRequest(String method, String target, List<String> path, Map<String, 
         int mark = target.indexOf('?');
         String path = mark < 0 ? target : target.substring(0, mark);
         if (!path.startsWith("/")) {
-            throw new BadRequest("the target does not begin with /", "ask for /status, say");
+            throw new BadRequest("the request path does not start with /", "use a path such as /status");
         }
         List<String> segments = new ArrayList<>();
         for (String segment : path.substring(1).split("/", -1)) {
@@ -58,20 +58,22 @@ record RestRequest(String method, String target, List<String> path, Map<String, 
                 int high = i + 2 < text.length() ? Character.digit(text.charAt(i + 1), 16) : -1;
                 int low = i + 2 < text.length() ? Character.digit(text.charAt(i + 2), 16) : -1;
                 if (high < 0 || low < 0) {
-                    throw new BadRequest("% without two hexadecimal digits", "write % itself as %25");
+                    throw new BadRequest("invalid percent-encoding in the URL",
+                            "follow % with two hexadecimal digits; write a literal % as %25");
                 }
                 bytes.write(high << 4 | low);
                 i += 2;
             } else if (c > 0x20 && c < 0x7f) {
                 bytes.write(c);
             } else {
-                throw new BadRequest("a character that a target may not have", "write it as UTF-8, each byte as %XX");
+                throw new BadRequest("invalid character in the URL",
+                        "percent-encode each UTF-8 byte of the character as %XX");
             }
         }
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes.toByteArray())).toString();
         } catch (CharacterCodingException e) {
-            throw new BadRequest("not UTF-8", "write each byte of the UTF-8 form as %XX");
+            throw new BadRequest("the URL is not valid UTF-8", "percent-encode each UTF-8 byte as %XX");
         }
     }
 
@@ -85,7 +87,7 @@ record RestRequest(String method, String target, List<String> path, Map<String, 
     boolean flag(String name) {
         String text = query.getOrDefault(name, "false");
         if (!text.equals("true") && !text.equals("false")) {
-            throw new BadRequest(name + "=" + text, "true or false");
+            throw new BadRequest("invalid parameter " + name + "=" + text, "use true or false");
         }
         return text.equals("true");
     }
@@ -102,7 +104,7 @@ record RestRequest(String method, String target, List<String> path, Map<String, 
                 // out of range too
             }
         }
-        throw new BadRequest(name + " is not a whole number from " + least + " to " + most,
-                "leave it out for the default, or give one");
+        throw new BadRequest(name + " is not an integer from " + least + " to " + most,
+                "use an integer in this range");
     }
 }

@@ -40,8 +40,9 @@ final class RestServer {
 
     /** For a connection beyond {@link #MAX_CONNECTIONS}: its first request is answered, and nothing is done. */
     static void refuse(ChannelPipeline pipeline, Remarks remarks) {
-        remarks.say("more than " + MAX_CONNECTIONS
-                + " clients are connected at once; each further one is told so, and to try again");
+        remarks.say("the limit of " + MAX_CONNECTIONS
+                + " client connections has been reached. Additional clients receive status 503 and should"
+                + " retry.");
         pipeline.addLast(new IdleStateHandler(REFUSED_IDLE_S, 0, 0));
         pipeline.addLast(new HttpServerCodec(MAX_LINE, MAX_HEADERS, MAX_CHUNK));
         pipeline.addLast(new Refusal());
@@ -85,7 +86,7 @@ final class RestServer {
 
         private static FullHttpResponse tooLong() {
             return RestAnswer.error(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "the body is too long",
-                    "at most " + KeyOperation.MAX_VALUE + " bytes");
+                    "use at most " + KeyOperation.MAX_VALUE + " bytes");
         }
 
         @Override

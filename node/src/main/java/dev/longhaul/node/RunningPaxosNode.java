@@ -60,8 +60,8 @@ final class RunningPaxosNode implements StartedNode {
                 new Work.PaxosStatus(view -> sink.accept(out -> facts.writeStatus(out, view, peers))));
         RestApi api = new RestApi(status, peers, probes,
                 new RestApi.Protocol(new KvApi(config, inbox, OptionalLong::empty, submitter, answers)::handle,
-                        RestApi.Handler.absent("leader"), RestApi.Handler.absent("sessions"),
-                        RestApi.Handler.absent("change of members")),
+                        RestApi.Handler.absent("leadership transfer"), RestApi.Handler.absent("sessions"),
+                        RestApi.Handler.absent("membership changes")),
                 faults);
         doors.serve(config, new NodeParts.Visitors(peers, probes, distances, (from, frame) -> {
             if (!(frame instanceof Frame.Paxos paxos)) {

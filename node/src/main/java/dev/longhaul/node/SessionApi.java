@@ -20,7 +20,7 @@ final class SessionApi {
         if (!request.method().equals(method)) {
             sink.accept(RestAnswer.methodNotAllowed(request.method(), method));
         } else if (one) {
-            long session = RestRequest.number("the session", request.path().get(1), 1, Long.MAX_VALUE);
+            long session = RestRequest.number("the session ID", request.path().get(1), 1, Long.MAX_VALUE);
             submitter.submit(request, new KeyOperation.CloseSession(session, Long.MAX_VALUE), sink);
         } else {
             submitter.submit(request, KeyOperation.OpenSession.INSTANCE, answer -> opened(request, answer), sink);

@@ -107,7 +107,7 @@ final class SnapshotFiles implements AutoCloseable {
     private static Snapshot header(Path file, DataInputStream in) throws IOException {
         int magic = in.readInt();
         if (magic != MAGIC && magic != FIRST_MAGIC) {
-            throw FileStorage.corrupt(file, 0, "this is no snapshot of this version");
+            throw FileStorage.corrupt(file, 0, "the file is not in a snapshot format that this version supports");
         }
         return new Snapshot(in.readLong(), in.readLong(), Files.size(file),
                 magic == MAGIC ? KeyValueMachine.readBytes(in) : Bytes.EMPTY);
@@ -216,7 +216,7 @@ final class SnapshotFiles implements AutoCloseable {
             int end = at + SnapshotWriter.HEADER + payload;
             if (payload < 0 || end > bytes.length || payload > 0
                     && into.getInt(at + 4) != SnapshotWriter.checksum(bytes, at + SnapshotWriter.HEADER, payload)) {
-                throw FileStorage.corrupt(file(latest), offset + at, "the snapshot is damaged");
+                throw FileStorage.corrupt(file(latest), offset + at, "the snapshot is corrupt");
             }
             at = end;
         }

@@ -73,7 +73,7 @@ final class SnapshotReader extends InputStream {
     }
 
     private CannotStart damaged(long at) {
-        return FileStorage.corrupt(file, at, "the snapshot is damaged");
+        return FileStorage.corrupt(file, at, "the snapshot is corrupt");
     }
 
     @Override

@@ -28,25 +28,27 @@ final class TimeoutFit {
         }
         long nearest = roundTrips.get(needed - 1);
         if (nearest >= electionTimeoutMin) {
-            return Optional.of("the round trip to the nearest majority takes " + text(nearest, electionTimeoutMin)
-                    + ": no leader will last; " + cure(nearest));
+            return Optional.of("the RTT to the nearest quorum is " + text(nearest, electionTimeoutMin)
+                    + ", so the cluster cannot keep a leader. " + cure(nearest));
         }
         boolean spare = needed < others;
         if (spare && roundTrips.size() > needed && roundTrips.get(needed) >= electionTimeoutMin) {
             long next = roundTrips.get(needed);
-            return Optional.of("once a near member is lost, the round trip to a majority takes "
-                    + text(next, electionTimeoutMin) + ": no leader will last then; " + cure(next));
+            return Optional.of("if a nearby member fails, the RTT to a quorum will be "
+                    + text(next, electionTimeoutMin) + ", so the cluster will not be able to keep a leader. "
+                    + cure(next));
         }
         return Optional.empty();
     }
 
     private static String text(long roundTrip, long electionTimeoutMin) {
-        return ms(roundTrip) + " ms, and the election timeout begins at " + ConfigReader.ms(electionTimeoutMin) + " ms";
+        return ms(roundTrip) + " ms, but the minimum election timeout is " + ConfigReader.ms(electionTimeoutMin)
+                + " ms";
     }
 
     private static String cure(long roundTrip) {
         long min = Long.parseLong(ms(ROUND_TRIPS * roundTrip));
-        return "right would be --" + Key.ELECTION_TIMEOUT.text() + " " + min + "-" + 2 * min + " at every node";
+        return "Use --" + Key.ELECTION_TIMEOUT.text() + " " + min + "-" + 2 * min + " on every node.";
     }
 
     /** Rounded up to two digits: a measured time is no more exact, and a remark that changes with each measurement is made again. */

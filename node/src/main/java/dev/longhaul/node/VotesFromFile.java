@@ -23,7 +23,7 @@ final class VotesFromFile {
         try {
             return Long.parseLong(text.strip());
         } catch (NumberFormatException e) {
-            throw FileStorage.corrupt(file, 0, "it should hold the index of an entry");
+            throw FileStorage.corrupt(file, 0, "the file does not contain a valid log index");
         }
     }
 

@@ -15,12 +15,12 @@ final class Wire {
         try {
             value = reader.apply(in);
         } catch (IndexOutOfBoundsException e) {
-            throw new BadFrame("ends too early");
+            throw new BadFrame("the data is truncated");
         } catch (IllegalArgumentException e) {
             throw new BadFrame(e.getMessage());
         }
         if (in.isReadable()) {
-            throw new BadFrame(in.readableBytes() + " bytes too many");
+            throw new BadFrame(in.readableBytes() + " unexpected trailing bytes");
         }
         return value;
     }
@@ -33,7 +33,8 @@ final class Wire {
     static Bytes readBytes(ByteBuf in, int most) {
         int length = in.readInt();
         if (length < 0 || length > most || length > in.readableBytes()) {
-            throw new BadFrame("length " + length + ", at most " + Math.min(most, in.readableBytes()) + " possible");
+            throw new BadFrame(
+                    "invalid length " + length + " (the maximum is " + Math.min(most, in.readableBytes()) + ")");
         }
         if (length == 0) {
             return Bytes.EMPTY;
@@ -56,7 +57,7 @@ final class Wire {
     static <E extends Enum<E>> E readEnum(ByteBuf in, E[] values) {
         byte place = in.readByte();
         if (place < 0 || place >= values.length) {
-            throw new BadFrame("number " + place + " of " + values.length + " from 0");
+            throw new BadFrame("enum index " + place + " is not between 0 and " + (values.length - 1));
         }
         return values[place];
     }
@@ -64,7 +65,7 @@ final class Wire {
     static boolean readBoolean(ByteBuf in) {
         byte value = in.readByte();
         if (value != 0 && value != 1) {
-            throw new BadFrame("neither true nor false: " + value);
+            throw new BadFrame("invalid boolean: " + value);
         }
         return value == 1;
     }

@@ -15,7 +15,7 @@ public record Options(OnConflict conflicts, long roundTrip) {
 
     public Options {
         if (roundTrip < 1) {
-            throw new IllegalArgumentException("a round trip of " + roundTrip + "; 1 is the shortest");
+            throw new IllegalArgumentException("the RTT must be at least 1, but is " + roundTrip);
         }
     }
 }

@@ -34,7 +34,7 @@ public record Configuration(SortedMap<ServerId, Member> members) {
                     return kind;
                 }
             }
-            throw new IllegalArgumentException("'" + text + "' is none of voter, learner, witness");
+            throw new IllegalArgumentException("unknown role '" + text + "': expected voter, learner or witness");
         }
     }
 
@@ -116,7 +116,7 @@ public record Configuration(SortedMap<ServerId, Member> members) {
         for (String line : bytes.utf8().split("\n")) {
             String[] words = line.split(" ", 3);
             if (words.length < 3) {
-                throw new IllegalArgumentException("'" + line + "' is no member of a cluster");
+                throw new IllegalArgumentException("invalid member entry '" + line + "'");
             }
             members.put(new ServerId(Integer.parseInt(words[0])), new Member(Kind.named(words[1]), words[2]));
         }

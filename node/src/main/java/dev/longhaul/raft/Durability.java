@@ -56,7 +56,7 @@ final class Durability {
     void persisted(long sequence) {
         if (sequence > issued) {
             throw new IllegalArgumentException(
-                    "write " + sequence + " reported durable; the last one handed out is " + issued);
+                    "write " + sequence + " was reported as durable, but the last write issued is " + issued);
         }
         persisted = Math.max(persisted, sequence);
         while (!pending.isEmpty() && pending.peekFirst().sequence() <= sequence) {

@@ -30,7 +30,7 @@ final class Following {
             return;
         }
         if (request.term() == state.currentTerm && state.leadership() != null) {
-            throw new IllegalStateException("servers " + state.id + " and " + leader + " both lead term "
+            throw new IllegalStateException("servers " + state.id + " and " + leader + " are both leader in term "
                     + state.currentTerm);
         }
         transitions.becomeFollower(request.term(), Optional.of(leader));

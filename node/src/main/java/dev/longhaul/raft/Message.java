@@ -51,14 +51,15 @@ public sealed interface Message {
             long lastTerm = prevLogTerm;
             for (Entry entry : entries) {
                 if (entry.index() != ++index || entry.term() < lastTerm || entry.term() > term) {
-                    throw new IllegalArgumentException("entry " + entry.index() + " of term " + entry.term()
-                            + " where entry " + index + " of a term from " + lastTerm + " to " + term + " belongs");
+                    throw new IllegalArgumentException(
+                            "expected entry " + index + " with a term from " + lastTerm + " to " + term
+                                    + ", but found entry " + entry.index() + " of term " + entry.term());
                 }
                 lastTerm = entry.term();
             }
             if (prevLogIndex < 0 || prevLogTerm < 0) {
                 throw new IllegalArgumentException(
-                        "prevLogIndex " + prevLogIndex + ", prevLogTerm " + prevLogTerm + "; 0 is the lowest");
+                        "prevLogIndex " + prevLogIndex + ", prevLogTerm " + prevLogTerm + ": neither may be negative");
             }
         }
     }

@@ -60,8 +60,8 @@ public record Options(long electionTimeoutMin, long electionTimeoutMax, long hea
         }
         if (electionTimeoutMax < electionTimeoutMin) {
             throw new IllegalArgumentException(
-                    "election timeout ends at " + electionTimeoutMax + " ns, before it begins at " + electionTimeoutMin
-                            + " ns");
+                    "the maximum election timeout of " + electionTimeoutMax + " ns is less than the minimum of "
+                            + electionTimeoutMin + " ns");
         }
         if (maxAppendBytes < 1 || maxInFlight < 1) {
             throw new IllegalArgumentException("maxAppendBytes and maxInFlight must be at least 1");
@@ -71,8 +71,9 @@ public record Options(long electionTimeoutMin, long electionTimeoutMax, long hea
                     + " and needs stickiness");
         }
         if (adaptive && (lease > 0 || electionTimer != ElectionTimer.RESET)) {
-            throw new IllegalArgumentException("timeouts that follow the links go neither with leases, which rest on a"
-                    + " fixed promise, nor with another election timer");
+            throw new IllegalArgumentException("adaptive election timeouts cannot be combined with leases,"
+                    + " which need a fixed timeout, or"
+                    + " with the last-contact election timer");
         }
     }
 

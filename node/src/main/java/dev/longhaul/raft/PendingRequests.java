@@ -62,7 +62,8 @@ final class PendingRequests {
     void applied(long index) {
         if (index > state.handedToApply) {
             throw new IllegalArgumentException(
-                    "entry " + index + " reported applied; the last one handed out is " + state.handedToApply);
+                    "entry " + index + " was reported as applied, but the last entry released"
+                            + " for applying is " + state.handedToApply);
         }
         state.lastApplied = Math.max(state.lastApplied, index);
         while (!waiting.isEmpty() && waiting.peekFirst().index() <= state.lastApplied) {

@@ -76,7 +76,7 @@ public final class RaftServer {
     /** Once, before any step: the first deadline, and the event of the first role. */
     public Output start(long nowNanos) {
         if (started) {
-            throw new IllegalStateException("server " + state.id + " was started before");
+            throw new IllegalStateException("server " + state.id + " was already started");
         }
         started = true;
         state.now = nowNanos;

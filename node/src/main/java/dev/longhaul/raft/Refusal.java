@@ -2,17 +2,19 @@ package dev.longhaul.raft;
 
 /** Why a leader does not do what whoever runs the cluster wants. */
 public enum Refusal {
-    NO_SUCH_TARGET("no such other member answers"),
-    TRANSFER_UNDER_WAY("leadership is being handed over already"),
-    TRANSFER_FAILED("the other member did not take over in time"),
-    LEADER_TOO_NEW("the leader has committed nothing in its term yet"),
-    CHANGE_UNDER_WAY("another change of members is under way"),
-    NO_MEMBER("there is no such member"),
+    NO_SUCH_TARGET("no reachable member can take over leadership as requested"),
+    TRANSFER_UNDER_WAY("a leadership transfer is already in progress"),
+    TRANSFER_FAILED("the target did not become leader in time"),
+    LEADER_TOO_NEW("the leader has not yet committed an entry in its term"),
+    CHANGE_UNDER_WAY("another membership change is in progress"),
+    NO_MEMBER("no such member"),
+    /** A joining node of any release matches on this text, so it must not change. */
     MEMBER_ALREADY("it is a member already"),
-    LAST_VOTER("nobody else could lead"),
+    LAST_VOTER("the cluster would have no member that can become leader"),
+    /** A joining node of any release matches on this text, so it must not change. */
     TOO_SLOW("the new member did not catch up, and stays a learner"),
-    LEADER_AS_WITNESS("the leader cannot become a witness; hand its leadership on first"),
-    OLD_MEMBER("not all members are known to be of this version yet, and an older one would not understand it");
+    LEADER_AS_WITNESS("the leader cannot become a witness; transfer leadership first"),
+    OLD_MEMBER("some members may still run an older version that does not support this request");
 
     private final String text;
 

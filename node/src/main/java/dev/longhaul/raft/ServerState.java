@@ -80,7 +80,8 @@ final class ServerState {
         this.durability = new Durability(log.lastIndex());
         if (log.lastTerm() > currentTerm) {
             throw new IllegalArgumentException("the recovered log ends in term " + log.lastTerm()
-                    + ", later than the recovered term " + currentTerm + "; the two are not of one server");
+                    + ", later than the recovered term " + currentTerm + "; the log and the term do not belong"
+                    + " to the same server");
         }
     }
 

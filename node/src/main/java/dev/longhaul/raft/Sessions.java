@@ -46,8 +46,9 @@ public final class Sessions<R> {
         public Once {
             if (session < 1 || acknowledged < 0 || number <= acknowledged
                     || number > acknowledged + MOST_OPEN_COMMANDS) {
-                throw new IllegalArgumentException("command " + number + " of session " + session + ", where "
-                        + acknowledged + " are acknowledged; the next " + MOST_OPEN_COMMANDS + " may come");
+                throw new IllegalArgumentException("command " + number + " of session " + session + " is out of"
+                        + " range: it must be one of the " + MOST_OPEN_COMMANDS
+                        + " commands after the last acknowledged command, " + acknowledged);
             }
         }
     }

@@ -28,7 +28,7 @@ final class Snapshots {
         long last = snapshot.lastIncludedIndex();
         if (last > state.lastApplied) {
             throw new IllegalArgumentException(
-                    "a snapshot up to entry " + last + "; applied are " + state.lastApplied);
+                    "the snapshot ends at entry " + last + ", but the last applied entry is " + state.lastApplied);
         }
         if (last <= state.snapshot.lastIncludedIndex()) {
             return;

@@ -54,8 +54,10 @@ class AcceptorTest {
         try (first; Socket second = connect(); Socket third = connect()) {
             third.getOutputStream().write("GET /status HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             String told = new String(third.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            assertTrue(told.startsWith("HTTP/1.1 503 ") && told.contains("nothing was done; try again"), told);
-            assertTrue(remarks.get(0).startsWith("more than 4096 clients are connected"), remarks.toString());
+            assertTrue(told.startsWith("HTTP/1.1 503 ") && told.contains("the request was not"
+                    + " applied; try again"), told);
+            assertTrue(remarks.get(0).startsWith("the limit of 4096 client connections"
+                    + " has been reached"), remarks.toString());
             assertEquals(2, served.get());
             now.set(Idleness.LEAST);
             try (Socket fourth = connect()) {

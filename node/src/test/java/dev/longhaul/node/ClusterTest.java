@@ -116,9 +116,9 @@ class ClusterTest {
             RunningNode node = new RunningNode(fourth, said::add, new Remarks(said::add), false);
             Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !said.isEmpty());
             node.close();
-            assertTrue(said.get(0).contains("hangs up at once") && said.get(0).contains("same ids in --peers"),
+            assertTrue(said.get(0).contains("closes them immediately") && said.get(0).contains("same IDs in --peers"),
                     said::toString);
-            assertTrue(nodes.remarks.stream().anyMatch(text -> text.contains("node 3 wants to talk")),
+            assertTrue(nodes.remarks.stream().anyMatch(text -> text.contains("node 3 tried to connect")),
                     nodes.remarks::toString);
         }
     }
@@ -203,11 +203,11 @@ class ClusterTest {
             nodes.stop((leader + 2) % 3);
             HttpResponse<String> put = nodes.send(leader, "PUT", "/kv/k", "v", "Longhaul-Timeout-Ms", "200");
             assertEquals(504, put.statusCode());
-            assertTrue(put.body().startsWith("{\"error\":\"unknown outcome: no answer in time\""), put.body());
-            assertTrue(put.body().contains("it may take effect"), put.body());
+            assertTrue(put.body().startsWith("{\"error\":\"unknown outcome: the request timed out\""), put.body());
+            assertTrue(put.body().contains("the write may still take effect"), put.body());
             HttpResponse<String> get = nodes.send(leader, "GET", "/kv/k", "", "Longhaul-Timeout-Ms", "200");
             assertEquals(504, get.statusCode());
-            assertTrue(get.body().contains("a read changes nothing; ask again"), get.body());
+            assertTrue(get.body().contains("retry the read"), get.body());
         }
     }
 
@@ -330,7 +330,7 @@ class ClusterTest {
             nodes.relay(0, 1).delay(30);
             nodes.relay(1, 0).delay(30);
             Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> nodes.remarks.size() >= 2);
-            String warning = "the round trip to the nearest majority takes ";
+            String warning = "the RTT to the nearest quorum is ";
             assertTrue(nodes.remarks.stream().allMatch(text -> text.substring(3).startsWith(warning)),
                     nodes.remarks::toString);
             String status = nodes.get(0, "/status").body();

@@ -59,7 +59,7 @@ class CommandIT {
     @Test
     void badSettingsEndItWithTwo() throws IOException {
         assertRefused(start("--heartbeat", "800"), 2,
-                "--heartbeat 800: a heartbeat must be shorter than the election timeout");
+                "--heartbeat 800: the heartbeat interval must be shorter than the minimum election timeout");
     }
 
     @Tag("long")
@@ -69,7 +69,7 @@ class CommandIT {
         try {
             Address rest = NodeProcess.address(node.line(), "rest");
             assertRefused(new NodeProcess("1", "--listen", "127.0.0.1:0", "--rest", rest.toString(), "--data-dir",
-                    temporary.resolve("other").toString()), 3, "--rest " + rest + ": cannot be listened on");
+                    temporary.resolve("other").toString()), 3, "--rest " + rest + ": cannot listen on this address");
         } finally {
             node.kill();
         }
@@ -84,7 +84,7 @@ class CommandIT {
         byte[] content = Files.readAllBytes(log);
         content[2] ^= 1;
         Files.write(log, content);
-        assertRefused(start(), 4, log + " at byte 0: the header is damaged");
+        assertRefused(start(), 4, log + " at byte 0: the segment header is corrupt");
     }
 
     @Test

@@ -129,28 +129,46 @@ class ConfigReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "--heartbeat 900|--heartbeat 900: a heartbeat must be shorter than the election timeout, which begins at 800 ms; right would be 400",
-            "--heartbeat x|--heartbeat x: 'x' is not a number of milliseconds; right would be, say, 150 or 0.5",
-            "--heartbeat 0|--heartbeat 0: '0' is out of range; more than 0, at most 3600000 ms",
-            "--election-timeout 800|--election-timeout 800: not a range MIN-MAX in milliseconds; right would be 800-1200, or adaptive",
-            "--election-timeout adaptive --heartbeat 50|--heartbeat 50: not with --election-timeout adaptive; leave it out, or give a fixed timeout such as 800-1200",
-            "--election-timeout adaptive --reads lease|--reads lease: not with --election-timeout adaptive; leave it out, or give a fixed timeout such as 800-1200",
-            "--election-timeout adaptive --election-timer last-contact|--election-timer last-contact: not with --election-timeout adaptive; leave it out, or give a fixed timeout such as 800-1200",
-            "--election-timeout 300-150|--election-timeout 300-150: it ends before it begins; right would be 150-300",
-            "--protection chekquorum|--protection chekquorum: 'chekquorum' is not known; did you mean checkquorum? There are all, none, or some of prevote,checkquorum,stickiness",
-            "--follower redirects|--follower redirects: not known; did you mean redirect? There are forward and redirect",
-            "--fault-injection oon|--fault-injection oon: not known; did you mean on? There are off and on",
-            "--seed one|--seed one: not a whole number of 64 bits; right would be, say, 42",
-            "--listen 70000|--listen 70000: not HOST:PORT; right would be 127.0.0.1:7081, or port 0 for any free one",
-            "--rest 127.0.0.1:70000|--rest 127.0.0.1:70000: not HOST:PORT; right would be 127.0.0.1:8081, or port 0 for any free one",
-            "--peers 1=127.0.0.1:1|ID 0: not a member; --peers names [1]",
-            "--peers 0=h:1,0=h:2|--peers 0=h:1,0=h:2: node 0 is named twice; each member once",
-            "--protocol paxso|--protocol paxso: not known; did you mean paxos? There are raft and paxos",
-            "--protocol paxos --heartbeat 5|--heartbeat 5: not with --protocol paxos; it has no leader: leave it out",
-            "--conflicts race|--conflicts race: not with --protocol raft; leave it out, or --protocol paxos",
-            "--protocol paxos --conflicts rage|--conflicts rage: not known; did you mean race? There are hand-on and race",
-            "--heartbaet 5|--heartbaet: unknown flag; did you mean --heartbeat? --help lists them all",
-            "1|1: one argument too many; --help explains them"})
+            "--heartbeat 900|--heartbeat 900: the heartbeat interval must be shorter than the minimum"
+                    + " election timeout of 800 ms. Use a smaller value, such as 400.",
+            "--heartbeat x|--heartbeat x: invalid duration 'x'. Use a number of milliseconds, such as 150"
+                    + " or 0.5.",
+            "--heartbeat 0|--heartbeat 0: '0' is out of range. Use a value above 0 and at most 3600000 ms.",
+            "--election-timeout 800|--election-timeout 800: invalid range. Use MIN-MAX in milliseconds,"
+                    + " such as 800-1200, or adaptive.",
+            "--election-timeout adaptive --heartbeat 50|--heartbeat 50: not supported with --election-timeout"
+                    + " adaptive. Remove this setting, or use a fixed election timeout such as 800-1200.",
+            "--election-timeout adaptive --reads lease|--reads lease: not supported with --election-timeout"
+                    + " adaptive. Remove this setting, or use a fixed election timeout such as 800-1200.",
+            "--election-timeout adaptive --election-timer last-contact|--election-timer last-contact: not"
+                    + " supported with --election-timeout adaptive. Remove this setting, or use a fixed election"
+                    + " timeout such as 800-1200.",
+            "--election-timeout 300-150|--election-timeout 300-150: the maximum is less than the minimum."
+                    + " Did you mean 150-300?",
+            "--protection chekquorum|--protection chekquorum: unknown protection 'chekquorum'. Did you"
+                    + " mean checkquorum? Use all, none, or a list of prevote, checkquorum and stickiness.",
+            "--follower redirects|--follower redirects: unknown value. Did you mean redirect? Valid"
+                    + " values: forward and redirect.",
+            "--fault-injection oon|--fault-injection oon: unknown value. Did you mean on? Valid values:"
+                    + " off and on.",
+            "--seed one|--seed one: invalid seed. Use a 64-bit integer, such as 42.",
+            "--listen 70000|--listen 70000: invalid address. Use HOST:PORT, such as 127.0.0.1:7081. Port"
+                    + " 0 selects any free port.",
+            "--rest 127.0.0.1:70000|--rest 127.0.0.1:70000: invalid address. Use HOST:PORT, such as"
+                    + " 127.0.0.1:8081. Port 0 selects any free port.",
+            "--peers 1=127.0.0.1:1|ID 0: this node is not listed in --peers. Use one of [1], or add it to"
+                    + " --peers.",
+            "--peers 0=h:1,0=h:2|--peers 0=h:1,0=h:2: node 0 is listed twice. List each member once.",
+            "--protocol paxso|--protocol paxso: unknown value. Did you mean paxos? Valid values: raft and"
+                    + " paxos.",
+            "--protocol paxos --heartbeat 5|--heartbeat 5: not supported with --protocol paxos. Remove"
+                    + " this setting, or use --protocol raft.",
+            "--conflicts race|--conflicts race: not supported with --protocol raft. Remove this setting,"
+                    + " or use --protocol paxos.",
+            "--protocol paxos --conflicts rage|--conflicts rage: unknown value. Did you mean race? Valid"
+                    + " values: hand-on and race.",
+            "--heartbaet 5|--heartbaet: unknown flag. Did you mean --heartbeat? See --help for all flags.",
+            "1|1: unexpected argument. See --help."})
     void aBadFlagIsRefusedWithTheCure(String flags, String message) {
         assertEquals(message, refusal(("0 " + flags).split(" ")));
     }
@@ -158,17 +176,17 @@ class ConfigReaderTest {
     @Test
     void aMemberWithoutAnAddressIsRefused() {
         assertTrue(refusal("0", "--peers", "0=127.0.0.1:1,1").startsWith(
-                "--peers 0=127.0.0.1:1,1: '1' is not ID=HOST:PORT; right would be 0=127.0.0.1:7081,"));
+                "--peers 0=127.0.0.1:1,1: '1' is not ID=HOST:PORT. Example: 0=127.0.0.1:7081,"));
     }
 
     @Test
     void aMissingIdIsRefused() {
-        assertTrue(refusal().startsWith("ID is missing: which node is this? One of [0, 1, 2]"));
+        assertTrue(refusal().startsWith("the node ID is missing. Pass one of [0, 1, 2]"));
     }
 
     @Test
     void aFlagGivenTwiceIsRefused() {
-        assertEquals("--seed: given twice; once is enough", refusal("0", "--seed", "1", "--seed", "2"));
+        assertEquals("--seed: specified twice. Keep only one.", refusal("0", "--seed", "1", "--seed", "2"));
     }
 
     @Test
@@ -179,16 +197,18 @@ class ConfigReaderTest {
     @Test
     void aMisspeltKeyIsRefusedWithFileAndLine() throws IOException {
         assertEquals(
-                "node.yaml:2: election_timeout: unknown key; did you mean election-timeout? There are id, peers, listen, rest,"
-                        + " election-timeout, heartbeat, protection, data-dir, follower, seed, fault-injection, segment-bytes, preferred-leaders, on-stop, reads, session-timeout, join, role, election-timer, protocol, conflicts",
+                "node.yaml:2: election_timeout: unknown key. Did you mean election-timeout? Valid keys:"
+                        + " id, peers, listen, rest, election-timeout, heartbeat, protection, data-dir, follower,"
+                        + " seed, fault-injection, segment-bytes, preferred-leaders, on-stop, reads,"
+                        + " session-timeout, join, role, election-timer, protocol, conflicts",
                 fileRefusal("id: 0", "election_timeout: 1-2"));
     }
 
     @Test
     void aBadValueInTheFileIsRefusedWithItsLine() throws IOException {
         assertEquals(
-                "node.yaml:3: heartbeat 900: a heartbeat must be shorter than the election timeout, which begins at 800 ms;"
-                        + " right would be 400",
+                "node.yaml:3: heartbeat 900: the heartbeat interval must be shorter than the minimum"
+                        + " election timeout of 800 ms. Use a smaller value, such as 400.",
                 fileRefusal("# a node", "id: 0", "heartbeat: 900"));
     }
 
@@ -203,7 +223,7 @@ class ConfigReaderTest {
 
     @Test
     void aListWhereOneValueBelongsIsRefused() throws IOException {
-        assertEquals("node.yaml:2: seed: needs one plain value; --help says which",
+        assertEquals("node.yaml:2: seed: expected a single value. See --help for the valid values.",
                 fileRefusal("id: 0", "seed: [1, 2]"));
     }
 
@@ -215,12 +235,12 @@ class ConfigReaderTest {
     @Test
     void whatIsNotYamlIsRefusedWithItsLine() throws IOException {
         assertTrue(fileRefusal("id: 0", "peers: {0: x").startsWith("node.yaml:"), fileRefusal("id: 0", "peers: {0: x"));
-        assertEquals("node.yaml:1: not a map; right would be lines of key: value", fileRefusal("- 0"));
+        assertEquals("node.yaml:1: expected a YAML mapping. Write one 'key: value' per line.", fileRefusal("- 0"));
     }
 
     @Test
     void aFileThatIsNotThereIsRefused() {
-        assertTrue(refusal("--config", "no-such.yaml").startsWith("--config no-such.yaml: there is no such file"));
+        assertTrue(refusal("--config", "no-such.yaml").startsWith("--config no-such.yaml: no such file"));
     }
 
     @ParameterizedTest
@@ -242,9 +262,10 @@ class ConfigReaderTest {
 
     @Test
     void whatAnAliasOrASecondDocumentSaysIsNotDroppedInSilence() throws IOException {
-        assertEquals("node.yaml:3: data-dir: aliases (*name) are not read here; write the value out",
+        assertEquals("node.yaml:3: data-dir: YAML aliases (*name) are not supported. Repeat the value instead.",
                 fileRefusal("id: 0", "listen: &here 127.0.0.1:7081", "data-dir: *here"));
-        assertTrue(fileRefusal("id: 0", "---", "heartbeat: 20").contains(": a second document; take out the ---"));
+        assertTrue(fileRefusal("id: 0", "---", "heartbeat: 20").contains(": the file contains a second YAML"
+                + " document. Remove the '---'"));
     }
 
     @ParameterizedTest
@@ -259,7 +280,7 @@ class ConfigReaderTest {
     void anotherEncodingIsToldWithItsLine() throws IOException {
         Path file = Files.write(temporary.resolve("node.yaml"),
                 "id: 1\ndata-dir: B\u00fcro\n".getBytes(StandardCharsets.ISO_8859_1));
-        assertEquals(file + ":2: this is no UTF-8 text; save the file as UTF-8", refusal("--config", file.toString()));
+        assertEquals(file + ":2: invalid UTF-8 text. Save the file as UTF-8.", refusal("--config", file.toString()));
     }
 
     @Test

@@ -82,19 +82,20 @@ class FaultApiTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "PUT | /faults/clock?rate=2.1 | rate is not a number from 0.5 to 2.0 | 1 is right",
-            "PUT | /faults?delay_ns=7&rate=3 | rate is not a number from 0.5 to 2.0 | 1 is right",
-            "PUT | /faults/clock?rate=NaN | rate is not a number from 0.5 to 2.0 | 1 is right",
-            "PUT | /faults/clock?ahead_ns=-1 | ahead_ns is not a whole number from 0 to | give one",
-            "PUT | /faults/clock?ahead_ns=5 | ahead_ns is less than the 3600000000000 in effect | does not go back",
-            "PUT | /faults/clock?ahaed_ns=5 | there is no parameter ahaed_ns | did you mean ahead_ns?",
-            "PUT | /faults/disk?delay_ns=3600000000001 | delay_ns is not a whole number from 0 to | give one",
+            "PUT | /faults/clock?rate=2.1 | rate is not a number from 0.5 to 2.0 | use 1 for normal speed",
+            "PUT | /faults?delay_ns=7&rate=3 | rate is not a number from 0.5 to 2.0 | use 1 for normal speed",
+            "PUT | /faults/clock?rate=NaN | rate is not a number from 0.5 to 2.0 | use 1 for normal speed",
+            "PUT | /faults/clock?ahead_ns=-1 | ahead_ns is not an integer from 0 to | use an integer",
+            "PUT | /faults/clock?ahead_ns=5 | ahead_ns is less than the current offset of 3600000000000"
+                    + " ns | cannot go backward",
+            "PUT | /faults/clock?ahaed_ns=5 | unknown parameter ahaed_ns | did you mean ahead_ns?",
+            "PUT | /faults/disk?delay_ns=3600000000001 | delay_ns is not an integer from 0 to | use an integer",
             "PUT | /faults/disk?full=yes | full=yes | true or false",
-            "PUT | /faults/disk?stall=true | there is no parameter stall | did you mean stalled?",
-            "POST | /faults/power_cut?seed=x | seed is not a whole number from | give one",
-            "POST | /faults/power_cut?sed=1 | there is no parameter sed | did you mean seed?",
-            "GET | /faults/disk?full=true | the parameter full has no meaning here | leave it out",
-            "DELETE | /faults/clock?rate=1 | the parameter rate has no meaning here | leave it out"})
+            "PUT | /faults/disk?stall=true | unknown parameter stall | did you mean stalled?",
+            "POST | /faults/power_cut?seed=x | seed is not an integer from | use an integer",
+            "POST | /faults/power_cut?sed=1 | unknown parameter sed | did you mean seed?",
+            "GET | /faults/disk?full=true | unexpected parameter full | remove it",
+            "DELETE | /faults/clock?rate=1 | unexpected parameter rate | remove it"})
     void whatCannotBeRightIsRefusedWithTheCure(String method, String target, String error, String cure) {
         String before = nodes.get(0, "/faults/clock").body().replaceAll("\"now\".*", "");
         HttpResponse<String> answer = send(method, target);
@@ -108,7 +109,7 @@ class FaultApiTest {
     void aBodyIsRefused() {
         HttpResponse<String> answer = nodes.send(0, "PUT", "/faults/disk", "{\"full\":true}");
         assertEquals(400, answer.statusCode());
-        assertTrue(answer.body().contains("give parameters"), answer.body());
+        assertTrue(answer.body().contains("pass query parameters"), answer.body());
     }
 
     @ParameterizedTest
@@ -144,7 +145,7 @@ class FaultApiTest {
             for (String method : new String[]{"GET", "PUT", "DELETE", "POST"}) {
                 HttpResponse<String> answer = plain.send(0, method, "/faults/clock", "");
                 assertEquals(404, answer.statusCode());
-                assertTrue(answer.body().contains("start it with --fault-injection on"), answer.body());
+                assertTrue(answer.body().contains("start the node with --fault-injection on"), answer.body());
             }
             assertFalse(plain.get(0, "/status").body().contains("fault"));
         }

@@ -90,7 +90,7 @@ class FaultInjectionIT {
             assertThrows(IOException.class, () -> send("POST", target));
             String told = node.line();
             assertTrue(told.matches(
-                    "longhaul-node 0: power cut: of [1-9][0-9]* bytes that were not synced the first [0-9]+ stay"),
+                    "longhaul-node 0: power cut: kept the first [0-9]+ of [1-9][0-9]* unsynced bytes"),
                     told);
             assertEquals(Hardware.POWER_CUT, node.waitFor());
             start();

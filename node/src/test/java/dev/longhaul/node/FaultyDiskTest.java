@@ -118,8 +118,8 @@ class FaultyDiskTest {
             long written = logBytes();
             Iterator<Long> draws = List.of(0L, 1L, 7L).iterator();
             disk.powerCut(bound -> draws.next());
-            assertEquals(List.of("power cut: of " + (written - synced)
-                    + " bytes that were not synced the first 7 stay"), ends);
+            assertEquals(List.of("power cut: kept the first 7 of " + (written - synced)
+                    + " unsynced bytes"), ends);
             assertEquals(synced + 7, logBytes());
         }
     }

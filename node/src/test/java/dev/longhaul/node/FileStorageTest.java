@@ -96,7 +96,7 @@ class FileStorageTest {
                 OptionalLong.of(9)));
         assertEquals(new Recovered(state, Snapshot.NONE, entries(1, 5, 7), 9), recover());
         Files.writeString(data().resolve("votes-from"), "?");
-        assertTrue(refusal().contains("votes-from at byte 0: it should hold the index of an entry"));
+        assertTrue(refusal().contains("votes-from at byte 0: the file does not contain a valid log index"));
     }
 
     @Test
@@ -294,14 +294,14 @@ class FileStorageTest {
     void aLogWithoutTermAndVoteIsRefused() throws IOException {
         recover();
         Files.delete(data().resolve("hardstate"));
-        assertTrue(refusal().contains("hardstate at byte 0: term and vote are missing"));
+        assertTrue(refusal().contains("hardstate at byte 0: the file that stores the term and vote is missing"));
     }
 
     @Test
     void aTermWithoutAnySegmentIsRefused() throws IOException {
         store(ONE_SEGMENT, vote(1), append(entries(1, 3, 1)));
         Files.delete(segment(1));
-        assertTrue(refusal().contains("no segment of the log is there, though term 1 was written"));
+        assertTrue(refusal().contains("all log segments are missing, although this node has already reached term 1"));
         assertFalse(Files.exists(segment(1)), "a look makes nothing");
     }
 
@@ -331,7 +331,7 @@ class FileStorageTest {
     void aMissingSegmentIsRefused() throws IOException {
         store(SMALL_SEGMENTS, append(entries(1, 30, 1)));
         Files.delete(segment(1));
-        assertTrue(refusal().contains("a segment beginning with entry 1 should come here"));
+        assertTrue(refusal().contains("expected a log segment that starts at entry 1."));
     }
 
     @Test
@@ -348,14 +348,14 @@ class FileStorageTest {
         recover();
         String message = assertThrows(BadConfig.class, () -> FileStorage.open(data(), new ServerId(2), ONE_SEGMENT))
                 .getMessage();
-        assertTrue(message.contains("belongs to node 1, this is node 2"), message);
+        assertTrue(message.contains("belongs to node 1, but this is node 2"), message);
     }
 
     @Test
     void aDirectoryInUseIsRefusedAndFreeAgainAfterwards() throws IOException {
         try (FileStorage storage = FileStorage.open(data(), NODE, ONE_SEGMENT).storage()) {
             storage.sync();
-            assertTrue(assertThrows(BadConfig.class, this::recover).getMessage().contains("another process uses it"));
+            assertTrue(assertThrows(BadConfig.class, this::recover).getMessage().contains("locked by another process"));
         }
         assertEquals(Recovered.EMPTY, recover());
     }

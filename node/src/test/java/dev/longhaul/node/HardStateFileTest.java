@@ -128,7 +128,7 @@ class HardStateFileTest {
     void aMissingFileIsRefusedWhereTheNodeHasRun() throws IOException {
         Files.delete(file());
         String message = assertThrows(CannotStart.class, HardStateFileTest::reopen).getMessage();
-        assertTrue(message.contains("hardstate at byte 0: term and vote are missing"), message);
+        assertTrue(message.contains("hardstate at byte 0: the file that stores the term and vote is missing"), message);
     }
 
     @Test

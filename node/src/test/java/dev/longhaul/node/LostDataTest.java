@@ -55,9 +55,9 @@ class LostDataTest {
             lose(1);
             nodes.start(1);
             nodes.start(2);
-            await(() -> nodes.remarks.stream().anyMatch(said -> said.startsWith("1: this node does not vote yet. It"
-                    + " waits for a leader: --data-dir " + temporary.resolve("node-1")
-                    + " was empty, and node 2 has data")
+            await(() -> nodes.remarks.stream().anyMatch(said -> said.startsWith("1: this node cannot vote yet."
+                    + " It is waiting for a leader, because --data-dir " + temporary.resolve("node-1")
+                    + " was empty and there is data on node 2")
                     && said.contains("start node 0")));
             assertEquals("null", nodes.status(2, "leader"));
             nodes.start(0);
@@ -81,7 +81,7 @@ class LostDataTest {
             lose(2);
             nodes.start(1);
             nodes.start(2);
-            await(() -> waitsFor(nodes, 1, "node 0 to answer") && waitsFor(nodes, 2, "node 0 to answer"));
+            await(() -> waitsFor(nodes, 1, "node 0 to respond") && waitsFor(nodes, 2, "node 0 to respond"));
             nodes.start(0);
             await(() -> waitsFor(nodes, 1, "a leader") && waitsFor(nodes, 2, "a leader"));
             assertEquals("null", nodes.status(0, "leader"));
@@ -117,11 +117,11 @@ class LostDataTest {
     void aNewClusterBeginsWhenAllItsMembersAreThere() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, FLAGS, 3)) {
             nodes.start(0);
-            await(() -> waitsFor(nodes, 0, "node 1 and node 2 to answer"));
+            await(() -> waitsFor(nodes, 0, "node 1 and node 2 to respond"));
             nodes.stop(0);
             nodes.start(0);
             nodes.start(1);
-            await(() -> waitsFor(nodes, 0, "node 2 to answer") && waitsFor(nodes, 1, "node 2 to answer"));
+            await(() -> waitsFor(nodes, 0, "node 2 to respond") && waitsFor(nodes, 1, "node 2 to respond"));
             nodes.start(2);
             put(nodes, 0, "first");
             await(() -> nodes.leader() >= 0);

@@ -150,10 +150,10 @@ class MembersTest {
         try (LocalNodes nodes = new LocalNodes(temporary, 1, FLAGS)) {
             await(() -> nodes.leader() == 0);
             write(nodes, 0, 1);
-            refused(nodes, "DELETE", "/members/7", 409, "there is no such member");
-            refused(nodes, "DELETE", "/members/0", 409, "nobody else could lead");
-            refused(nodes, "DELETE", "/members/x", 400, "id is not a whole number");
-            refused(nodes, "POST", "/members?id=3", 400, "HOST:PORT where the others reach the new node");
+            refused(nodes, "DELETE", "/members/7", 409, "no such member");
+            refused(nodes, "DELETE", "/members/0", 409, "no member that can become leader");
+            refused(nodes, "DELETE", "/members/x", 400, "id is not an integer");
+            refused(nodes, "POST", "/members?id=3", 400, "HOST:PORT at which the other members reach the new node");
             refused(nodes, "POST", "/members?id=3&address=127.0.0.1:1&role=king", 400, "voter, learner or witness");
             refused(nodes, "PUT", "/members", 405, "GET, POST");
             refused(nodes, "POST", "/members/3", 405, "DELETE");
@@ -173,10 +173,10 @@ class MembersTest {
             write(nodes, 0, 1);
             nodes.join(1, "--role", "witness");
             await(() -> knows(nodes, 1, "0,voter 1,witness"));
-            refused(nodes, "POST", "/leader?to=1", 409, "no such other member");
+            refused(nodes, "POST", "/leader?to=1", 409, "no reachable member can take over");
             HttpResponse<String> read = nodes.get(1, "/kv/k?read=stale");
             assertEquals(503, read.statusCode());
-            assertTrue(read.body().contains("a witness serves no clients"), read.body());
+            assertTrue(read.body().contains("a witness does not serve clients"), read.body());
             write(nodes, 0, 1);
             assertReads(nodes, 0);
         }
@@ -193,7 +193,7 @@ class MembersTest {
             nodes.stop(1);
             Files.move(temporary.resolve("node-1"), temporary.resolve("gone"));
             String said = assertThrows(BadConfig.class, () -> nodes.start(1)).getMessage();
-            assertTrue(said.contains("the cluster has a node 1") && said.contains("remove it first"), said);
+            assertTrue(said.contains("node 1 is already a member") && said.contains("remove the member first"), said);
         }
     }
 }

@@ -22,7 +22,8 @@ class NewcomerTest {
     void aLeaderJustElectedTellsByItsLogThatDataAreMissed() {
         newcomer.heard(heartbeat(2, 7, 0));
         assertEquals(1, said.size());
-        assertTrue(said.get(0).contains(" was empty, and the cluster has 7 entries in term 2; "), said::toString);
+        assertTrue(said.get(0).contains(" was empty, but the cluster already has 7 log"
+                + " entries (term 2). "), said::toString);
     }
 
     @Test

@@ -148,7 +148,7 @@ class PaxosClusterTest {
             nodes.start(0);
             await(nodes, 0, "state", "Waiting");
             Awaitility.await().atMost(Duration.ofSeconds(30))
-                    .until(() -> nodes.get(0, "/status").body().contains("it never votes again"));
+                    .until(() -> nodes.get(0, "/status").body().contains("will never vote again"));
             assertEquals(503, nodes.get(0, "/kv/a").statusCode());
             answers("one", nodes.get(1, "/kv/a"));
             nodes.stop(0);
@@ -166,16 +166,18 @@ class PaxosClusterTest {
             nodes.start(1);
             nodes.start(2, "--protocol", "raft");
             Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> nodes.remarks.stream()
-                    .anyMatch(text -> text.startsWith("0: node 2") && text.contains("start it anew with paxos")));
+                    .anyMatch(text -> text.startsWith("0: node 2") && text.contains("Restart that node with"
+                            + " --protocol paxos")));
             Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> nodes.remarks.stream()
-                    .anyMatch(text -> text.startsWith("2: node 0") && text.contains("start it anew with raft")));
+                    .anyMatch(text -> text.startsWith("2: node 0") && text.contains("Restart that node with"
+                            + " --protocol raft")));
             assertEquals("Waiting", nodes.status(0, "state"));
         }
         LocalNodes other = new LocalNodes(directory, new String[]{"--protocol", "raft"}, 3);
         assertTrue(assertThrows(BadConfig.class, () -> other.start(0)).getMessage()
-                .contains("has the data of a node of --protocol paxos"));
+                .contains("contains data written with --protocol paxos"));
         assertTrue(assertThrows(BadConfig.class, () -> other.start(2, PAXOS)).getMessage()
-                .contains("has the data of a node of --protocol raft"));
+                .contains("contains data written with --protocol raft"));
         other.close();
     }
 }

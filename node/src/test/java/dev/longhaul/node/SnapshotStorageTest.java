@@ -290,6 +290,6 @@ class SnapshotStorageTest {
             }
         }
         assertTrue(assertThrows(CannotStart.class, this::recover).getMessage()
-                .contains("a segment beginning with entry 16 should come here"));
+                .contains("expected a log segment that starts at entry 16."));
     }
 }

@@ -26,17 +26,19 @@ class TimeoutFitTest {
 
     @Test
     void aMajorityThatIsTooFarDoesNotFit() {
-        assertEquals(Optional.of("the round trip to the nearest majority takes 150 ms, and the election timeout begins"
-                + " at 150 ms: no leader will last; right would be --election-timeout 750-1500 at every node"),
+        assertEquals(Optional.of("the RTT to the nearest quorum is 150 ms, but the minimum election timeout is"
+                + " 150 ms, so the"
+                + " cluster cannot keep a leader. Use --election-timeout 750-1500 on every node."),
                 misfit(2, 150, 200));
     }
 
     /** Europe and Asia, should America be lost. */
     @Test
     void twoRegionsThatAreLeftTooFarApartDoNotFit() {
-        assertEquals(Optional.of("once a near member is lost, the round trip to a majority takes 240 ms, and the"
-                + " election timeout begins at 150 ms: no leader will last then; right would be --election-timeout"
-                + " 1200-2400 at every node"), misfit(2, 75, 233));
+        assertEquals(Optional.of("if a nearby member fails, the RTT to a quorum will be 240 ms, but the"
+                + " minimum election"
+                + " timeout is 150 ms, so the cluster will not be able to keep a leader. Use --election-timeout"
+                + " 1200-2400 on every node."), misfit(2, 75, 233));
     }
 
     @Test
