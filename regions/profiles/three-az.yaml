@@ -1,4 +1,4 @@
-# Three zones of one region; of 47 measured AWS zone pairs the median is 1.0 ms, and so is each of these three.
+# Three availability zones in one region. Each pair has an RTT of 1.0 ms, the median of 47 measured AWS zone pairs.
 title: Three zones of one region (AWS Paris)
 nodes: [eu-west-3a, eu-west-3b, eu-west-3c]
 matrix: aws_interaz_2019-06.csv
@@ -8,19 +8,21 @@ local:
   to: us-south-dal10-a
   source: "assumed: AWS publishes no round trip inside a zone; that of another cloud stands in"
 
-# Half-width of the uniform jitter, as a share of the one-way delay; links take whole milliseconds, so less than 0.5 ms is none.
+# Half-width of the uniform jitter, as a fraction of the one-way delay.
+# Links use whole milliseconds, so jitter below 0.5 ms has no effect.
 jitter:
   share: 0.011
   source: "1 h of pings over 380 GCP region pairs, 2020: median mdev/avg 0.44 % of the round trip, as two uniform one-way draws"
 
-# The round trip's logarithm wanders with this standard deviation; a step at most every 30 s.
+# Slow random drift of the RTT. 'spread' is the standard deviation of ln(RTT). The RTT changes at most every 30 s.
 drift:
   spread: 0.031
   step: 30 s
   memory: 12 h
   source: "spread: median of ln(p90/p50)/1.28 over 1056 AWS region pairs, 1 year (cloudping.co, 2025-07); step and memory assumed"
 
-# Slow episodes, per directed link and hour of time: nobody publishes their rate. Election frequency follows it about linearly.
+# Latency spikes on each directed link. The rate is an assumption: it has not been fitted to measured traces.
+# Election frequency is roughly proportional to this rate.
 episodes:
   perHour: 1
   duration: 10 s

@@ -1,4 +1,4 @@
-# A region on each of three continents.
+# Three regions on three continents.
 title: America, Europe and Asia (AWS Virginia, Ireland, Tokyo)
 nodes: [us-east-1, eu-west-1, ap-northeast-1]
 matrix: aws_cloudping_p50_1y.csv
@@ -8,19 +8,21 @@ local:
   to: us-east-1b
   source: a client in another zone of the node's region
 
-# Half-width of the uniform jitter, as a share of the one-way delay; links take whole milliseconds, so less than 0.5 ms is none.
+# Half-width of the uniform jitter, as a fraction of the one-way delay.
+# Links use whole milliseconds, so jitter below 0.5 ms has no effect.
 jitter:
   share: 0.011
   source: "1 h of pings over 380 GCP region pairs, 2020: median mdev/avg 0.44 % of the round trip, as two uniform one-way draws"
 
-# The round trip's logarithm wanders with this standard deviation; a step at most every 30 s.
+# Slow random drift of the RTT. 'spread' is the standard deviation of ln(RTT). The RTT changes at most every 30 s.
 drift:
   spread: 0.031
   step: 30 s
   memory: 12 h
   source: "spread: median of ln(p90/p50)/1.28 over 1056 AWS region pairs, 1 year (cloudping.co, 2025-07); step and memory assumed"
 
-# Slow episodes, per directed link and hour of time: nobody publishes their rate. Election frequency follows it about linearly.
+# Latency spikes on each directed link. The rate is an assumption: it has not been fitted to measured traces.
+# Election frequency is roughly proportional to this rate.
 episodes:
   perHour: 1
   duration: 10 s

@@ -40,7 +40,8 @@ final class Control implements AutoCloseable {
      */
     <T> T call(String what, Callable<T> work) {
         if (stuck != null) {
-            throw new LinkException(what + ": not tried, because the link server did not answer before: " + stuck);
+            throw new LinkException(what + ": skipped, because the proxy server did not respond to an"
+                    + " earlier request: " + stuck);
         }
         Future<T> result;
         try {
@@ -54,13 +55,13 @@ final class Control implements AutoCloseable {
             throw translated(what, e.getCause());
         } catch (TimeoutException e) {
             stuck = what;
-            throw new LinkException(what + ": the link server did not answer within "
+            throw new LinkException(what + ": the proxy server did not respond within "
                     + TimeUnit.NANOSECONDS.toMillis(timeoutNanos)
-                    + " ms; look whether it hangs or its host is overloaded,"
-                    + " and start it and the run anew", e);
+                    + " ms. Check whether it has hung or its host is overloaded, then restart the server and the"
+                    + " run.", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LinkException(what + ": interrupted while the link server was asked", e);
+            throw new LinkException(what + ": interrupted while waiting for the proxy server", e);
         }
     }
 
@@ -73,8 +74,8 @@ final class Control implements AutoCloseable {
             return known;
         }
         if (cause instanceof ConnectException) {
-            return new LinkException(what + ": nothing answers at the link server's address (" + cause.getMessage()
-                    + "); start it, or correct host and port", cause);
+            return new LinkException(what + ": cannot connect to the proxy server (" + cause.getMessage()
+                    + "). Start the server, or correct its host and port.", cause);
         }
         if (cause instanceof IOException) {
             return new LinkException(what + ": " + cause.getMessage() + cure(String.valueOf(cause.getMessage())),
@@ -83,8 +84,8 @@ final class Control implements AutoCloseable {
         if (cause instanceof JsonParseException || cause instanceof IllegalFormatException
                 || cause instanceof NullPointerException || cause instanceof IllegalArgumentException) {
             return new LinkException(
-                    what + ": the answer is none of Toxiproxy's; look whether another program listens at"
-                            + " this address, or a proxy stands before it",
+                    what + ": the response is not a Toxiproxy response. Check whether another program or an HTTP"
+                            + " proxy is listening at this address.",
                     cause);
         }
         throw new AssertionError(what, cause);
@@ -92,13 +93,13 @@ final class Control implements AutoCloseable {
 
     private static String cure(String answer) {
         if (answer.contains("already exists")) {
-            return "; another run uses this name: choose another prefix, or delete what it left";
+            return ". Another run uses this proxy name. Choose another prefix, or delete that run's proxies.";
         }
         if (answer.contains("address already in use")) {
-            return "; choose another port to listen on, or 0 for any free one";
+            return ". Choose another listen port, or 0 for any free port.";
         }
         if (answer.contains("not found")) {
-            return "; somebody else changed this run's links: no one but the run may delete or reset them";
+            return ". Another client deleted or reset this run's proxies. Do not change them during a run.";
         }
         return "";
     }

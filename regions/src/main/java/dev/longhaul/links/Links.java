@@ -75,13 +75,13 @@ public final class Links implements AutoCloseable {
 
     private Links(ToxiproxyClient client, String prefix, boolean answersRideBack, Duration timeout) {
         if (!PREFIX.matcher(prefix).matches()) {
-            throw new LinkException("the prefix '" + prefix + "' cannot be part of a proxy's name; use letters, digits,"
-                    + " '.', '-' and '_', at most 64");
+            throw new LinkException("invalid proxy name prefix '" + prefix
+                    + "'. Use at most 64 letters, digits, '.', '-' and '_'.");
         }
         // toxiproxy-java writes the port into its address with the digits of the default locale
         if (!String.format("%d", 8474).equals("8474")) {
-            throw new LinkException("toxiproxy-java cannot work with the digits of this locale; start the JVM with"
-                    + " -Duser.language=en");
+            throw new LinkException("toxiproxy-java does not support the digits of this locale. Start the JVM with"
+                    + " -Duser.language=en.");
         }
         this.client = client;
         this.prefix = prefix;
@@ -111,13 +111,13 @@ public final class Links implements AutoCloseable {
     public String open(LinkId link, String port, String listen, String upstream) {
         if (!link.to().isNode()) {
             throw new LinkException("open " + link.reversed() + " instead of " + link
-                    + ": a client's answers come over the connection that it dialled");
+                    + ": responses to a client use the connection that the client opened");
         }
         String name = prefix + link + (port.isEmpty() ? "" : "-" + port);
         String what = "opening link " + link + " from " + listen + " to " + upstream;
         return call(what, () -> {
             if (proxies.containsKey(name)) {
-                throw new LinkException(what + ": it is open already");
+                throw new LinkException(what + ": the link is already open");
             }
             Proxy proxy = client.createProxy(name, listen, upstream);
             try {
@@ -196,12 +196,12 @@ public final class Links implements AutoCloseable {
 
     /** Closes all connections of these links and refuses new ones, until {@link #admit}. What was under way is lost. */
     public void refuse(Collection<LinkId> links) {
-        refuse("refusing connections of ", links, true);
+        refuse("refusing connections on ", links, true);
     }
 
     /** Takes connections again, at the same address. */
     public void admit(Collection<LinkId> links) {
-        refuse("admitting connections of ", links, false);
+        refuse("accepting connections on ", links, false);
     }
 
     private void refuse(String what, Collection<LinkId> links, boolean refused) {
@@ -219,7 +219,7 @@ public final class Links implements AutoCloseable {
      * @throws LinkException if one has another
      */
     public void verify(Collection<LinkId> links) {
-        call("reading back " + links, () -> {
+        call("verifying " + links, () -> {
             for (DirectedLink direction : ways(links)) {
                 if (!direction.isCut()) {
                     direction.verify();
@@ -232,7 +232,8 @@ public final class Links implements AutoCloseable {
     private static long millis(LinkId link, long nanos) {
         long millis = Math.floorDiv(nanos + MILLI / 2, MILLI);
         if (nanos < 0 || millis >= CUT_MILLIS) {
-            throw new LinkException("link " + link + ": a delay is 0 to less than an hour, not " + nanos + " ns");
+            throw new LinkException("link " + link + ": the delay must be at least 0 and less than one"
+                    + " hour, but is " + nanos + " ns");
         }
         return millis;
     }
@@ -245,7 +246,7 @@ public final class Links implements AutoCloseable {
      */
     public Cut cut(Collection<LinkId> links) {
         List<LinkId> wanted = links.stream().distinct().toList();
-        return call("cutting " + wanted, () -> {
+        return call("partitioning " + wanted, () -> {
             List<DirectedLink> targets = ways(wanted).stream().filter(direction -> !direction.isCut()).toList();
             try {
                 List<ParallelCalls.Call> ofNodes = cutting(targets, true);
@@ -352,7 +353,7 @@ public final class Links implements AutoCloseable {
     private DirectedLink at(LinkId link) {
         DirectedLink found = open.get(link);
         if (found == null) {
-            throw new LinkException("link " + link + " is not open; open are " + open.keySet());
+            throw new LinkException("link " + link + " is not open. Open links: " + open.keySet());
         }
         return found;
     }

@@ -65,8 +65,9 @@ final class Stream {
 
     private void expect(String what, String unit, long found, long set) {
         if (found != set) {
-            throw new LinkException("reading back " + link + ": the link server has a " + what + " of " + found + " "
-                    + unit + " where " + set + " " + unit + " was set; somebody else changes this run's links");
+            throw new LinkException("verifying " + link + ": the proxy server reports a " + what + " of " + found + " "
+                    + unit + ", but " + set + " " + unit
+                    + " was configured. Another client has changed this run's proxies.");
         }
     }
 }

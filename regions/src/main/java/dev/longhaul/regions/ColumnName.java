@@ -111,7 +111,7 @@ record ColumnName(int column, String text, List<String> words) {
     Optional<String> unit() {
         List<Integer> places = IntStream.range(0, words.size()).filter(i -> isUnit(words.get(i))).boxed().toList();
         if (places.stream().map(i -> TimeUnits.nanos(words.get(i))).distinct().count() > 1) {
-            throw new IllegalArgumentException("'" + text + "' names two units; call it rtt_ms");
+            throw new IllegalArgumentException("the header '" + text + "' names two units. Keep one, as in rtt_ms.");
         }
         if (places.isEmpty()) {
             if (words.contains("US")) {
@@ -122,7 +122,8 @@ record ColumnName(int column, String text, List<String> words) {
         int place = places.get(0);
         String unit = words.get(place);
         if (isNumber(place - 1) && !(unit.equals("ms") && !words.get(place - 1).matches("0*10*"))) {
-            throw new IllegalArgumentException("'" + text + "' has a number before its unit; name it rtt_us or rtt_ms");
+            throw new IllegalArgumentException("the header '" + text
+                    + "' has a number before its unit. Rename it to rtt_us or rtt_ms.");
         }
         if (SHORTEST.contains(unit) && !IN_BRACKETS.matcher(text).matches()
                 && (!isKnown() || place == 0 && words.size() > 1)) {
@@ -134,7 +135,8 @@ record ColumnName(int column, String text, List<String> words) {
     /** The same of the corner of a square, which may speak of regions alone. */
     Optional<String> unitOfCorner() {
         if (isOther()) {
-            throw new IllegalArgumentException("'" + text + "': are these round trips? Then name the corner rtt_ms");
+            throw new IllegalArgumentException("the header '" + text
+                    + "' does not look like an RTT. If the values are RTTs, rename the top-left cell to rtt_ms.");
         }
         if (has(TIME) || has(TYPICAL)) {
             if (unit().isEmpty() && !isKnown() && text.matches(".*[(\\[_].*")) {
@@ -151,12 +153,15 @@ record ColumnName(int column, String text, List<String> words) {
 
     private IllegalArgumentException country() {
         return new IllegalArgumentException(
-                "'" + text + "' has times in microseconds, or in the United States? Name it rtt_us or rtt_ms");
+                "the header '" + text
+                        + "' is ambiguous: 'us' can mean microseconds or the United States. Rename it to rtt_us or"
+                        + " rtt_ms.");
     }
 
     /** To ask for a unit where a strange word may be one. */
     IllegalArgumentException strange() {
-        return new IllegalArgumentException("which unit does '" + text + "' have? Name it rtt_ms, rtt_us or rtt_s");
+        return new IllegalArgumentException("cannot determine the unit of '" + text
+                + "'. Rename it to rtt_ms, rtt_us or rtt_s.");
     }
 
     boolean has(Set<String> any) {

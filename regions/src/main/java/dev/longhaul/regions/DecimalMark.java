@@ -33,13 +33,14 @@ final class DecimalMark {
                 }
                 if (onlyPoint.isPresent() && onlyComma.isPresent()) {
                     throw new ProfileException(sheet.file(), lines.get(row), "'" + onlyPoint.get() + "' and '"
-                            + onlyComma.get() + "' have other marks before their decimals; write all with a point");
+                            + onlyComma.get() + "' use different decimal separators. Use a point in every number.");
                 }
             }
         }
         if (either.isPresent() && onlyPoint.isEmpty() && onlyComma.isEmpty() && sheet.separator() != ';') {
             throw new ProfileException(sheet.file(), line, "'" + either.get()
-                    + "' may be a number of thousands or one with decimals; write it as 24500 or 24.5");
+                    + "' is ambiguous: the comma can be a thousands or a decimal separator. Write numbers"
+                    + " like 24500 or 24.5.");
         }
         return onlyComma.isPresent() || either.isPresent() && onlyPoint.isEmpty() ? Mark.COMMA : Mark.POINT;
     }

@@ -19,10 +19,11 @@ public record Drift(double spread, long stepNanos, long memoryNanos) implements 
     /** @throws IllegalArgumentException if a value is out of its range */
     public Drift {
         if (!(spread >= 0 && spread <= 1)) {
-            throw new IllegalArgumentException("drift's spread must be 0 to 1, not " + spread);
+            throw new IllegalArgumentException("the drift spread must be between 0 and 1, but is " + spread);
         }
         if (stepNanos < LEAST_STEP || memoryNanos < stepNanos) {
-            throw new IllegalArgumentException("drift needs 10 s <= step <= memory");
+            throw new IllegalArgumentException("the drift step must be at least 10 s and must not exceed"
+                    + " the drift memory");
         }
     }
 }

@@ -20,13 +20,13 @@ public record Episodes(double perHour, long meanNanos, double leastFactor, doubl
     /** @throws IllegalArgumentException if a value is out of its range */
     public Episodes {
         if (!(perHour >= 0 && perHour <= 3600)) {
-            throw new IllegalArgumentException("episodes per hour must be 0 to 3600, not " + perHour);
+            throw new IllegalArgumentException("episodes per hour must be between 0 and 3600, but is " + perHour);
         }
         if (meanNanos <= 0) {
-            throw new IllegalArgumentException("an episode's mean duration must be above 0");
+            throw new IllegalArgumentException("the mean duration of an episode must be greater than 0");
         }
         if (!(leastFactor >= 1 && leastFactor <= mostFactor && mostFactor <= 100)) {
-            throw new IllegalArgumentException("episodes need 1 <= smallest factor <= largest factor <= 100");
+            throw new IllegalArgumentException("episode factors must be between 1 and 100, with the smaller one first");
         }
     }
 }

@@ -33,8 +33,8 @@ public final class FieldReader {
             String field = quoted();
             skipBlanks();
             if (at < text.length() && text.charAt(at) != separator) {
-                throw new IllegalArgumentException("behind the closing quote stands '" + text.substring(at)
-                        + "'; a quote inside quotes is written twice");
+                throw new IllegalArgumentException("unexpected text '" + text.substring(at)
+                        + "' after the closing quote. To put a quote inside a quoted field, write it twice.");
             }
             skipSeparator();
             return field;
@@ -76,7 +76,7 @@ public final class FieldReader {
                 return field.toString().strip();
             }
         }
-        throw new IllegalArgumentException("a quoted field does not end on its line");
+        throw new IllegalArgumentException("a quoted field is not closed. Add the closing quote on the same line.");
     }
 
     private void skipBlanks() {

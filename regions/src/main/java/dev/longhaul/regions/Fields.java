@@ -1,6 +1,5 @@
 package dev.longhaul.regions;
 
-import dev.longhaul.text.Aliases;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.NumberText;
@@ -24,13 +23,11 @@ public final class Fields {
     private final String file;
     private final String path;
     private final Yaml.Mapping mapping;
-    private final AliasedKeys keys;
 
-    private Fields(String file, String path, AliasedKeys keys) {
+    private Fields(String file, String path, Yaml.Mapping mapping) {
         this.file = file;
         this.path = path;
-        this.mapping = keys.mapping();
-        this.keys = keys;
+        this.mapping = mapping;
     }
 
     /**
@@ -42,23 +39,22 @@ public final class Fields {
     public static Fields of(String file, String path, Yaml value, List<String> known) {
         if (!(value instanceof Yaml.Mapping mapping)) {
             throw new ProfileException(file, value.place(), (path.isEmpty() ? "the document" : path)
-                    + ": needs keys and values"
-                    + (known.isEmpty() ? ", such as {name: 12.5}" : ", of " + String.join(", ", known)));
+                    + ": expected keys and values"
+                    + (known.isEmpty() ? ", such as {name: 12.5}" : ". Valid keys: " + String.join(", ", known)));
         }
-        AliasedKeys keys = AliasedKeys.resolve(file, prefix(path), mapping, known);
-        for (String key : keys.mapping().fields().keySet()) {
+        for (String key : mapping.fields().keySet()) {
             if (!known.isEmpty() && !known.contains(key)) {
                 throw new ProfileException(file, mapping.keyPlaces().get(key), prefix(path) + key + ": unknown key"
                         + comma(key)
-                        + Nearest.hint(key, known) + " (known here: " + String.join(", ", known) + ")");
+                        + Nearest.hint(key, known) + " (valid keys: " + String.join(", ", known) + ")");
             }
         }
-        return new Fields(file, path, keys);
+        return new Fields(file, path, mapping);
     }
 
     /** Between braces a decimal comma parts a number into a value and a key. */
     private static String comma(String key) {
-        return key.matches("\\d+") ? "; if it belongs to a number, write that with a point: 12.4" : "";
+        return key.matches("\\d+") ? "; if this is the fraction of a number, use a decimal point, as in 12.4" : "";
     }
 
     private static String prefix(String path) {
@@ -80,7 +76,9 @@ public final class Fields {
         Yaml value = mapping.fields().get(key);
         if (value == null) {
             throw new ProfileException(file, mapping.place(),
-                    prefix(path) + key + ": is missing; keys here: " + String.join(", ", mapping.fields().keySet()));
+                    prefix(path) + key + ": required key is missing" + (mapping.fields().isEmpty()
+                            ? ""
+                            : " (found: " + String.join(", ", mapping.fields().keySet()) + ")"));
         }
         return value;
     }
@@ -94,7 +92,7 @@ public final class Fields {
     public List<Fields> list(String key, int least, int most, List<String> known) {
         Yaml value = value(key);
         if (!(value instanceof Yaml.Sequence list) || list.items().size() < least || list.items().size() > most) {
-            throw error(key, value.place(), "needs a list of " + least + " to " + most + " entries");
+            throw error(key, value.place(), "expected a list of " + least + " to " + most + " entries");
         }
         List<Fields> entries = new ArrayList<>();
         for (Yaml item : list.items()) {
@@ -110,10 +108,10 @@ public final class Fields {
 
     /** The same of an entry of the key's list. */
     public String word(String key, Yaml value, List<String> right) {
-        String text = Aliases.WORDS.resolve(text(key, value), right);
+        String text = text(key, value);
         return right.stream().filter(choice -> letters(choice).equals(letters(text))).findFirst()
-                .orElseThrow(() -> error(key, value.place(), "there is no '" + text + "'"
-                        + Nearest.hint(text, right) + " (there are " + String.join(", ", right) + ")"));
+                .orElseThrow(() -> error(key, value.place(), "unknown value '" + text + "'"
+                        + Nearest.hint(text, right) + " (valid values: " + String.join(", ", right) + ")"));
     }
 
     private static String letters(String word) {
@@ -128,7 +126,7 @@ public final class Fields {
     /** The same of an entry of the key's list. */
     public String text(String key, Yaml value) {
         if (!(value instanceof Yaml.Scalar scalar) || scalar.text().isBlank() || scalar.text().length() > MOST_TEXT) {
-            throw error(key, value.place(), "needs a text of 1 to " + MOST_TEXT + " characters" + comma(key));
+            throw error(key, value.place(), "expected a string of 1 to " + MOST_TEXT + " characters" + comma(key));
         }
         return scalar.text().strip();
     }
@@ -146,7 +144,7 @@ public final class Fields {
     public List<String> texts(String key, int least, int most) {
         Yaml value = value(key);
         if (!(value instanceof Yaml.Sequence list) || list.items().size() < least || list.items().size() > most) {
-            throw error(key, value.place(), "needs a list of " + least + " to " + most + " entries");
+            throw error(key, value.place(), "expected a list of " + least + " to " + most + " entries");
         }
         List<String> texts = new ArrayList<>();
         for (Yaml item : list.items()) {
@@ -169,7 +167,7 @@ public final class Fields {
         tellThousands(key, value(key).place(), text(key));
         double number = number(key, least, most);
         if (number != Math.rint(number)) {
-            throw error(key, value(key).place(), text(key) + " is no whole number");
+            throw error(key, value(key).place(), text(key) + " is not an integer");
         }
         return (long) number;
     }
@@ -178,7 +176,7 @@ public final class Fields {
     public List<Double> numbers(String key, int count, double least, double most) {
         Yaml value = value(key);
         if (!(value instanceof Yaml.Sequence list) || list.items().size() != count) {
-            throw error(key, value.place(), "needs a list of " + count + " numbers");
+            throw error(key, value.place(), "expected a list of " + count + " numbers");
         }
         List<Double> numbers = new ArrayList<>();
         for (Yaml item : list.items()) {
@@ -190,10 +188,10 @@ public final class Fields {
     private double number(String key, Yaml value, double least, double most) {
         String text = text(key, value);
         double number = NumberText.decimal(text).orElseThrow(() -> error(key, value.place(),
-                "'" + text + "' is no number; write one from " + range(least, most)
-                        + (text.matches("\\d+,\\d+") ? ", decimals behind a point" : "")));
+                "invalid number '" + text + "'. Use a number from " + range(least, most)
+                        + (text.matches("\\d+,\\d+") ? ", with a point as the decimal separator." : ".")));
         if (!(number >= least && number <= most)) {
-            throw error(key, value.place(), text + " is impossible; allowed is " + range(least, most));
+            throw error(key, value.place(), text + " is out of range. Use a value from " + range(least, most) + ".");
         }
         return number;
     }
@@ -233,7 +231,8 @@ public final class Fields {
         List<Long> ends = told(key, place, () -> Durations.span(text, ""));
         ends.forEach(end -> inRange(key, place, text, end, least, most));
         if (ends.get(0) > ends.get(1)) {
-            throw error(key, place, "needs one time, or two with the earlier first, as 2s..5s");
+            throw error(key, place, "invalid range. Use one duration, or two with the shorter one first,"
+                    + " such as 2s..5s.");
         }
         return ends;
     }
@@ -245,7 +244,7 @@ public final class Fields {
     private long inRange(String key, Yaml.Place place, String text, long nanos, long least, long most) {
         if (nanos < least || nanos > most) {
             throw error(key, place,
-                    text + " is impossible; allowed is " + seconds(least) + " to " + seconds(most));
+                    text + " is out of range. Use a duration from " + seconds(least) + " to " + seconds(most) + ".");
         }
         return nanos;
     }
@@ -278,12 +277,12 @@ public final class Fields {
         String text = text(key);
         Matcher matcher = SHARE.matcher(text);
         if (!matcher.matches()) {
-            throw error(key, value(key).place(), "'" + text + "' is no share; write for example 5 % or 0.05");
+            throw error(key, value(key).place(), "invalid fraction '" + text + "'. Use a value such as 5% or 0.05.");
         }
         double share = Double.parseDouble(matcher.group(1)) / (matcher.group(2).isEmpty() ? 1 : 100);
         if (!(share >= least && share <= most)) {
             throw error(key, value(key).place(),
-                    text + " is impossible; allowed is " + plain(least) + " to " + plain(most));
+                    text + " is out of range. Use a fraction from " + plain(least) + " to " + plain(most) + ".");
         }
         return share;
     }
@@ -312,6 +311,6 @@ public final class Fields {
 
     /** An error at a place that belongs to the key. */
     public ProfileException error(String key, Yaml.Place place, String message) {
-        return new ProfileException(file, place, prefix(path) + keys.written(key) + ": " + message);
+        return new ProfileException(file, place, prefix(path) + key + ": " + message);
     }
 }

@@ -13,10 +13,10 @@ public record LinkId(Site from, Site to) implements Comparable<LinkId> {
     /** @throws IllegalArgumentException if both ends are the same site or both are clients */
     public LinkId {
         if (from.equals(to)) {
-            throw new IllegalArgumentException("a link has two ends: " + from + "-" + to);
+            throw new IllegalArgumentException("a link must connect two different endpoints: " + from + "-" + to);
         }
         if (!from.isNode() && !to.isNode()) {
-            throw new IllegalArgumentException("clients talk to nodes, not to each other: " + from + "-" + to);
+            throw new IllegalArgumentException("a link cannot connect two clients: " + from + "-" + to);
         }
     }
 
@@ -38,7 +38,7 @@ public record LinkId(Site from, Site to) implements Comparable<LinkId> {
     public static LinkId parse(String text) {
         Matcher matcher = TEXT.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no link; write n0-n1 or c2-n0");
+            throw new IllegalArgumentException("invalid link '" + text + "'. Use a form such as n0-n1 or c2-n0.");
         }
         return new LinkId(site(matcher.group(1), matcher.group(2)), site(matcher.group(3), matcher.group(4)));
     }

@@ -44,8 +44,9 @@ final class Matrix {
         RegionPair pair = pair(from, to);
         Double before = measured.putIfAbsent(pair, millis);
         if (before != null && before != millis) {
-            throw new ProfileException(file, line, "from " + from + " to " + to + " is here twice, with " + before
-                    + " ms on line " + lines.get(pair) + " and " + millis + " ms here; keep one, or their mean");
+            throw new ProfileException(file, line, "conflicting RTTs from " + from + " to " + to + ": " + before
+                    + " ms on line " + lines.get(pair) + " and " + millis
+                    + " ms on this line. Keep one value, or use the mean.");
         }
         lines.putIfAbsent(pair, line);
     }

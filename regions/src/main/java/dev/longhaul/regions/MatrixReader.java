@@ -117,12 +117,13 @@ final class MatrixReader {
         }
         if (reader.matrix.isEmpty()) {
             throw reader.wrong(1,
-                    "no round trip in it; needed are a row that names the columns, such as from,to,rtt_ms,"
-                            + " and rows with one number of milliseconds, between commas, semicolons or tabs");
+                    "no RTTs found. The file needs a header row such as from,to,rtt_ms, followed by rows"
+                            + " with an RTT in milliseconds. Separate fields with commas, semicolons or tabs.");
         }
         if (!reader.unitTold && reader.longest > 0 && reader.longest < NEAR) {
-            throw reader.wrong(reader.headerLine, "the longest round trip is " + reader.longest
-                    + ": are these seconds? Name their column or the corner rtt_s, or rtt_ms if they are milliseconds");
+            throw reader.wrong(reader.headerLine, "the largest RTT is only " + reader.longest
+                    + ", so the values may be in seconds. Rename the RTT column (or the top-left cell of a matrix)"
+                    + " to rtt_s or rtt_ms.");
         }
         return reader.matrix;
     }
@@ -131,7 +132,7 @@ final class MatrixReader {
     private void takeApart() {
         List<Cells> rows = sheet.rows().stream().map(row -> new Cells(row.line(), sheet.cells(row))).toList();
         if (rows.size() > MOST_ROWS) {
-            throw wrong(rows.get(MOST_ROWS).line(), "more than " + MOST_ROWS + " lines");
+            throw wrong(rows.get(MOST_ROWS).line(), "the file has more than " + MOST_ROWS + " rows");
         }
         if (rows.stream().noneMatch(Cells::hasNumber)
                 && rows.stream().anyMatch(row -> row.fields().size() > 2 && TableNumber.of(row.at(0)).isPresent())) {
@@ -169,9 +170,9 @@ final class MatrixReader {
             } else if (row.fields().equals(header)) {
                 continue; // files were put one behind the other
             } else if (row.fields().size() > header.size()) {
-                throw wrong(row.line(), row.fields().size() + " fields, but the header on line "
-                        + headerLine + " has " + header.size()
-                        + "; is it the header, and is the text between the separators in quotes?");
+                throw wrong(row.line(), row.fields().size() + " fields found, but the header on line " + headerLine
+                        + " has " + header.size()
+                        + ". Check the header, and quote any field that contains the separator.");
             } else {
                 data.add(row);
             }
@@ -190,7 +191,7 @@ final class MatrixReader {
         boolean decimals = header.stream().flatMap(field -> TableNumber.of(field).stream())
                 .anyMatch(number -> !number.digits().matches("\\d+"));
         if (decimals || !square && new Cells(headerLine, header).hasNumber()) {
-            throw wrong(headerLine, "numbers, but no row above them names the columns, such as from,to,rtt_ms");
+            throw wrong(headerLine, "the header row is missing. Add one above the data, such as from,to,rtt_ms.");
         }
         Optional<PairColumns> pairs;
         try {
@@ -212,13 +213,15 @@ final class MatrixReader {
     private void refuseOthers() {
         List<String> texts = Stream.concat(matrix.comments().stream(), header.stream().limit(1)).toList();
         texts.stream().filter(Title::isOneWay).findFirst().ifPresent(text -> {
-            throw wrong(headerLine, "'" + text + "': these are one way, and a matrix has round trips;"
-                    + " give these numbers under oneWay:");
+            throw wrong(headerLine, "'" + text + "' indicates one-way delays, but a matrix must contain RTTs."
+                    + " Put these values under 'oneWay'"
+                    + " in the topology file.");
         });
         if (Stream.concat(texts.stream(), header.stream()).noneMatch(text -> ColumnName.of(0, text).speaksOfTime())) {
             texts.stream().filter(text -> ColumnName.of(0, text).isOther()).findFirst().ifPresent(text -> {
                 throw wrong(headerLine, "'" + text
-                        + "': are these round trips? Then name their column or the corner rtt_ms");
+                        + "' does not look like an RTT. If the values are RTTs, rename their column (or the"
+                        + " top-left cell of a matrix) to rtt_ms.");
             });
         }
     }
@@ -269,7 +272,7 @@ final class MatrixReader {
                 continue;
             }
             if (from.isEmpty() || to.isEmpty()) {
-                throw wrong(row.line(), "a name is missing; each row of a list has two, and its round trip");
+                throw wrong(row.line(), "a region name is missing. Each row needs two region names and an RTT.");
             }
             put(row.line(), from, to, row.at(name.column()),
                     row.at(units).isEmpty() ? unit : Optional.of(unitOfRow(row.line(), row.at(units))));
@@ -283,7 +286,7 @@ final class MatrixReader {
         data.forEach(row -> sources.add(row.at(corner)));
         for (Cells row : data) {
             if (row.at(corner).isEmpty()) {
-                throw wrong(row.line(), "this row has no name; the first column names where its round trips begin");
+                throw wrong(row.line(), "this row has no region name. Put the source region in the first column.");
             }
             for (int column = 0; column < header.size(); column++) {
                 if (column != corner && !header.get(column).isEmpty()
@@ -297,7 +300,7 @@ final class MatrixReader {
     private String unitOfRow(int line, String field) {
         String unit = withoutBrackets(field).replace(".", "");
         if (!ColumnName.isUnit(unit)) {
-            throw wrong(line, "'" + field + "' is no unit of time; there are ms, us and s");
+            throw wrong(line, "unknown time unit '" + field + "'. Use ms, us or s.");
         }
         return unit;
     }
@@ -337,16 +340,17 @@ final class MatrixReader {
         if (!(millis >= 0 && millis <= MOST_MILLIS)) {
             String told = number.filter(found -> found.unit().isEmpty()).flatMap(found -> unit).map(" "::concat)
                     .orElse("");
-            throw wrong(line, "from " + from + " to " + to + ": '" + field + told
-                    + "' is no round trip; it is a number of milliseconds from 0 to " + (long) MOST_MILLIS
-                    + (BELOW.matcher(field).matches() ? ", such as 0.5" : ""));
+            throw wrong(line, "invalid RTT '" + field + told + "' from " + from + " to " + to
+                    + ". Use a number of milliseconds from 0 to " + (long) MOST_MILLIS
+                    + (BELOW.matcher(field).matches() ? ", such as 0.5." : "."));
         }
         boolean thousandths = TimeUnits.nanos(number.get().unit().isEmpty() ? unit.orElse("ms") : number.get().unit())
                 .longValue() < 1_000_000;
         if (thousandths && number.get().digits().matches(".*[.,].*")) {
             certain |= !EITHER.matcher(number.get().digits()).matches();
-            doubt = doubt.or(() -> Optional.of(wrong(line, "'" + field + "' may be a number of thousands or one with"
-                    + " decimals; write it as 24500 or 24.5")));
+            doubt = doubt.or(() -> Optional.of(wrong(line, "'" + field + "' is ambiguous: it can contain a"
+                    + " thousands or a decimal separator. Write numbers like 24500"
+                    + " or 24.5.")));
         }
         unitTold |= unit.isPresent() || !number.get().unit().isEmpty();
         longest = from.equals(to) ? longest : Math.max(longest, millis);

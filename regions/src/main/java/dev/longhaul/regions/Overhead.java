@@ -19,7 +19,7 @@ public record Overhead(long bare, long delayed) {
     public Overhead {
         if (bare < 0 || bare > MOST || delayed < 0 || delayed > MOST) {
             throw new IllegalArgumentException(
-                    "the links' overhead must be 0 to 10 ms, not " + bare + " and " + delayed + " ns");
+                    "the link overhead must be between 0 and 10 ms, but is " + bare + " and " + delayed + " ns");
         }
     }
 

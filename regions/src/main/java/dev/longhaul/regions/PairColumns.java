@@ -46,15 +46,17 @@ record PairColumns(ColumnName from, ColumnName to, ColumnName value) {
         List<ColumnName> ends = told.orElse(texts.size() == 2 ? texts : places);
         if (ends.size() != 2) {
             throw new IllegalArgumentException(texts.size() < 2
-                    ? "a list of pairs needs two columns of names, called from and to"
-                    : "which two columns have the names: " + list(texts) + "? Name them from and to");
+                    ? "a list of region pairs needs two columns of region names. Name them 'from' and 'to'."
+                    : "cannot determine which two columns contain the region names: " + list(texts)
+                            + ". Rename them to 'from' and 'to'.");
         }
         ColumnName value = value(numbers.isEmpty() ? only(others, ColumnName::isClear) : numbers);
         Optional<ColumnName> kind = places.stream().filter(name -> !ends.contains(name)).findFirst();
         if (kind.isPresent() && !value.speaksOfTime()) {
             throw new IllegalArgumentException(
-                    "has '" + value.text() + "' round trips alone, or also other things, as '"
-                            + kind.get().text() + "' may tell? Keep the rows with round trips and name it rtt_ms");
+                    "the column '" + value.text() + "' may mix RTTs with other metrics, depending on the column '"
+                            + kind.get().text()
+                            + "'. Keep only the rows with RTTs, and rename the value column to rtt_ms.");
         }
         return Optional.of(new PairColumns(ends.get(0), ends.get(1), value));
     }
@@ -96,7 +98,8 @@ record PairColumns(ColumnName from, ColumnName to, ColumnName value) {
         List<ColumnName> both = only(possible, name -> !name.isOneWay());
         if (both.isEmpty() && !possible.isEmpty()) {
             throw new IllegalArgumentException("'" + possible.get(0).text()
-                    + "' is one way, and a matrix has round trips; give these numbers under oneWay:");
+                    + "' indicates one-way delays, but a matrix must contain RTTs. Put these values under"
+                    + " 'oneWay' in the topology file.");
         }
         List<ColumnName> clear = only(both, name -> name.isClear() && !name.isSpread());
         List<List<String>> asked = clear.stream().filter(name -> ASKED.contains(name.text().toLowerCase(Locale.ROOT)))
@@ -108,14 +111,15 @@ record PairColumns(ColumnName from, ColumnName to, ColumnName value) {
         List<ColumnName> right = surest.isEmpty() ? both : surest;
         if (right.isEmpty()) {
             throw new IllegalArgumentException(numbers.isEmpty()
-                    ? "no column of numbers; name one rtt_ms"
-                    : "none of these is a round trip: " + list(numbers) + "; name its column rtt_ms");
+                    ? "no numeric column found. Add a column named rtt_ms."
+                    : "no RTT column found among " + list(numbers) + ". Name the RTT column rtt_ms.");
         }
         boolean same = !surest.isEmpty() && right.stream().map(ColumnName::subject).distinct().count() == 1
                 && right.stream().map(ColumnName::words).distinct().count() == right.size();
         if (right.size() > 1 && !same) {
             throw new IllegalArgumentException(
-                    "which column is the round trip: " + list(right) + "? Name it avg_ms or rtt_ms");
+                    "cannot determine which column contains the RTT: " + list(right)
+                            + ". Rename that column to avg_ms or rtt_ms.");
         }
         return right.stream().filter(name -> name.words().contains("ms")).findFirst().orElse(right.get(0));
     }

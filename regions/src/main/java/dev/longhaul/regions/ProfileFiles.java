@@ -42,7 +42,7 @@ final class ProfileFiles {
                 files.map(file -> file.getFileName().toString()).filter(file -> file.endsWith(YAML))
                         .map(ProfileFiles::stem).filter(name -> !names.contains(name)).sorted().forEach(names::add);
             } catch (IOException e) {
-                throw new ProfileException(folder + ": cannot be listed; is there permission to read it?");
+                throw new ProfileException(folder + ": cannot list this directory. Check its permissions.");
             }
         }
         return List.copyOf(names);
@@ -57,9 +57,9 @@ final class ProfileFiles {
         if (UserPaths.isPath(nameOrPath)) {
             Path path = ProfileException.told(() -> UserPaths.find(nameOrPath, beside));
             if (!Files.exists(path)) {
-                throw new ProfileException(nameOrPath + ": there is no such file" + beside.map(
-                        folder -> ", neither beside the one that names it nor where the command was called").orElse("")
-                        + "; a built-in world is one of " + String.join(", ", names()));
+                throw new ProfileException(nameOrPath + ": no such file" + beside.map(
+                        folder -> " next to the file that refers to it or in the current directory").orElse("")
+                        + ". Check the path, or use a built-in topology: " + String.join(", ", names()));
             }
             return file(path);
         }
@@ -73,8 +73,8 @@ final class ProfileFiles {
                 return file(path);
             }
         }
-        throw new ProfileException("there is no world '" + nameOrPath + "'" + Nearest.hint(nameOrPath, names())
-                + " (there are " + String.join(", ", names()) + ", and the path of a YAML file of your own)");
+        throw new ProfileException("unknown topology '" + nameOrPath + "'" + Nearest.hint(nameOrPath, names())
+                + " (use one of " + String.join(", ", names()) + ", or the path of a YAML file)");
     }
 
     /** The matrix that a profile names: beside the profile, in {@code ../data} of it, packed, or where the command was called. */
@@ -112,7 +112,7 @@ final class ProfileFiles {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             return Optional.of(new Found("regions/" + folder + file, stem(file), Optional.empty(), text));
         } catch (IOException e) {
-            throw new UncheckedIOException(folder + file + " of this program", e);
+            throw new UncheckedIOException(folder + file + ": cannot read this built-in resource", e);
         }
     }
 

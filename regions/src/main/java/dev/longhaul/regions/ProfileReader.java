@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/** Reads a region profile; its format is told in {@code regions/README.md}. */
+/** Reads a region profile; see {@code docs/guides/define-a-topology.md} for the format. */
 final class ProfileReader {
 
     private static final List<String> KEYS = List.of("title", "nodes", "clients", "matrix", "roundTrips", "oneWay",
@@ -71,7 +71,8 @@ final class ProfileReader {
         sources.put("episodes", episodes.text("source"));
         List<Double> factor = new ArrayList<>(episodes.numbers("factor", 2, 1, 100));
         if (factor.get(0) > factor.get(1)) {
-            throw episodes.error("factor", "smallest first: [" + factor.get(1) + ", " + factor.get(0) + "]");
+            throw episodes.error("factor",
+                    "put the smaller factor first: [" + factor.get(1) + ", " + factor.get(0) + "]");
         }
         return new Episodes(episodes.number("perHour", 0, 3600), episodes.duration("duration", SECOND, 24 * HOUR),
                 factor.get(0), factor.get(1));

@@ -37,15 +37,17 @@ final class RoundTrips {
             sources.put("profile", fields.text("source"));
         } else if (!oneWay.isEmpty() || !roundTrips.isEmpty()) {
             throw fields.error(oneWay.isEmpty() ? "roundTrips" : "oneWay",
-                    "numbers need a source; add 'source: who measured it and when', or 'source: assumed'");
+                    "these values need a source. Add 'source: who measured them and when', or 'source:"
+                            + " assumed'.");
         }
     }
 
     private Matrix matrix(Fields of, String key) {
         String name = of.text(key);
         return ProfileFiles.matrix(profile, name).map(MatrixReader::read)
-                .orElseThrow(() -> of.error(key, "there is no file '"
-                        + name + "'; it is sought beside the profile, in ../data of it and among the packed ones"));
+                .orElseThrow(() -> of.error(key, "file '" + name
+                        + "' not found. Longhaul looks next to the topology file, in ../data relative to it, and"
+                        + " among the built-in matrices."));
     }
 
     private Map<RegionPair, Double> inline(String key) {
@@ -95,7 +97,7 @@ final class RoundTrips {
                 if (!hint.isEmpty()) {
                     Fields rows = fields.fields(key);
                     throw (region.equals(pair.from()) ? rows : rows.fields(pair.from())).error(region,
-                            "no region of this world" + hint);
+                            "this topology has no such region" + hint);
                 }
             }
         }
@@ -112,9 +114,11 @@ final class RoundTrips {
             throw fields.error(fields.has("clients") && one ? "clients" : "nodes", (one
                     ? "a node and a client are in " + region + (fields.has("clients")
                             ? ""
-                            : " (one is put into each region of the nodes, unless 'clients: []' or another list says so)")
-                    : "two sites are in " + region)
-                    + ", so the round trip inside a region is needed: add 'local: {roundTrip: MS, source: TEXT}'");
+                            : " (by default, every region with a node has a client; set 'clients' to change"
+                                    + " that)")
+                    : "two nodes or clients are in " + region)
+                    + ", so the RTT within a region is required. Add 'local: {roundTrip: MS, source:"
+                    + " TEXT}'.");
         }
         return local / 2;
     }
@@ -132,15 +136,15 @@ final class RoundTrips {
         sources.put("local", note + zones.file() + ", " + from + " to " + to + ": " + zones.provenance());
         return zones.roundTrip(known(zones, local, "from", from), known(zones, local, "to", to))
                 .orElseThrow(
-                        () -> local.error("to", "no round trip from " + from + " to " + to + " in " + zones.file()));
+                        () -> local.error("to", "no RTT from " + from + " to " + to + " in " + zones.file()));
     }
 
     private double between(RegionPair pair, String key) {
         RegionPair back = new RegionPair(pair.to(), pair.from());
         if (oneWay.containsKey(pair)) {
             if (!oneWay.containsKey(back)) {
-                throw fields.error("oneWay", "from " + back.from() + " to " + back.to()
-                        + " is missing; give both directions, or the pair under roundTrips");
+                throw fields.error("oneWay", "the delay from " + back.from() + " to " + back.to()
+                        + " is missing. Specify both directions, or list the pair under 'roundTrips'.");
             }
             return oneWay.get(pair);
         }
@@ -156,8 +160,8 @@ final class RoundTrips {
             }
         }
         return (matrix == null ? OptionalDouble.empty() : matrix.roundTrip(pair.from(), pair.to()))
-                .orElseThrow(() -> fields.error(key, "no round trip between " + pair.from() + " and " + pair.to()
-                        + (matrix == null ? "" : " in " + matrix.file()) + "; give it under roundTrips"))
+                .orElseThrow(() -> fields.error(key, "no RTT between " + pair.from() + " and " + pair.to()
+                        + (matrix == null ? "" : " in " + matrix.file()) + ". Add it under 'roundTrips'."))
                 / 2;
     }
 
@@ -171,7 +175,7 @@ final class RoundTrips {
 
     private static String known(Matrix matrix, Fields fields, String key, String region) {
         if (!matrix.has(region)) {
-            throw fields.errorAt(key, region, "no region '" + region + "' in " + matrix.file()
+            throw fields.errorAt(key, region, "unknown region '" + region + "' in " + matrix.file()
                     + Nearest.hint(region, matrix.regions()));
         }
         return region;

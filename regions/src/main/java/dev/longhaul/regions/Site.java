@@ -24,7 +24,7 @@ public record Site(Kind kind, int index) implements Comparable<Site> {
     /** @throws IllegalArgumentException if the index is negative */
     public Site {
         if (index < 0) {
-            throw new IllegalArgumentException("a site's number starts at 0, not " + index);
+            throw new IllegalArgumentException("a node or client index must be 0 or more, but is " + index);
         }
     }
 

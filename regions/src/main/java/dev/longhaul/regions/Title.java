@@ -67,8 +67,9 @@ final class Title {
             }
             boolean sure = isMillis(word) || told && !foreign && !OTHERWISE.matcher(text).find();
             if (!sure || unit.isPresent() && isMillis(unit.get()) != isMillis(word)) {
-                throw new IllegalArgumentException("'" + written + "': is '" + word
-                        + "' the unit of the round trips? Name their column or the corner rtt_ms, rtt_us or rtt_s");
+                throw new IllegalArgumentException("cannot determine whether '" + word + "' in '" + written
+                        + "' is the unit of the RTTs. Rename the RTT column (or the top-left cell of a matrix) to"
+                        + " rtt_ms, rtt_us or rtt_s.");
             }
             unit = Optional.of(word);
         }

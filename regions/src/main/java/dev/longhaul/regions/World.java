@@ -35,15 +35,17 @@ public record World(String name, String title, List<String> nodes, List<String> 
         oneWay = Collections.unmodifiableMap(new LinkedHashMap<>(oneWay));
         sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));
         if (nodes.isEmpty() || nodes.size() > MOST_SITES || clients.size() > MOST_SITES) {
-            throw new IllegalArgumentException("a world has 1 to " + MOST_SITES + " nodes and at most as many clients");
+            throw new IllegalArgumentException(
+                    "a topology must have 1 to " + MOST_SITES + " nodes and at most " + MOST_SITES + " clients");
         }
         if (!(jitterShare >= 0 && jitterShare <= 1)) {
-            throw new IllegalArgumentException("jitter's share must be 0 to 1, not " + jitterShare);
+            throw new IllegalArgumentException("the jitter share must be between 0 and 1, but is " + jitterShare);
         }
         for (RegionPair pair : pairs(nodes, clients)) {
             Long delay = oneWay.get(pair);
             if (delay == null || delay < 0) {
-                throw new IllegalArgumentException("no delay from " + pair.from() + " to " + pair.to());
+                throw new IllegalArgumentException(
+                        "no delay is defined from " + pair.from() + " to " + pair.to());
             }
         }
     }
@@ -111,8 +113,8 @@ public record World(String name, String title, List<String> nodes, List<String> 
         }
         int number = nameOrNumber.matches("\\d{1,3}") ? Integer.parseInt(nameOrNumber) : 0;
         if (number < 1 || number > regions.size()) {
-            throw new IllegalArgumentException("in region " + nameOrNumber + ", which world " + name
-                    + " does not have; it has " + String.join(", ", regions) + ", which are also 1 to "
+            throw new IllegalArgumentException("in region " + nameOrNumber + ", but topology " + name
+                    + " has no such region. Use " + String.join(", ", regions) + ", or a region number from 1 to "
                     + regions.size());
         }
         return regions.get(number - 1);
@@ -150,7 +152,7 @@ public record World(String name, String title, List<String> nodes, List<String> 
     public String region(Site site) {
         List<String> regions = site.isNode() ? nodes : clients;
         if (site.index() >= regions.size()) {
-            throw new IllegalArgumentException("world " + name + " has no site " + site);
+            throw new IllegalArgumentException("topology " + name + " has no node or client " + site);
         }
         return regions.get(site.index());
     }

@@ -14,7 +14,7 @@ public final class WorldHelp {
         for (String name : World.names()) {
             text.append(line(name)).append('\n');
         }
-        return text.append("or the path of a YAML file of your own; regions/README.md tells how to write one\n")
+        return text.append("You can also pass the path of your own YAML file. See docs/guides/define-a-topology.md.\n")
                 .toString();
     }
 
@@ -23,7 +23,7 @@ public final class WorldHelp {
             World world = World.load(name);
             var trips = world.nodeLinks().stream().mapToDouble(link -> world.roundTrip(link) / 1e6).summaryStatistics();
             String range = trips.getCount() == 0
-                    ? "alone"
+                    ? "no links"
                     : range(millis(trips.getMin()), millis(trips.getMax()));
             return String.format(Locale.ROOT, "%-12s %d nodes  %-11s  %s", name, world.nodes().size(), range,
                     world.title());

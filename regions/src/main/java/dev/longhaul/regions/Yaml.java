@@ -59,30 +59,31 @@ public sealed interface Yaml {
     static Yaml parse(String file, String text) {
         try (YAMLParser parser = new YAMLFactory().createParser(YamlMistake.withoutTabs(file, text))) {
             if (parser.nextToken() == null) {
-                throw new ProfileException(file, START, "the file is empty; it needs keys and values");
+                throw new ProfileException(file, START, "the file is empty. Add the required keys.");
             }
             Yaml root = value(file, parser, 0);
             if (parser.nextToken() != null) {
                 throw new ProfileException(file, place(parser),
-                        "a second document; the file is to be one YAML document");
+                        "the file contains a second YAML document. Keep only one.");
             }
             return root;
         } catch (JsonProcessingException e) {
             Place place = e.getLocation() == null ? START : place(e.getLocation());
             throw new ProfileException(file, place.equals(START) ? YamlMistake.control(text) : place,
-                    "not YAML: " + YamlMistake.told(e.getOriginalMessage()));
+                    "invalid YAML: " + YamlMistake.told(e.getOriginalMessage()));
         } catch (IOException e) {
-            throw new UncheckedIOException("a text in memory cannot fail", e);
+            throw new UncheckedIOException("cannot read YAML from memory", e);
         }
     }
 
     private static Yaml value(String file, YAMLParser parser, int depth) throws IOException {
         Place place = place(parser);
         if (depth > MOST_NESTED) {
-            throw new ProfileException(file, place, "nested deeper than " + MOST_NESTED + " levels");
+            throw new ProfileException(file, place, "values are nested more than " + MOST_NESTED + " levels deep");
         }
         if (parser.isCurrentAlias()) {
-            throw new ProfileException(file, place, "aliases (*name) are not read here; write the value out");
+            throw new ProfileException(file, place, "YAML aliases (*name) are not supported. Repeat the"
+                    + " value instead.");
         }
         if (parser.currentToken() == JsonToken.START_OBJECT) {
             return mapping(file, parser, depth, place);
@@ -106,7 +107,8 @@ public sealed interface Yaml {
             parser.nextToken();
             if (fields.put(key, value(file, parser, depth + 1)) != null) {
                 throw new ProfileException(file, keyPlace,
-                        key + ": is here twice, first on line " + keyPlaces.get(key).line() + "; keep one");
+                        key + ": duplicate key (first defined on line " + keyPlaces.get(key).line()
+                                + "). Keep only one.");
             }
             keyPlaces.put(key, keyPlace);
         }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class YamlMistake {
     private static final Pattern INDENTED_BY_TAB = Pattern.compile("(?m)^( *)\\t[ \\t]*[^\\s#]");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\t\\r\\n]]");
-    private static final String VALUE = "a value with such a character at its begin stands in quotes";
+    private static final String VALUE = "a value starts with a special character. Put the value in quotes.";
     /** By a piece of the parser's message. */
     private static final Map<String, String> CURES = cures();
 
@@ -19,25 +19,32 @@ final class YamlMistake {
     private static Map<String, String> cures() {
         Map<String, String> cures = new LinkedHashMap<>();
         cures.put("mapping values are not allowed",
-                "a second ': ' where one value stands; put the value in quotes, or indent its keys like those beside it");
-        cures.put("found undefined alias", "aliases (*name) are not read here; write the value out");
+                "unexpected ': ' inside a value. Put the value in quotes, or align this key with the"
+                        + " other keys at its level.");
+        cures.put("found undefined alias", "aliases (*name) are not supported. Repeat the value instead.");
         cures.put("expected alphabetic or numeric", VALUE);
         cures.put("cannot start any token", VALUE);
-        cures.put("special characters are not allowed", "a control character; save the file as plain text");
-        cures.put("flow sequence", "a list that begins with [ has its entries between commas, and ends with ]");
-        cures.put("flow mapping", "keys and values that begin with { stand between commas, and end with }");
-        cures.put("flow node", "a bracket that is not closed");
-        cures.put("quoted scalar", "a quote that is not closed");
-        cures.put("block mapping", "this line is indented unlike the keys beside it, or is no 'key: value'");
-        cures.put("block collection", "this line is indented unlike the entries beside it, or lacks its '- '");
-        cures.put("simple key", "this line is no 'key: value'");
-        cures.put("block sequence", "keys and list entries cannot stand side by side; indent one below the other");
+        cures.put("special characters are not allowed", "the file contains a control character. Save it"
+                + " as plain text.");
+        cures.put("flow sequence", "malformed list. Separate the entries with commas, and close the list with ']'.");
+        cures.put("flow mapping", "malformed mapping. Separate the 'key: value' pairs with commas, and close"
+                + " the mapping with"
+                + " '}'.");
+        cures.put("flow node", "a bracket is not closed.");
+        cures.put("quoted scalar", "a quote is not closed.");
+        cures.put("block mapping", "expected 'key: value' with the same indentation as the other keys at this level.");
+        cures.put("block collection", "expected a list entry that starts with '- ' and has the same"
+                + " indentation as the other"
+                + " entries.");
+        cures.put("simple key", "expected 'key: value' on this line.");
+        cures.put("block sequence", "keys and list entries cannot be at the same level. Indent the list"
+                + " under its key.");
         return cures;
     }
 
     static String told(String parser) {
         return CURES.entrySet().stream().filter(cure -> parser.contains(cure.getKey())).map(Map.Entry::getValue)
-                .findFirst().orElse("keys and values are written 'key: value', lists as [a, b]");
+                .findFirst().orElse("write keys and values as 'key: value', and lists as [a, b].");
     }
 
     /** Where the first control character stands, which the parser does not say; else the beginning. */
@@ -61,7 +68,7 @@ final class YamlMistake {
         if (indented.find()) {
             int line = (int) text.substring(0, indented.start()).chars().filter(c -> c == '\n').count() + 1;
             throw new ProfileException(file, new Yaml.Place(line, indented.group(1).length() + 1),
-                    "a tab before the text; YAML is indented with spaces");
+                    "this line is indented with a tab, which YAML does not allow. Use spaces.");
         }
         return text.replace('\t', ' ');
     }

@@ -25,7 +25,8 @@ public final class Durations {
     public static long nanos(String text) {
         BigDecimal nanos = exact(text);
         if (nanos.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("'" + text.strip() + "' is longer than any run");
+            throw new IllegalArgumentException("the duration '" + text.strip() + "' is too long. The maximum"
+                    + " is 292 years.");
         }
         return nanos.longValueExact();
     }
@@ -47,14 +48,15 @@ public final class Durations {
         int end = 0;
         while (end < time.length()) {
             if (!part.find(end) || part.start() != end || time.matches("[\\d.]+[eE][-+]?\\d.*")) {
-                throw new IllegalArgumentException("'" + time
-                        + "' is no time; a time with its unit is needed, for example 500ms, 2.5s, 4m" + point(time));
+                throw new IllegalArgumentException("invalid duration '" + time
+                        + "'. Use a number and a unit, such as 500ms, 2.5s or 4m." + point(time));
             }
             nanos = nanos.add(new BigDecimal(part.group(1)).multiply(TimeUnits.nanos(part.group(2))));
             end = part.end();
         }
         if (end == 0) {
-            throw new IllegalArgumentException("a time with its unit is needed, for example 500ms, 2.5s, 4m");
+            throw new IllegalArgumentException("the duration is empty. Use a number and a unit, such as"
+                    + " 500ms, 2.5s or 4m.");
         }
         return nanos.setScale(0, RoundingMode.HALF_UP);
     }
@@ -62,18 +64,18 @@ public final class Durations {
     /** What is odd about the number. */
     private static String point(String text) {
         if (text.matches(".*\\d[eE][-+]?\\d.*")) {
-            return "; write the number without an exponent";
+            return " Do not use an exponent.";
         }
         return text.matches(".*\\d,\\d.*")
-                ? "; decimals stand behind a point"
-                : text.matches(".*\\d[ ']\\d{3}.*") ? "; write the number without blanks" : "";
+                ? " Use a point as the decimal separator."
+                : text.matches(".*\\d[ ']\\d{3}.*") ? " Do not use thousands separators." : "";
     }
 
     /** The ends of a range, one or two: {@code 150-300}, {@code 150 - 300}, {@code 150\u2013300}, {@code 2s..5s}, {@code 2 to 5 s}. */
     public static List<String> ends(String text) {
         List<String> ends = List.of(TO.split(text.strip(), -1));
         if (ends.size() > 2 || ends.contains("")) {
-            throw new IllegalArgumentException("'" + text.strip() + "' is no range; write it as 150-300");
+            throw new IllegalArgumentException("invalid range '" + text.strip() + "'. Use MIN-MAX, such as 150-300.");
         }
         return ends;
     }
@@ -89,8 +91,8 @@ public final class Durations {
         long first = nanos(withUnitOf(last, ends.get(0)), usual);
         long second = nanos(last, usual);
         if (second < first && isPlain(last) && !isPlain(ends.get(0))) {
-            throw new IllegalArgumentException("'" + text.strip() + "' has a unit at its first end alone; write it at"
-                    + " the second or at both");
+            throw new IllegalArgumentException("the range '" + text.strip()
+                    + "' has a unit only on its first value. Put the unit on the second value, or on both.");
         }
         return List.of(first, second);
     }

@@ -40,7 +40,8 @@ public final class NumberText {
             return Optional.empty();
         }
         return Optional.of("'" + number.group() + "' is read as "
-                + new BigDecimal(number.group()).stripTrailingZeros().toPlainString() + "; if " + number.group(1)
-                + number.group(2) + " is meant, write it without the point");
+                + new BigDecimal(number.group()).stripTrailingZeros().toPlainString() + ". If you mean "
+                + number.group(1)
+                + number.group(2) + ", remove the point.");
     }
 }

@@ -36,29 +36,31 @@ public final class TextFile {
      */
     public static String read(Path file, long most) {
         if (Files.isDirectory(file)) {
-            throw new BadFile(file + ": this is a directory; name a file in it");
+            throw new BadFile(file + ": is a directory. Specify a file.");
         }
         if (!Files.exists(file)) {
-            throw new BadFile(file + ": there is no such file");
+            throw new BadFile(file + ": no such file");
         }
         try {
             if (Files.size(file) > most) {
-                throw new BadFile(file + ": is larger than " + most + " bytes");
+                throw new BadFile(file + ": the file exceeds the limit of " + most + " bytes");
             }
             return decode(file.toString(), Files.readAllBytes(file));
         } catch (AccessDeniedException e) {
-            throw new BadFile(file + ": there is no permission to read it; chmod a+r gives it");
+            throw new BadFile(file + ": permission denied. Make the file readable, for example with chmod a+r.");
         } catch (IOException e) {
-            throw new BadFile(file + ": cannot be read: the disk or the network that it lies on fails");
+            throw new BadFile(file + ": cannot be read because of an I/O error. Check the disk or"
+                    + " network file system.");
         }
     }
 
     static String decode(String label, byte[] bytes) {
         int begin = bytes.length > 3 ? (bytes[0] & 0xFF) << 8 | bytes[1] & 0xFF : 0;
         if (begin == ZIP && bytes[2] < 9 || begin == OLD_SPREADSHEET) {
-            throw new BadFile(label + ": a spreadsheet or another packed file; save it as CSV in UTF-8");
+            throw new BadFile(label + ": this is a spreadsheet or an archive, not a text file. Export it as"
+                    + " CSV in UTF-8.");
         } else if (begin == GZIP) {
-            throw new BadFile(label + ": packed by gzip; unpack it first, with gunzip");
+            throw new BadFile(label + ": the file is compressed with gzip. Decompress it with gunzip.");
         }
         Charset charset = charset(bytes);
         CharsetDecoder decoder = charset.newDecoder().onMalformedInput(CodingErrorAction.REPORT)
@@ -69,13 +71,13 @@ public final class TextFile {
         String text = out.flip().toString();
         long line = text.replace("\r\n", "\n").replace('\r', '\n').chars().filter(c -> c == '\n').count() + 1;
         if (result.isError()) {
-            throw new BadFile(label + ":" + line + ": this is no " + charset
-                    + " text, but in another encoding such as Windows-1252; save the file as UTF-8");
+            throw new BadFile(label + ":" + line + ": invalid " + charset
+                    + " text. The file may use another encoding, such as Windows-1252. Save it as UTF-8.");
         }
         int nul = text.indexOf('\0');
         if (nul >= 0) {
             throw new BadFile(label + ":" + text.substring(0, nul).lines().count()
-                    + ": a character of the value 0, which no text has; save the file as plain text in UTF-8");
+                    + ": the file contains a NUL character. Save it as plain text in UTF-8.");
         }
         String visible = INVISIBLE.matcher(text.indexOf(MARK) == 0 ? text.substring(1) : text).replaceAll("");
         String plain = ODD_BLANKS.matcher(visible).replaceAll(" ");

@@ -47,8 +47,8 @@ public final class TimeUnits {
     public static BigDecimal nanos(String name) {
         BigDecimal unit = NANOS.get(name.toLowerCase(Locale.ROOT));
         if (unit == null) {
-            throw new IllegalArgumentException("'" + name + "' is no unit of time" + Nearest.hint(name, names())
-                    + " (there are " + String.join(", ", USUAL) + ")");
+            throw new IllegalArgumentException("unknown time unit '" + name + "'" + Nearest.hint(name, names())
+                    + " (valid units: " + String.join(", ", USUAL) + ")");
         }
         return unit;
     }

@@ -56,8 +56,9 @@ public final class UserPaths {
         } catch (InvalidPathException wrong) {
             boolean letters = text.chars().anyMatch(letter -> letter > 127);
             throw new BadFile(text.replaceAll("\\p{Cntrl}", "?") + ": " + (letters
-                    ? "this locale has no such letters, so no file of that name can be opened; call it with LC_ALL=C.UTF-8"
-                    : "this cannot be the name of a file"));
+                    ? "the current locale cannot encode this file name. Run the command with"
+                            + " LC_ALL=C.UTF-8."
+                    : "invalid file name"));
         }
     }
 }

@@ -34,8 +34,8 @@ class LinkServerTroubleTest {
         int port = Ports.free();
         try (Links links = new Links(new ToxiproxyClient("127.0.0.1", port), "t-")) {
             String message = refused(links);
-            assertTrue(message.contains("nothing answers at the link server's address"), message);
-            assertTrue(message.endsWith("start it, or correct host and port"), message);
+            assertTrue(message.contains("cannot connect to the proxy server"), message);
+            assertTrue(message.endsWith("Start the server, or correct its host and port."), message);
         }
     }
 
@@ -54,7 +54,7 @@ class LinkServerTroubleTest {
         try (Links links = new Links(new ToxiproxyClient("127.0.0.1", other.getAddress().getPort()), "t-")) {
             String message = refused(links);
             assertTrue(message.startsWith("opening link n0-n1"), message);
-            assertTrue(message.contains("the answer is none of Toxiproxy's"), message);
+            assertTrue(message.contains("the response is not a Toxiproxy response"), message);
         } finally {
             other.stop(0);
         }
@@ -67,8 +67,8 @@ class LinkServerTroubleTest {
             assertTimeout(Duration.ofSeconds(20), () -> {
                 try (Links links = new Links(client, "t-", Duration.ofMillis(200))) {
                     String message = refused(links);
-                    assertTrue(message.contains("did not answer within 200 ms"), message);
-                    assertTrue(refused(links).contains("not tried, because"), "what took effect is unknown");
+                    assertTrue(message.contains("did not respond within 200 ms"), message);
+                    assertTrue(refused(links).contains("skipped, because"), "what took effect is unknown");
                 }
             });
         }
@@ -78,7 +78,7 @@ class LinkServerTroubleTest {
     void aPrefixThatCannotBeAName() {
         ToxiproxyClient client = new ToxiproxyClient("127.0.0.1", 1);
         String message = assertThrows(LinkException.class, () -> new Links(client, "a/b")).getMessage();
-        assertTrue(message.startsWith("the prefix 'a/b' cannot be part of a proxy's name"), message);
+        assertTrue(message.startsWith("invalid proxy name prefix 'a/b'"), message);
     }
 
     @Test
@@ -88,7 +88,7 @@ class LinkServerTroubleTest {
         try {
             ToxiproxyClient client = new ToxiproxyClient("127.0.0.1", 1);
             String message = assertThrows(LinkException.class, () -> new Links(client, "t-")).getMessage();
-            assertTrue(message.endsWith("-Duser.language=en"), message);
+            assertTrue(message.endsWith("-Duser.language=en."), message);
         } finally {
             Locale.setDefault(Locale.Category.FORMAT, before);
         }

@@ -268,7 +268,7 @@ class LinksTest {
         links.open(THERE, "127.0.0.1:0", "127.0.0.1:9");
         latency(THERE).setLatency(7);
         String message = assertThrows(LinkException.class, () -> links.verify(List.of(THERE))).getMessage();
-        assertTrue(message.contains("has a latency of 7 ms where 0 ms was set"), message);
+        assertTrue(message.contains("reports a latency of 7 ms, but 0 ms was configured"), message);
     }
 
     @Test
@@ -339,7 +339,7 @@ class LinksTest {
             String message = assertThrows(LinkException.class, () -> same.open(THERE, "127.0.0.1:0", "127.0.0.1:9"))
                     .getMessage();
             assertTrue(message.startsWith("opening link n0-n1 from 127.0.0.1:0 to 127.0.0.1:9: "), message);
-            assertTrue(message.contains("already exists; another run uses this name"), message);
+            assertTrue(message.contains("already exists. Another run uses this proxy name"), message);
         }
     }
 
@@ -348,7 +348,7 @@ class LinksTest {
         links.open(THERE, "127.0.0.1:0", "127.0.0.1:9");
         proxy(THERE).delete();
         String message = assertThrows(LinkException.class, () -> links.cut(List.of(THERE))).getMessage();
-        assertTrue(message.contains("not found; somebody else changed this run's links"), message);
+        assertTrue(message.contains("not found. Another client deleted or reset this run's proxies"), message);
         links.close();
     }
 

@@ -61,22 +61,22 @@ class MatrixTest {
         assertDistances(
                 "from,to,rtt_ms,\"seen//by\"/Frankfurt,Dublin,24.5,\"a/b\"/Frankfurt,Oslo,31.2/Dublin,Oslo,40.5");
         assertTrue(refused("from,to,rtt_ms/Frankfurt,Dublin,24.5/Frankfurt,\"Oslo,31.2/Dublin,Oslo,40.5")
-                .startsWith("m.csv:3: a quoted field does not end"));
+                .startsWith("m.csv:3: a quoted field is not closed"));
         assertTrue(refused("from,to,\"RTT/(ms)\"/Frankfurt,Dublin,24.5/Frankfurt,Oslo,fast").startsWith("m.csv:4: "));
     }
 
     @Test
     void aFirstRoundTripBelowWhatPingTellsIsNoHeader() {
         String told = refused("from,to,rtt_ms/Frankfurt,Dublin,<1 ms/Frankfurt,Oslo,31.2/Dublin,Oslo,40.5");
-        assertTrue(told.startsWith("m.csv:2: from Frankfurt to Dublin: '<1 ms' is no round trip"), told);
-        assertTrue(told.endsWith("such as 0.5"), told);
+        assertTrue(told.startsWith("m.csv:2: invalid RTT '<1 ms' from Frankfurt to Dublin"), told);
+        assertTrue(told.endsWith("such as 0.5."), told);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"from,to,rtt/Frankfurt,Dublin,0.0245/Frankfurt,Oslo,0.0312/Dublin,Oslo,0.0405",
             ",Frankfurt,Dublin,Oslo/Frankfurt,0,0.0245,0.0312/Dublin,0.0245,0,0.0405"})
     void numbersTooSmallForMillisecondsAreAskedFor(String text) {
-        assertTrue(refused(text).contains("are these seconds? Name their column or the corner rtt_s"), refused(text));
+        assertTrue(refused(text).contains("the values may be in seconds. Rename the RTT column"), refused(text));
         assertEquals(0.04, read("a,b,rtt_ms/n1,n2,0.04").roundTrip("n1", "n2").orElseThrow());
     }
 
@@ -111,7 +111,7 @@ class MatrixTest {
     @ValueSource(strings = {"timeout", "inf", "#REF!", "about 24.5", "24.05.26", "24.5.", "20 90", "10.0.0.1"})
     void aFirstRoundTripThatIsNoneIsToldAndItsRowIsNotTakenForAHeader(String field) {
         assertTrue(refused("from,to,rtt_ms/Frankfurt,Dublin," + field + "/Frankfurt,Oslo,31.2")
-                .startsWith("m.csv:2: from Frankfurt to Dublin: '" + field + "' is no round trip"));
+                .startsWith("m.csv:2: invalid RTT '" + field + "' from Frankfurt to Dublin"));
     }
 
     @ParameterizedTest
@@ -165,20 +165,22 @@ class MatrixTest {
     @Test
     void aPairWithTwoRoundTripsIsRefusedWithBothLines() {
         assertEquals(
-                "m.csv:4: from a to b is here twice, with 24.5 ms on line 2 and 204.5 ms here; keep one, or their mean",
+                "m.csv:4: conflicting RTTs from a to b: 24.5 ms on line 2 and 204.5 ms on this line. Keep"
+                        + " one value, or use the mean.",
                 refused("from,to,rtt_ms/a,b,24.5/a,c,3/a,b,204.5"));
     }
 
     @Test
     void ofALowestAndAHighestNeitherIsGuessed() {
-        assertEquals("m.csv:1: which column is the round trip: rtt_min, rtt_max? Name it avg_ms or rtt_ms",
+        assertEquals("m.csv:1: cannot determine which column contains the RTT: rtt_min, rtt_max. Rename that"
+                + " column to avg_ms or rtt_ms.",
                 refused("from,to,rtt_min,rtt_max/a,b,20,90"));
-        assertTrue(refused("from,to,rtt_avg,rtt_min/a,b,,20").contains("no round trip in it"));
+        assertTrue(refused("from,to,rtt_avg,rtt_min/a,b,,20").contains("no RTTs found"));
     }
 
     @Test
     void oneWayDelaysAreNoRoundTrips() {
-        assertTrue(refused("from,to,one_way_ms/a,b,20").startsWith("m.csv:1: 'one_way_ms' is one way"));
+        assertTrue(refused("from,to,one_way_ms/a,b,20").startsWith("m.csv:1: 'one_way_ms' indicates one-way delays"));
         assertTrue(refused("One-way latency (ms)/,a,b/a,0,20/b,20,0").startsWith("m.csv:2: 'One-way latency (ms)'"));
     }
 
@@ -187,43 +189,46 @@ class MatrixTest {
             "from,to,half_rtt/a,b,12", "# RTT divided by two/from,to,ms/a,b,12",
             "# half of the round trip/from,to,ms/a,b,12", "from,to,latency_1way/a,b,12"})
     void oneWayIsNeverTakenForBoth(String text) {
-        assertTrue(refused(text).contains("one way"));
+        assertTrue(refused(text).contains("one-way delays"));
     }
 
     @Test
     void aTableWithoutRoundTripsIsToldWhatItLacks() {
-        assertEquals("m.csv:1: none of these is a round trip: distance_km; name its column rtt_ms",
+        assertEquals("m.csv:1: no RTT column found among distance_km. Name the RTT column rtt_ms.",
                 refused("from,to,distance_km/a,b,200"));
-        assertTrue(refused("from,to,RTT_US/a,b,200").contains("microseconds, or in the United States?"));
-        assertTrue(refused("region us,a,b/a,0,200/b,200,0").contains("microseconds, or in the United States?"));
+        assertTrue(refused("from,to,RTT_US/a,b,200").contains("microseconds or the United States"));
+        assertTrue(refused("region us,a,b/a,0,200/b,200,0").contains("microseconds or the United States"));
         assertTrue(refused("from,to,rtt_us/,,ms/a,b,200").contains("'rtt_us (ms)' names two units"));
         assertTrue(refused("from,to,RTT (10^-6 s)/a,b,200").contains("has a number before its unit"));
-        assertEquals("m.csv:1: which column is the round trip: rtt_target, time? Name it avg_ms or rtt_ms",
+        assertEquals("m.csv:1: cannot determine which column contains the RTT: rtt_target, time. Rename that"
+                + " column to avg_ms or rtt_ms.",
                 refused("from,to,rtt_target,time/a,b,9,24.5"));
     }
 
     @Test
     void aPointThatMayStandBeforeThousandsIsNotGuessedWhereCommasStandBeforeDecimals() {
         assertTrue(refused("from;to;rtt_us/a;b;24.500/a;c;31.200/b;c;980")
-                .startsWith("m.csv:2: '24.500' may be a number of thousands or one with decimals"));
-        assertTrue(refused("from\tto\trtt_us/a\tb\t24,500").contains("write it as 24500 or 24.5"));
+                .startsWith("m.csv:2: '24.500' is ambiguous"));
+        assertTrue(refused("from\tto\trtt_us/a\tb\t24,500").contains("Write numbers like 24500 or 24.5"));
         assertEquals(1.061, read("from;to;rtt_ms/a;b;1.061/a;c;1.132").roundTrip("a", "b").orElseThrow(), 1e-9);
     }
 
     @Test
     void aCommaThatMayStandBeforeThousandsIsNotGuessed() {
-        assertTrue(refused("from,to,rtt_us/a,b,\"1,740\"").startsWith("m.csv:2: '1,740' may be a number of thousands"));
+        assertTrue(refused("from,to,rtt_us/a,b,\"1,740\"").startsWith("m.csv:2: '1,740' is ambiguous"));
     }
 
     @Test
     void pointsAndCommasBeforeDecimalsInOneTableAreRefused() {
-        assertTrue(refused("a;b;rtt_ms/x;y;24.5/x;z;31,2").startsWith("m.csv:3: '24.5' and '31,2' have other marks"));
+        assertTrue(refused("a;b;rtt_ms/x;y;24.5/x;z;31,2").startsWith("m.csv:3: '24.5' and '31,2' use different"
+                + " decimal separators"));
     }
 
     @Test
     void rowsWithoutAHeaderAreRefusedWithAnExampleOfOne() {
         assertTrue(
-                refused("a,b,24.5/a,c,31.2").endsWith("no row above them names the columns, such as from,to,rtt_ms"));
+                refused("a,b,24.5/a,c,31.2").endsWith("the header row is missing. Add one above the data, such"
+                        + " as from,to,rtt_ms."));
     }
 
     @Test
@@ -237,7 +242,7 @@ class MatrixTest {
     @ValueSource(strings = {"from,to,rtt_mus", "from,to,rtt (ticks)", "from,to,Latence (microsecondes)",
             "from,to,latency [10us]", "from,to,latency_mcs"})
     void aUnitThatIsNotKnownIsAskedFor(String header) {
-        assertTrue(refused(header + "/a,b,740/a,c,810").startsWith("m.csv:1: which unit does '"));
+        assertTrue(refused(header + "/a,b,740/a,c,810").startsWith("m.csv:1: cannot determine the unit of '"));
     }
 
     @ParameterizedTest
@@ -251,14 +256,15 @@ class MatrixTest {
     @ValueSource(strings = {"mean_rating,time", "avg_users,time", "avg_before,avg_after", "rtt,rtt", "rttvar,srtt"})
     void twoColumnsThatMayBeTheRoundTripAreAskedFor(String columns) {
         String told = refused("from,to," + columns + "/a,b,4.5,24.5/a,c,3.5,31.2");
-        assertTrue(told.contains(columns.replace(",", ", ") + "? Name it") || told.contains("; name its column"), told);
+        assertTrue(told.contains(columns.replace(",", ", ") + ". Rename") || told.contains(". Name the RTT column"),
+                told);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"pings us", "RTT in s and ms", "Average usec per pair", "Latence en microsecondes",
             "timestamps in seconds"})
     void aTitleWhoseUnitMayBeOfSomethingElseIsAskedFor(String title) {
-        assertTrue(refused(title + "/from,to,rtt/a,b,4.5").contains("' the unit of the round trips? Name"));
+        assertTrue(refused(title + "/from,to,rtt/a,b,4.5").contains("' is the unit of the RTTs. Rename"));
         assertEquals(4.5, read(title + "/from,to,rtt_ms/a,b,4.5").roundTrip("a", "b").orElseThrow());
     }
 
@@ -292,15 +298,17 @@ class MatrixTest {
 
     @Test
     void namesThatMayStandInOtherColumnsAreAskedFor() {
-        assertEquals("m.csv:1: which two columns have the names: provider, region 1, region 2? Name them from and to",
+        assertEquals("m.csv:1: cannot determine which two columns contain the region names: provider, region 1,"
+                + " region 2. Rename them to 'from' and 'to'.",
                 refused("provider,region 1,region 2,rtt/aws,a,b,4.5"));
-        assertTrue(refused("route,loss,rtt/a-b,0,4.5").contains("two columns of names, called from and to"));
-        assertTrue(refused("from,to,metric,value/a,b,rtt,4.5/a,c,loss,0").contains("as 'metric' may tell"));
+        assertTrue(refused("route,loss,rtt/a-b,0,4.5").contains("two columns of region names. Name them"
+                + " 'from' and 'to'"));
+        assertTrue(refused("from,to,metric,value/a,b,rtt,4.5/a,c,loss,0").contains("depending on the column 'metric'"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Packet loss in %/,a,b", "distance (km),a,b", "# jitter/,a,b", "jitter ms,a,b"})
     void tablesOfOtherThingsAreNotTakenForRoundTrips(String header) {
-        assertTrue(refused(header + "/a,0,3/b,3,0").contains("': are these round trips?"));
+        assertTrue(refused(header + "/a,0,3/b,3,0").contains("' does not look like an RTT"));
     }
 }

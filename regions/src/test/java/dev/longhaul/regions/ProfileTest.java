@@ -79,31 +79,39 @@ class ProfileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
             "title: Two|titel: Two|1:1: titel: unknown key; did you mean 'title'?",
-            "[office, cloud, us-east-1]|[office, us-est-1]|2:17: nodes: no region 'us-est-1' in "
+            "[office, cloud, us-east-1]|[office, us-est-1]|2:17: nodes: unknown region 'us-est-1' in "
                     + "regions/data/aws_cloudping_p50_1y.csv; did you mean 'us-east-1'?",
-            "- office|- offise|4:5: clients: no region 'offise' in",
-            "cloud: 23.5|cloud: -1|7:19: roundTrips.office.cloud: -1 is impossible; allowed is 0 to 10000",
-            "cloud: 23.5|cloud: fast|7:19: roundTrips.office.cloud: 'fast' is no number; write one from 0 to 10000",
-            "aws_cloudping_p50_1y|aws|5:1: matrix: there is no file 'aws.csv'",
-            "source: our own pings, week 12|# none|6:1: roundTrips: numbers need a source",
-            "local: {roundTrip: 0.4, source: assumed}|local: {roundTrip: 0.4}|9:8: local.source: is missing",
-            "source: our own|drift: {spread: 0.1}\\nsource: our own|10:8: drift.source: is missing",
-            "[office, cloud, us-east-1]|[office, us-west-2]|2:1: nodes: no round trip between office and us-west-2 in "
-                    + "regions/data/aws_cloudping_p50_1y.csv; give it under roundTrips",
-            "nodes: [office, cloud, us-east-1]|nodes: office|2:8: nodes: needs a list of 1 to 101 entries",
-            "source: our own pings, week 12|title: again|10:1: title: is here twice, first on line 1; keep one",
-            "title: Two|title: {|2:6: not YAML: ",
-            "week 12|week 12\\nmatrix: *a|11:9: aliases (*name) are not read here",
-            "source: our own|episodes: {perHour: 5000, duration: 10 s, factor: [1, 2], source: x}\\nsource: our own|"
-                    + "10:21: episodes.perHour: 5000 is impossible; allowed is 0 to 3600",
-            "source: our own|episodes: {perHour: 5, duration: 10, factor: [1, 2], source: x}\\nsource: our own|"
-                    + "10:34: episodes.duration: '10' is no time; a time with its unit is needed, for example 500ms",
-            "source: our own|episodes: {perHour: 5, duration: 10 s, factor: [2, 1], source: x}\\nsource: our own|"
-                    + "10:40: episodes.factor: smallest first",
-            "source: our own|drift: {spread: 0.1, step: 30 secnds, memory: 1 h, source: x}\\nsource: our own|"
-                    + "10:28: drift.step: 'secnds' is no unit of time; did you mean 'seconds'? (there are ms, s, min, h, d)",
+            "- office|- offise|4:5: clients: unknown region 'offise' in",
+            "cloud: 23.5|cloud: -1|7:19: roundTrips.office.cloud: -1 is out of range. Use a value from 0"
+                    + " to 10000",
+            "cloud: 23.5|cloud: fast|7:19: roundTrips.office.cloud: invalid number 'fast'. Use a number"
+                    + " from 0 to 10000",
+            "aws_cloudping_p50_1y|aws|5:1: matrix: file 'aws.csv' not found",
+            "source: our own pings, week 12|# none|6:1: roundTrips: these values need a source",
+            "local: {roundTrip: 0.4, source: assumed}|local: {roundTrip: 0.4}|9:8: local.source: required"
+                    + " key is missing",
+            "source: our own|drift: {spread: 0.1}\\nsource: our own|10:8: drift.source: required key is"
+                    + " missing",
+            "[office, cloud, us-east-1]|[office, us-west-2]|2:1: nodes: no RTT between office and"
+                    + " us-west-2 in regions/data/aws_cloudping_p50_1y.csv. Add it under 'roundTrips'",
+            "nodes: [office, cloud, us-east-1]|nodes: office|2:8: nodes: expected a list of 1 to 101 entries",
+            "source: our own pings, week 12|title: again|10:1: title: duplicate key (first defined on"
+                    + " line 1). Keep only one",
+            "title: Two|title: {|2:6: invalid YAML: ",
+            "week 12|week 12\\nmatrix: *a|11:9: YAML aliases (*name) are not supported",
+            "source: our own|episodes: {perHour: 5000, duration: 10 s, factor: [1, 2], source:"
+                    + " x}\\nsource: our own|10:21: episodes.perHour: 5000 is out of range. Use a value from 0 to"
+                    + " 3600",
+            "source: our own|episodes: {perHour: 5, duration: 10, factor: [1, 2], source: x}\\nsource:"
+                    + " our own|10:34: episodes.duration: invalid duration '10'. Use a number and a unit, such as"
+                    + " 500ms",
+            "source: our own|episodes: {perHour: 5, duration: 10 s, factor: [2, 1], source: x}\\nsource:"
+                    + " our own|10:40: episodes.factor: put the smaller factor first",
+            "source: our own|drift: {spread: 0.1, step: 30 secnds, memory: 1 h, source: x}\\nsource: our"
+                    + " own|10:28: drift.step: unknown time unit 'secnds'; did you mean 'seconds'? (valid units:"
+                    + " ms, s, min, h, d)",
             "source: our own|drift: {spread: 0.1, step: 1 s, memory: 1 h, source: x}\\nsource: our own|"
-                    + "10:28: drift.step: 1 s is impossible; allowed is 10 s to 3600 s"})
+                    + "10:28: drift.step: 1 s is out of range. Use a duration from 10 s to 3600 s"})
     void aMistakeIsNamedWithItsPlaceItsKeyAndTheCure(String right, String wrong, String expected) throws IOException {
         String text = OWN.replace(right, wrong.replace("\\n", "\n"));
         assertFalse(text.equals(OWN), "nothing was replaced");
@@ -114,13 +122,13 @@ class ProfileTest {
     @Test
     void twoSitesInOneRegionNeedItsOwnRoundTrip() throws IOException {
         String message = refused("title: t\nnodes: [us-east-1, us-east-1]\nmatrix: aws_cloudping_p50_1y.csv\n");
-        assertTrue(message.startsWith("2:1: nodes: two sites are in us-east-1"), message);
+        assertTrue(message.startsWith("2:1: nodes: two nodes or clients are in us-east-1"), message);
     }
 
     @Test
     void oneDirectionAloneIsRefused() throws IOException {
         String message = refused("title: t\nnodes: [a, b]\nclients: []\noneWay: {a: {b: 3}}\nsource: assumed\n");
-        assertTrue(message.startsWith("4:1: oneWay: from b to a is missing"), message);
+        assertTrue(message.startsWith("4:1: oneWay: the delay from b to a is missing"), message);
     }
 
     @Test
@@ -131,13 +139,13 @@ class ProfileTest {
     @Test
     void aMisspeltNameIsAnsweredWithTheNearestOne() {
         String message = assertThrows(ProfileException.class, () -> World.load("us-eu-app")).getMessage();
-        assertTrue(message.startsWith("there is no world 'us-eu-app'; did you mean 'us-eu-ap'?"), message);
+        assertTrue(message.startsWith("unknown topology 'us-eu-app'; did you mean 'us-eu-ap'?"), message);
     }
 
     @Test
     void aMissingFileIsNamed() {
         String message = assertThrows(ProfileException.class, () -> World.load("no/such.yaml")).getMessage();
-        assertTrue(message.startsWith("no/such.yaml: there is no such file"), message);
+        assertTrue(message.startsWith("no/such.yaml: no such file"), message);
     }
 
     @Test
@@ -145,7 +153,7 @@ class ProfileTest {
         Path csv = Files.writeString(folder.resolve("bad.csv"), "source,a,b\na,,1\nb,x,\n");
         Path file = write("title: t\nnodes: [a, b]\nclients: []\nmatrix: bad.csv\n");
         String message = assertThrows(ProfileException.class, () -> World.load(file.toString())).getMessage();
-        assertEquals(csv + ":3: from b to a: 'x' is no round trip; it is a number of milliseconds from 0 to 10000",
+        assertEquals(csv + ":3: invalid RTT 'x' from b to a. Use a number of milliseconds from 0 to 10000.",
                 message);
     }
 
@@ -160,7 +168,7 @@ class ProfileTest {
                   us_east_1: {eu-west-1: 200}
                 matrix: aws_cloudping_p50_1y.csv
                 """);
-        assertEquals("6:3: roundTrips.us_east_1: no region of this world; did you mean 'us-east-1'?", message);
+        assertEquals("6:3: roundTrips.us_east_1: this topology has no such region; did you mean 'us-east-1'?", message);
     }
 
     @Test
@@ -173,14 +181,15 @@ class ProfileTest {
     @Test
     void aClientThatNobodyWroteIsToldOf() throws IOException {
         String message = refused("title: t\nnodes: [canada, china]\nsource: x\nroundTrips: {canada: {china: 500}}\n");
-        assertTrue(message.startsWith("2:1: nodes: a node and a client are in canada (one is put into each region"),
+        assertTrue(message.startsWith("2:1: nodes: a node and a client are in canada (by default, every region"
+                + " with a node has a client"),
                 message);
     }
 
     @Test
     void tabsAreReadWhereYamlAllowsThemAndNamedWhereItDoesNot() throws IOException {
         assertEquals("own", World.load(write("title:\tt\nnodes:\t[a]\nclients: []\n").toString()).name());
-        assertEquals("3:1: a tab before the text; YAML is indented with spaces",
+        assertEquals("3:1: this line is indented with a tab, which YAML does not allow. Use spaces.",
                 refused("title: t\nnodes:\n\t- a\n"));
     }
 
@@ -194,6 +203,6 @@ class ProfileTest {
     void aControlCharacterIsToldWithItsPlace() {
         String message = assertThrows(ProfileException.class, () -> Yaml.parse("f", "a: b\nc: x\u0007y\n"))
                 .getMessage();
-        assertTrue(message.startsWith("f:2:5: not YAML: a control character"), message);
+        assertTrue(message.startsWith("f:2:5: invalid YAML: the file contains a control character"), message);
     }
 }

@@ -20,7 +20,7 @@ class ReleasedNamesTest {
 
     @Test
     void filesThatCannotBeReadAreStillExceptionsOfProfiles() {
-        assertEquals("none.yaml: there is no such file",
+        assertEquals("none.yaml: no such file",
                 assertThrows(ProfileException.class, () -> TextFile.read(Path.of("none.yaml"), 100)).getMessage());
         assertThrows(ProfileException.class, () -> UserPaths.of("a\0b.yaml"));
         assertThrows(ProfileException.class, () -> World.load("a\0b.yaml"));

@@ -23,7 +23,8 @@ class WorldTest {
         assertTrue(placed.delay(LinkId.nodes(0, 1)) < placed.delay(LinkId.nodes(0, 2)));
         String refusal = assertThrows(IllegalArgumentException.class,
                 () -> World.load("us-eu-ap").placed("mine", List.of("4"))).getMessage();
-        assertTrue(refusal.contains("it has us-east-1, eu-west-1, ap-northeast-1, which are also 1 to 3"), refusal);
+        assertTrue(refusal.contains("Use us-east-1, eu-west-1, ap-northeast-1, or a region"
+                + " number from 1 to 3"), refusal);
     }
 
     @Test

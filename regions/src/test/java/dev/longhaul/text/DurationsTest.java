@@ -22,10 +22,11 @@ class DurationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"5 | '5' is no time; a time with its unit", "fast | 'fast' is no time",
-            "5 parsecs | 'parsecs' is no unit of time", "1,5s | decimals stand behind a point",
-            "999999999999d | is longer than any run", "1 500 ms | write the number without blanks",
-            "1.5e3 ms | write the number without an exponent"})
+    @CsvSource(delimiter = '|', value = {"5 | invalid duration '5'. Use a number and a unit", "fast | invalid"
+            + " duration 'fast'",
+            "5 parsecs | unknown time unit 'parsecs'", "1,5s | Use a point as the decimal separator",
+            "999999999999d | is too long", "1 500 ms | Do not use thousands separators",
+            "1.5e3 ms | Do not use an exponent"})
     void whatIsNoTimeIsToldWithWhatWouldBeOne(String text, String told) {
         String message = assertThrows(IllegalArgumentException.class, () -> Durations.nanos(text)).getMessage();
         assertTrue(message.contains(told), message);
@@ -43,7 +44,7 @@ class DurationsTest {
     void aNumberBehindAUnitHasTheUsualOneAndIsNotGuessed() {
         assertEquals(List.of(1_000 * MS, 1_200 * MS), Durations.span("1s-1200", "ms"));
         assertTrue(assertThrows(IllegalArgumentException.class, () -> Durations.span("1s-2", "ms")).getMessage()
-                .contains("write it at the second or at both"));
+                .contains("Put the unit on the second value, or on both."));
         assertThrows(IllegalArgumentException.class, () -> Durations.span("1s-2", ""));
     }
 

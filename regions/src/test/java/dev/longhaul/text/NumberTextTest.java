@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class NumberTextTest {
     @Test
     void whoMayHaveMeantAThousandIsTold() {
-        assertEquals(Optional.of("'1.500' is read as 1.5; if 1500 is meant, write it without the point"),
+        assertEquals(Optional.of("'1.500' is read as 1.5. If you mean 1500, remove the point."),
                 NumberText.thousands("1.500-2.500"));
         assertTrue(NumberText.thousands("10.000 ms").isPresent());
         assertEquals(List.of(),

@@ -49,21 +49,22 @@ class TextFileTest {
 
     @Test
     void anotherEncodingIsToldWithItsLineAndTheCure() throws IOException {
-        assertEquals("f:2: this is no UTF-8 text, but in another encoding such as Windows-1252; save the file as UTF-8",
+        assertEquals("f:2: invalid UTF-8 text. The file may use another encoding, such as Windows-1252. Save it as"
+                + " UTF-8.",
                 refused(write("a: b\r\nc: \u00fc\r\n".getBytes(StandardCharsets.ISO_8859_1))));
     }
 
     @Test
     void whatIsNoTextIsToldAsWhatItIs() throws IOException {
-        assertEquals("f: a spreadsheet or another packed file; save it as CSV in UTF-8",
+        assertEquals("f: this is a spreadsheet or an archive, not a text file. Export it as CSV in UTF-8.",
                 refused(write(new byte[]{'P', 'K', 3, 4, 0, 0})));
-        assertEquals("f: a spreadsheet or another packed file; save it as CSV in UTF-8",
+        assertEquals("f: this is a spreadsheet or an archive, not a text file. Export it as CSV in UTF-8.",
                 refused(write(new byte[]{(byte) 0xD0, (byte) 0xCF, 0x11, (byte) 0xE0, 0})));
-        assertEquals("f: packed by gzip; unpack it first, with gunzip",
+        assertEquals("f: the file is compressed with gzip. Decompress it with gunzip.",
                 refused(write(new byte[]{0x1F, (byte) 0x8B, 8, 0, 0})));
-        assertEquals("f: is larger than 100 bytes", refused(write(new byte[101])));
-        assertEquals("f: this is a directory; name a file in it", refused(folder));
-        assertEquals("f: there is no such file", refused(folder.resolve("none")));
+        assertEquals("f: the file exceeds the limit of 100 bytes", refused(write(new byte[101])));
+        assertEquals("f: is a directory. Specify a file.", refused(folder));
+        assertEquals("f: no such file", refused(folder.resolve("none")));
     }
 
     @Test

@@ -37,13 +37,13 @@ class UserPathsTest {
                 "-cp", classes, Names.class.getName()).redirectErrorStream(true);
         java.environment().put("LC_ALL", "C");
         String told = new String(java.start().getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-        assertEquals("Z?rich/w.yaml: this locale has no such letters, so no file of that name can be opened; "
-                + "call it with LC_ALL=C.UTF-8", told.strip());
+        assertEquals("Z?rich/w.yaml: the current locale cannot encode this file name. Run the command with"
+                + " LC_ALL=C.UTF-8.", told.strip());
     }
 
     @Test
     void whatIsNoNameAnywhereIsToldWithoutItsControlCharacters() {
-        assertEquals("a?b.yaml: this cannot be the name of a file",
+        assertEquals("a?b.yaml: invalid file name",
                 assertThrows(BadFile.class, () -> UserPaths.of("a\0b.yaml")).getMessage());
     }
 

@@ -151,17 +151,17 @@ class SweepCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
             "timeouts:|timeuots:|3:1: timeuots: unknown key; did you mean 'timeouts'?",
-            "[three-az,|[three-zones,|2:10: worlds: there is no world 'three-zones'",
-            "20 ms,|20 mz,|2:48: worlds.roundTrip: 'mz' is no unit of time; did you mean 'ms'?",
+            "[three-az,|[three-zones,|2:10: worlds: unknown topology 'three-zones'",
+            "20 ms,|20 mz,|2:48: worlds.roundTrip: unknown time unit 'mz'; did you mean 'ms'?",
             "150-300|300-150|3:12: timeouts: '300-150': it must be 0 < HEARTBEAT < MIN <= MAX",
             "50 ms]|500 ms]|4:18: heartbeat: 500 ms is impossible with the timeouts 150-300",
-            "pause|puase|6:16: faults: there is no 'puase'; did you mean 'pause'?",
+            "pause|puase|6:16: faults: unknown value 'puase'; did you mean 'pause'?",
             "bridge|swizzle|6:23: faults: swizzle needs 5 nodes, and three-az has 3",
             "bridge|disk-full|6:23: faults: disk-full does nothing to a cluster that nobody writes to",
-            "most: 4}|most: 0}|7:19: failovers.most: 0 is impossible; allowed is 1 to 20000",
-            "10 min|10 minz|8:15: quiet.most: 'minz' is no unit of time; did you mean 'min'?",
-            "10 min|10 s|8:15: quiet.most: 10 s is impossible; allowed is 60 s to 316224000 s",
-            "title: Grid|title: [Grid|2:7: not YAML"})
+            "most: 4}|most: 0}|7:19: failovers.most: 0 is out of range. Use a value from 1 to 20000",
+            "10 min|10 minz|8:15: quiet.most: unknown time unit 'minz'; did you mean 'min'?",
+            "10 min|10 s|8:15: quiet.most: 10 s is out of range. Use a duration from 60 s to 316224000 s",
+            "title: Grid|title: [Grid|2:7: invalid YAML"})
     void aFileThatCannotBeIsRefusedWithItsPlaceBeforeAnythingRuns(String right, String wrong, String expected)
             throws IOException {
         assertTrue(GRID.contains(right), right);
@@ -179,7 +179,7 @@ class SweepCommandTest {
         assertEquals(2, sweep(file.toString(), "--threads", "0", "--out", folder.resolve("x").toString()));
         assertTrue(told.toString().contains("--threads 0: it must be 1 to 1024"), told::toString);
         assertEquals(2, sweep(folder.resolve("nowhere.yaml").toString()));
-        assertTrue(told.toString().contains("there is no such file"), told::toString);
+        assertTrue(told.toString().contains("no such file"), told::toString);
         assertEquals(2, sweep());
     }
 

@@ -52,8 +52,9 @@ class LinesTest {
             "a,b;1 | t, line 2: 1 fields, but there are 2 columns: a,b",
             "a,b;1,2,3 | t, line 2: 3 fields, but there are 2 columns: a,b",
             "a,b;1,2, | t, line 2: 3 fields, but there are 2 columns: a,b",
-            "a,b;1,\"2 | t, line 2, column 'b': a quoted field does not end on its line",
-            "a,b;\"1\"x,2 | t, line 2, column 'a': behind the closing quote stands 'x,2'; a quote inside quotes is written twice",
+            "a,b;1,\"2 | t, line 2, column 'b': a quoted field is not closed. Add the closing quote on the same line.",
+            "a,b;\"1\"x,2 | t, line 2, column 'a': unexpected text 'x,2' after the closing quote. To put a"
+                    + " quote inside a quoted field, write it twice.",
             "a,a;1,2 | t, line 1: two columns are named 'a'", "a,b | t has no line below its columns",
             "# nothing | t has no line that names the columns"})
     void whatIsNoTableIsSaidWithItsLine(String text, String told) {
@@ -76,7 +77,7 @@ class LinesTest {
                 assertThrows(BadTable.class, () -> Lines.of(nowhere)).getMessage());
         Path latin = Files.write(directory.resolve("latin.csv"), "a\nß\n".getBytes(StandardCharsets.ISO_8859_1));
         String told = assertThrows(BadTable.class, () -> Lines.of(latin)).getMessage();
-        assertTrue(told.startsWith(latin + ":2: this is no UTF-8 text"), told);
+        assertTrue(told.startsWith(latin + ":2: invalid UTF-8 text"), told);
     }
 
     @ParameterizedTest

@@ -39,8 +39,9 @@ class PublishedRowTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', value = {
-            "150 parsecs,300,400,160 | column 'p50': 'parsecs' is no unit of time (there are ms, s, min, h, d)",
-            "NaN,300,400,160 | column 'p50': 'NaN' is no time; a time with its unit is needed, for example 500ms, 2.5s, 4m",
+            "150 parsecs,300,400,160 | column 'p50': unknown time unit 'parsecs' (valid units: ms, s, min, h, d)",
+            "NaN,300,400,160 | column 'p50': invalid duration 'NaN'. Use a number and a unit, such as"
+                    + " 500ms, 2.5s or 4m.",
             "-150,300,400,160 | column 'p50': '-150' is no time that an election can take, in ms",
             "0,300,400,160 | column 'p50': '0' is no time that an election can take, in ms",
             "350,300,400,160 | column 'p99': 300 is less than p50, 350, and cannot be",

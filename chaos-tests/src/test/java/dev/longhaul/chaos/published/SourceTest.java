@@ -122,7 +122,8 @@ class SourceTest {
             ",1,0, | ,1-2-3,0, | column 'one_way': '1-2-3' is no number of ms and no range such as 150-300",
             ",1,0, | ,1,0.00000001, | column 'disk': 0.00000001 ms is finer than a nanosecond",
             ",1,0, | ,1,9e9, | column 'disk': 9e9 ms is longer than an hour",
-            ",1,0, | ,1,1 x, | column 'disk': 'x' is no unit of time; did you mean 's'? (there are ms, s, min, h, d)"})
+            ",1,0, | ,1,1 x, | column 'disk': unknown time unit 'x'; did you mean 's'? (valid units: ms,"
+                    + " s, min, h, d)"})
     void whatCannotBeIsSaidWithFileLineAndColumn(String right, String wrong, String told) {
         Lines table = Lines.of("mine.csv", HEAD + LINE.replaceFirst(right, wrong).replace("MIN-MAX", "10-20"));
         String message = assertThrows(BadTable.class, () -> Source.of(row("f", "10-20"), table)).getMessage();

@@ -78,7 +78,8 @@ class TheoryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', value = {
             "5,1,15,300,150 | column 'T_max_ms': '150' with a least timeout of '300'; it must be 0 < T_min_ms <= T_max_ms",
-            "5,1,15 mls,150,300 | column 'one_way_ms': 'mls' is no unit of time; did you mean 'ms'? (there are ms, s, min, h, d)"})
+            "5,1,15 mls,150,300 | column 'one_way_ms': unknown time unit 'mls'; did you mean 'ms'? (valid"
+                    + " units: ms, s, min, h, d)"})
     void aTimeThatCannotBeIsRefused(String line, String told) {
         Lines table = Lines.of("t", TIMES + line + "\n");
         assertEquals("t, line 2, " + told,

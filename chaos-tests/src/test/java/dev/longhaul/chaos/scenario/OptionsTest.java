@@ -120,7 +120,7 @@ class OptionsTest {
         Path mine = Files.writeString(folder.resolve("mine.yaml"), "title: Mine\nsystem: etcd\nnodes: [1, 4]\n");
 
         String refusal = assertThrows(BadChoice.class, () -> Plan.of(decision(mine.toString()))).getMessage();
-        assertTrue(refusal.contains("in region 4, which world us-eu-ap does not have"), refusal);
+        assertTrue(refusal.contains("in region 4, but topology us-eu-ap has no such region"), refusal);
         assertTrue(assertThrows(BadChoice.class, () -> Plan
                 .of(new Properties(Map.of("systems", "openbao-replica", "regions", "single-zone")).selection(7)))
                 .getMessage().contains("'postgres' in region 2"));

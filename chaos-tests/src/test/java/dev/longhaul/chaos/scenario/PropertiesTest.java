@@ -235,7 +235,7 @@ class PropertiesTest {
         assertTrue(selection(Map.of("client.keys", "own")).workload().distribution().isOwn());
         assertTold("client.timeout", "61s", "at most 60s");
         assertTold("client.timeout", "0s", "above 0");
-        assertTold("client.timeout", "10", "with its unit");
+        assertTold("client.timeout", "10", "a number and a unit");
     }
 
     @Test
@@ -263,7 +263,7 @@ class PropertiesTest {
     void objectivesAreTimesWithAUnit() {
         assertEquals(Map.of("timeToLeader", 2_000 * MS),
                 selection(Map.of("objective.timeToLeader", "2s")).objectives());
-        assertTold("objective.timeToLeader", "2", "a time with its unit");
+        assertTold("objective.timeToLeader", "2", "a number and a unit");
         assertTold("objective.timeToLeader", "0s", "above 0");
     }
 
@@ -310,7 +310,7 @@ class PropertiesTest {
 
     @Test
     void whoMayHaveMeantAThousandIsTold() {
-        assertEquals(List.of("-Dtimeouts: '1.000' is read as 1; if 1000 is meant, write it without the point"),
+        assertEquals(List.of("-Dtimeouts: '1.000' is read as 1. If you mean 1000, remove the point."),
                 new Properties(Map.of("timeouts", "1.000-2.000", "client.rate", "0.125")).thousands());
     }
 

@@ -63,7 +63,7 @@ class PrivilegesTest {
             "store | user: '1:' | user: '1:' is not a valid user",
             "store | capabilities: [IPC_LOK] | is not a Linux capability; did you mean 'IPC_LOCK'?",
             "store | capabilities: [ALL] | 'ALL' is not a Linux capability",
-            "store | capabilities: IPC_LOCK | capabilities: needs a list",
+            "store | capabilities: IPC_LOCK | capabilities: expected a list",
             "longhaul/node | user: root | user: does not apply to the built-in node"})
     void anInvalidValueIsRefusedAtItsLine(String image, String keys, String expected) {
         String message = assertThrows(ProfileException.class, () -> launch(image, ", " + keys)).getMessage();

@@ -68,7 +68,7 @@ final class Dialer implements AutoCloseable {
         } catch (ApiError | UnknownHostException bad) {
             failed.accept(bad);
         } catch (RejectedExecutionException busy) {
-            failed.accept(new IOException("too many names to look up"));
+            failed.accept(new IOException("too many pending DNS lookups"));
         }
     }
 
@@ -94,7 +94,7 @@ final class Dialer implements AutoCloseable {
             return "no such host";
         }
         if (cause instanceof ConnectTimeoutException) {
-            return "no answer within " + CONNECT_TIMEOUT_MS / 1000 + " s";
+            return "no response within " + CONNECT_TIMEOUT_MS / 1000 + " s";
         }
         String told = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
         return told.replaceFirst("^(?:connect\\(\\.\\.\\) failed: )?", "").replaceFirst(": [^ ]*/[^ ]*:\\d+$", "");

@@ -54,7 +54,7 @@ final class JsonFields {
         }
         long number = value.longValue();
         if (number < least || number > most) {
-            throw ApiError.badBody(name + " is " + number + ", it must be between " + least + " and " + most);
+            throw ApiError.badBody(name + " is " + number + ", but must be between " + least + " and " + most);
         }
         return number;
     }

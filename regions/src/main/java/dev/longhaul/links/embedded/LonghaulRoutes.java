@@ -90,7 +90,7 @@ final class LonghaulRoutes {
 
     private static double between(String name, double value, double most) {
         if (!(value >= 0 && value <= most)) {
-            throw ApiError.badBody(name + " is " + value + ", it must be between 0 and " + most);
+            throw ApiError.badBody(name + " is " + value + ", but must be between 0 and " + most);
         }
         return value;
     }

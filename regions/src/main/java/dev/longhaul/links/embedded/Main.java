@@ -17,7 +17,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The command {@code longhaul-links}: an {@link EmbeddedToxiproxy} as a process of its own, with the flags of Toxiproxy's server. */
-@Command(name = "longhaul-links", description = "Toxiproxy-compatible link server. Stops on SIGTERM or Ctrl-C.", sortOptions = false)
+@Command(name = "longhaul-links", description = "Runs a Toxiproxy-compatible proxy server until"
+        + " SIGTERM or Ctrl-C.", sortOptions = false)
 public final class Main implements Callable<Integer> {
 
     private static final long NANOS_PER_MS = 1_000_000;
@@ -26,40 +27,45 @@ public final class Main implements Callable<Integer> {
     private CommandSpec spec;
 
     @Option(names = {"-host",
-            "--host"}, paramLabel = "HOST", defaultValue = "localhost", description = "address of the API (${DEFAULT-VALUE})")
+            "--host"}, paramLabel = "HOST", defaultValue = "localhost", description = "Address that the HTTP"
+                    + " API listens on (default: ${DEFAULT-VALUE}).")
     private String host;
 
     @Option(names = {"-port",
-            "--port"}, paramLabel = "PORT", defaultValue = "8474", description = "port of the API (${DEFAULT-VALUE}); 0 takes a free one")
+            "--port"}, paramLabel = "PORT", defaultValue = "8474", description = "Port of the HTTP API"
+                    + " (default: ${DEFAULT-VALUE}). Use 0 for any free port.")
     private int port;
 
     @Option(names = {"-config",
-            "--config"}, paramLabel = "FILE", description = "JSON list of proxies to make at the start")
+            "--config"}, paramLabel = "FILE", description = "JSON file that lists the proxies to create at startup.")
     private Path config;
 
     @Option(names = {"-seed",
-            "--seed"}, paramLabel = "N", description = "seed of jitter, toxicity and slices (random, and printed)")
+            "--seed"}, paramLabel = "N", description = "Random seed for jitter, toxicity and slicing (default:"
+                    + " random, printed at startup).")
     private Long seed;
 
-    @Option(names = {"-stock", "--stock"}, description = "behave like Toxiproxy where this server differs on purpose")
+    @Option(names = {"-stock", "--stock"}, description = "Disable this server's intentional deviations from Toxiproxy.")
     private boolean stock;
 
     @Option(names = {"-stall-threshold",
-            "--stall-threshold"}, paramLabel = "TIME", defaultValue = "0", description = "report wake-ups later than this, in milliseconds or with a unit; 0 is off (${DEFAULT-VALUE})")
+            "--stall-threshold"}, paramLabel = "TIME", defaultValue = "0", description = "Log proxy stalls"
+                    + " longer than this duration (milliseconds if no unit is given). The default,"
+                    + " ${DEFAULT-VALUE}, disables the log.")
     private String stallThreshold;
 
     @Option(names = {"-proxy-metrics",
-            "--proxy-metrics"}, description = "bytes of each proxy at /metrics, for Prometheus")
+            "--proxy-metrics"}, description = "Expose per-proxy byte counters for Prometheus at /metrics.")
     private boolean proxyMetrics;
 
     @Option(names = {"-runtime-metrics",
-            "--runtime-metrics"}, description = "state of this process at /metrics, for Prometheus")
+            "--runtime-metrics"}, description = "Expose process and JVM metrics for Prometheus at /metrics.")
     private boolean runtimeMetrics;
 
-    @Option(names = {"-version", "--version"}, description = "print the version and end")
+    @Option(names = {"-version", "--version"}, description = "Print the version and exit.")
     private boolean version;
 
-    @Option(names = {"-h", "-help", "--help"}, usageHelp = true, description = "print this help and end")
+    @Option(names = {"-h", "-help", "--help"}, usageHelp = true, description = "Print this help and exit.")
     private boolean help;
 
     /** Runs the command and ends the JVM: 0 after a clean stop, 2 for a bad flag or file, 1 when an address cannot be had. */
@@ -113,7 +119,8 @@ public final class Main implements Callable<Integer> {
             if (nanos == 0 || nanos >= NANOS_PER_MS) {
                 return nanos;
             }
-            throw new IllegalArgumentException("'" + stallThreshold + "' is less than a millisecond; 0 is off");
+            throw new IllegalArgumentException("'" + stallThreshold + "' is less than 1 ms. Use at least 1ms,"
+                    + " or 0 to disable stall detection.");
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), "-stall-threshold: " + wrong.getMessage());
         }
@@ -124,7 +131,9 @@ public final class Main implements Callable<Integer> {
             server.populate(Files.readAllBytes(config)).forEach(proxy -> print("proxy " + proxy));
         } catch (IOException unreadable) {
             throw new ParameterException(spec.commandLine(), "-config " + config + " cannot be read: "
-                    + (Files.exists(config) ? "is there permission to, and is it a file?" : "there is no such file"));
+                    + (Files.exists(config)
+                            ? "check that it is a regular file and that you have read permission"
+                            : "no such file"));
         } catch (IllegalArgumentException bad) {
             throw new ParameterException(spec.commandLine(), "-config " + config + ": " + bad.getMessage());
         }

@@ -61,7 +61,7 @@ final class Proxies {
 
     private Proxy put(Proposal proposal, Map<String, InetAddress> names) {
         if (byName.size() >= MOST && !byName.containsKey(proposal.name())) {
-            throw new ApiError(400, "too many proxies: a server takes " + MOST);
+            throw new ApiError(400, "too many proxies: the limit per server is " + MOST);
         }
         Proxy proxy = new Proxy(core, proposal.name(), proposal.listen(), proposal.upstream());
         if (proposal.enabled()) {

@@ -183,7 +183,7 @@ final class Proxy {
 
     void add(Toxic toxic) {
         if (toxics.size() == MOST_TOXICS) {
-            throw new ApiError(400, "too many toxics: a proxy takes " + MOST_TOXICS);
+            throw new ApiError(400, "too many toxics: the limit per proxy is " + MOST_TOXICS);
         }
         toxics.add(toxic);
         for (ProxyConnection connection : List.copyOf(connections)) {

@@ -18,8 +18,8 @@ final class RuntimeMetrics {
     static String text() {
         StringBuilder text = new StringBuilder();
         var heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
-        add(text, "jvm_memory_heap_max_bytes", "gauge", "Most bytes that the heap can grow to.", heap.getMax());
-        add(text, "jvm_memory_heap_used_bytes", "gauge", "Bytes of the heap in use.", heap.getUsed());
+        add(text, "jvm_memory_heap_max_bytes", "gauge", "Maximum heap size in bytes.", heap.getMax());
+        add(text, "jvm_memory_heap_used_bytes", "gauge", "Used heap memory in bytes.", heap.getUsed());
         add(text, "jvm_threads_current", "gauge", "Number of threads.",
                 ManagementFactory.getThreadMXBean().getThreadCount());
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {

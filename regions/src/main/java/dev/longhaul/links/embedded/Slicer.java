@@ -21,11 +21,11 @@ record Slicer(long averageSize, long sizeVariation, long delay) implements Attri
         long average = fields.number("average_size", averageSize, 1, Integer.MAX_VALUE);
         long variation = fields.number("size_variation", sizeVariation, 0, Integer.MAX_VALUE);
         if (average == 0) {
-            throw ApiError.badBody("average_size is missing, a slicer needs at least 1");
+            throw ApiError.badBody("average_size is required for a slicer and must be at least 1");
         }
         if (variation >= average) {
             throw ApiError.badBody(
-                    "size_variation is " + variation + ", it must be less than average_size, which is " + average);
+                    "size_variation is " + variation + ", but must be less than average_size, which is " + average);
         }
         return new Slicer(average, variation, fields.number("delay", delay, 0, LONGEST));
     }

@@ -72,7 +72,7 @@ final class ToxicRoutes {
     private float toxicity(JsonFields fields, float otherwise) {
         float toxicity = (float) fields.decimal("toxicity", otherwise);
         if (!(toxicity >= 0 && toxicity <= 1) && !proxies.core().stock()) {
-            throw ApiError.badBody("toxicity is " + toxicity + ", it must be between 0 and 1");
+            throw ApiError.badBody("toxicity is " + toxicity + ", but must be between 0 and 1");
         }
         return toxicity;
     }

@@ -41,7 +41,7 @@ class MainTest {
         assertTrue(err.toString().contains("-prot"), err.toString());
         assertEquals(2, run("-stall-threshold", "-1"));
         assertEquals(2, run("-stall-threshold", "5 parsecs"));
-        assertTrue(err.toString().contains("-stall-threshold: 'parsecs' is no unit of time"), err.toString());
+        assertTrue(err.toString().contains("-stall-threshold: unknown time unit 'parsecs'"), err.toString());
         assertEquals(2, run("-stall-threshold", "1us"));
         assertFalse(err.toString().contains("\tat "), "no stack trace");
     }
