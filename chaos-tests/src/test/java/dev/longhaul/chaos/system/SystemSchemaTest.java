@@ -105,7 +105,7 @@ class SystemSchemaTest {
         String refusal = assertThrows(ProfileException.class,
                 () -> SystemReader.read("f", "f", Yaml.parse("f", YAML.writeValueAsString(document)))).getMessage();
 
-        String known = refusal.replaceAll("(?s).*\\(known here: (.*)\\)$", "$1");
+        String known = refusal.replaceAll("(?s).*\\(valid keys: (.*)\\)$", "$1");
         Set<String> right = new TreeSet<>();
         Set<String> ofALikeness = Set.of("like", "change");
         schema().at(keys).get("properties").fieldNames().forEachRemaining(right::add);
