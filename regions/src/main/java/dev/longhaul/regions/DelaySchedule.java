@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class DelaySchedule {
 
     /**
-     * What a link between two nodes adds to the round trip itself unless the reader measured another figure; see {@code docs/guides/define-a-topology.md}.
+     * What a link between two nodes adds to the round trip itself unless the reader measured another figure; see {@code docs/explanation/methodology.md}.
      */
     public static final Overhead DEFAULT_OVERHEAD = Overhead.of(150_000);
 

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * work on it unchanged.
  *
  * <p>
- * Where it differs from Toxiproxy on purpose, and what {@link Settings#stock()} does about it, is listed in {@code docs/generated/deviations.md},
+ * Where it differs from Toxiproxy on purpose, and what {@link Settings#stock()} does about it, is listed in {@code docs/generated/toxiproxy-deviations.md},
  * which is written by tests from what they saw of both servers.
  *
  * <p>
