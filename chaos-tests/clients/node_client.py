@@ -93,7 +93,7 @@ def carry_out(store: Store, request: dict[str, Any]) -> Answer:
     asked = request["do"]
     operation = {"status": store.status, "put": store.put, "put_if": store.put_if, "get": store.get}.get(asked)
     if operation is None:
-        return {"is": "refused", "text": f"there is no operation {asked} here"}
+        return {"is": "refused", "text": f"unsupported operation {asked}"}
     given = {name: request[name] for name in ("key", "value", "version") if name in request}
     try:
         return operation(request["node"], request["within"] / 1000, **given)

@@ -66,13 +66,14 @@ public interface Backend extends AutoCloseable {
     static Backend at(Installation installation, Operator operator) {
         installation.byHand().filter(action -> !operator.hasHands()).ifPresent(action -> {
             throw new IllegalArgumentException(
-                    "somebody has to '" + action.text() + "' by hand, and nobody can be asked"
-                            + " from here; start the run in a terminal, with 'java -jar longhaul.jar decision'");
+                    "the step '" + action.text() + "' must be done manually, but Longhaul has no terminal on which to"
+                            + " prompt for it. Start the run in a terminal with 'java -jar longhaul.jar decision'.");
         });
         if (Host.isWindows() && installation.runbooks().values().stream()
                 .flatMap(runbook -> runbook.actions().values().stream()).flatMap(List::stream)
                 .anyMatch(action -> action.command().isPresent())) {
-            throw new IllegalArgumentException("on Windows, its commands need WSL2: run Longhaul in a WSL2 shell");
+            throw new IllegalArgumentException("on Windows, the commands for an existing cluster need WSL2. Run"
+                    + " Longhaul in a WSL2 shell.");
         }
         return new InstalledBackend(installation, operator);
     }

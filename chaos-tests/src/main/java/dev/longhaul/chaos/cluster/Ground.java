@@ -48,7 +48,7 @@ public interface Ground {
 
     /** Runs a command on the machine of a process that runs, as somebody does who is logged in there; returns when it has ended, or its time is over. */
     default Ran run(int process, List<String> command, Duration within) throws InterruptedException {
-        throw new UnsupportedOperationException("there is no machine here");
+        throw new UnsupportedOperationException("this backend cannot run commands on a node's machine");
     }
 
     /** The folder in which a node is to keep its data, as it sees it itself. */

@@ -57,7 +57,7 @@ public final class Journal {
                 changed.signalAll();
             }
         } catch (RuntimeException e) {
-            failed(new ClusterFailure("a line of the run could not be recorded: " + e.getMessage(), e));
+            failed(new ClusterFailure("cannot write a record to the run directory: " + e.getMessage(), e));
         } finally {
             lock.unlock();
         }

@@ -111,7 +111,7 @@ public final class NodeRest {
 
     private static void accepted(String path, HttpResponse<String> answer) {
         if (answer.statusCode() != 200) {
-            throw new ClusterFailure("a node refuses " + path + ": " + answer.body());
+            throw new ClusterFailure("a node rejected the request " + path + ": " + answer.body());
         }
     }
 
@@ -121,15 +121,15 @@ public final class NodeRest {
             return answer.get(request.timeout().orElseThrow().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException slow) {
             answer.cancel(true);
-            throw new HttpTimeoutException("no whole answer of " + request.uri() + " in time");
+            throw new HttpTimeoutException("timed out waiting for a complete response from " + request.uri());
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof IOException unreachable) {
                 throw unreachable;
             }
-            throw new ClusterFailure("asking " + request.uri() + " failed", failed.getCause());
+            throw new ClusterFailure("the request to " + request.uri() + " failed", failed.getCause());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while asking a node", interrupted);
+            throw new ClusterFailure("interrupted while waiting for a node's response", interrupted);
         }
     }
 
@@ -178,7 +178,7 @@ public final class NodeRest {
         try {
             return JSON.readTree(body);
         } catch (JsonProcessingException e) {
-            throw new ClusterFailure("a node's answer is not JSON: " + ShortText.beginning(body), e);
+            throw new ClusterFailure("a node's response is not JSON: " + ShortText.beginning(body), e);
         }
     }
 

@@ -60,22 +60,22 @@ public final class Operator implements AutoCloseable {
     }
 
     private Optional<String> ask(String text) {
-        told.println(System.lineSeparator() + "  BY HAND: " + text
-                + ". Do it now, then press Enter at once. If it cannot be done, write why.");
+        told.println(System.lineSeparator() + "  MANUAL STEP: " + text + ". Do this now, then press Enter immediately."
+                + " If you cannot do it, type the reason.");
         told.flush();
         try {
             String answer = answers.isPresent() ? answers.get().readLine() : null;
             return answer == null
-                    ? Optional.of("nobody answered: standard input has ended")
+                    ? Optional.of("standard input was closed before the step was confirmed")
                     : Optional.of(answer.strip()).filter(why -> !why.isEmpty());
         } catch (IOException silent) {
-            return Optional.of("standard input cannot be read: " + silent.getMessage());
+            return Optional.of("cannot read standard input: " + silent.getMessage());
         }
     }
 
     /** Says what is left to be done by hand, and waits for nobody. */
     public void remind(String text) {
-        told.println("longhaul: still to be done by hand: " + text);
+        told.println("longhaul: you still need to do this manual step: " + text);
     }
 
     /** What it prints goes to a file that is removed, not to a pipe: whatever it leaves running must not end with the harness. */
@@ -88,7 +88,7 @@ public final class Operator implements AutoCloseable {
                 Files.delete(printed);
             }
         } catch (IOException broken) {
-            return Optional.of("its command cannot be run: " + broken.getMessage());
+            return Optional.of("cannot run the command: " + broken.getMessage());
         }
     }
 
@@ -103,7 +103,7 @@ public final class Operator implements AutoCloseable {
         try {
             if (!process.waitFor(COMMAND_MINUTES, TimeUnit.MINUTES)) {
                 end(process);
-                return Optional.of("its command did not end within " + COMMAND_MINUTES + " min");
+                return Optional.of("the command did not finish within " + COMMAND_MINUTES + " min");
             }
         } catch (InterruptedException stop) {
             end(process);
@@ -116,7 +116,7 @@ public final class Operator implements AutoCloseable {
         }
         // for the terminal alone: it may hold secrets
         told.println(OutputLimit.lastLines(printed, LINES_SHOWN));
-        return Optional.of("its command ended with status " + process.exitValue());
+        return Optional.of("the command exited with status " + process.exitValue());
     }
 
     private static void end(Process process) {

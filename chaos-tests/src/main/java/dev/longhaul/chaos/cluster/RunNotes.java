@@ -46,7 +46,7 @@ public final class RunNotes {
     /** Tells something that may happen again, with how often it has in the whole run. */
     public void count(String name, String of, String last) {
         int times = counts.merge(List.of(name, of), 1, Integer::sum);
-        tell(name, of, times + (times == 1 ? " time" : " times") + ", the last one as " + last);
+        tell(name, of, times + (times == 1 ? " time" : " times") + ", most recently because " + last);
     }
 
     /** All facts, by name. */

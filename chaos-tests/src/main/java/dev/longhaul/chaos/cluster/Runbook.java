@@ -41,14 +41,14 @@ public record Runbook(Map<Purpose, List<Action>> actions) {
     public static String words(FaultKind kind, Purpose purpose) {
         boolean begins = purpose == Purpose.FAULT;
         return switch (kind) {
-            case KILL -> begins ? "end " + HIT + " at once, as kill -9 does" : "start " + HIT + " again";
+            case KILL -> begins ? "kill " + HIT + " abruptly, as kill -9 does" : "restart " + HIT;
             case CUT_OFF -> begins
-                    ? "cut " + HIT + " off from all other nodes, and leave it running"
-                    : "connect " + HIT + " with the other nodes again";
+                    ? "partition " + HIT + " from all other nodes without stopping any process"
+                    : "reconnect " + HIT + " to the other nodes";
             case REGION_LOSS -> begins
-                    ? "take a region away, links and all: " + HIT
-                    : "bring the region back, links and all: " + HIT;
-            default -> throw new IllegalArgumentException("no runbook can be for " + kind.text());
+                    ? "shut down this region, including its network links: " + HIT
+                    : "restore this region, including its network links: " + HIT;
+            default -> throw new IllegalArgumentException("runbooks do not support the fault '" + kind.text() + "'");
         };
     }
 }

@@ -44,7 +44,7 @@ public final class ShortText implements BodySubscriber<String> {
         for (ByteBuffer buffer : buffers) {
             if (read.size() + buffer.remaining() > MOST) {
                 subscription.cancel();
-                body.completeExceptionally(new IOException("an answer of a node is longer than " + MOST + " bytes"));
+                body.completeExceptionally(new IOException("a node's response is longer than " + MOST + " bytes"));
                 return;
             }
             byte[] bytes = new byte[buffer.remaining()];

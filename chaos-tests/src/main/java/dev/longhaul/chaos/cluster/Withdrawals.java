@@ -85,7 +85,7 @@ public final class Withdrawals implements AutoCloseable {
             return true;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while something was withdrawn", interrupted);
+            throw new ClusterFailure("interrupted during a revocation trial", interrupted);
         }
     }
 
@@ -106,8 +106,8 @@ public final class Withdrawals implements AutoCloseable {
             // nobody wants to know any more
         } catch (RuntimeException failure) {
             if (!closed) {
-                journal.fail(new ClusterFailure("what " + place.thing().kind() + " is worth at node " + place.node()
-                        + " could not be found out: " + failure.getMessage(), failure));
+                journal.fail(new ClusterFailure("cannot check whether node " + place.node() + " still accepts the "
+                        + place.thing().kind() + ": " + failure.getMessage(), failure));
             }
         }
     }

@@ -83,7 +83,8 @@ enum BuiltImage {
             build(client, name, base, files);
             removeOld(client);
             return Images.present(client, name)
-                    .orElseThrow(() -> new EngineException("image " + name + " was built and is not there"));
+                    .orElseThrow(() -> new EngineException("the image " + name
+                            + " is missing although its build succeeded"));
         }));
     }
 
@@ -101,14 +102,15 @@ enum BuiltImage {
             }
             return files;
         } catch (IOException e) {
-            throw new EngineException("a file of the image " + repository() + " cannot be read: " + e.getMessage(), e);
+            throw new EngineException("cannot read a file needed to build the image " + repository() + ": "
+                    + e.getMessage(), e);
         }
     }
 
     private EngineException noJar() {
-        return new EngineException("there is no " + jar + " beside " + NodeJar.code(main) + " to make an image of; in a"
-                + " checkout run 'mvn package -DskipTests' first, elsewhere "
-                + (this == NODE ? Images.NODE_ELSEWHERE : "take the real Toxiproxy with -Dlinks=toxiproxy"));
+        return new EngineException("cannot build an image, because " + jar + " was not found next to "
+                + NodeJar.code(main) + ". In a source checkout, run 'mvn package -DskipTests' first. Otherwise, "
+                + (this == NODE ? Images.NODE_ELSEWHERE : "use Toxiproxy with -Dlinks=toxiproxy"));
     }
 
     private static byte[] resource(String path) throws IOException {
@@ -146,7 +148,7 @@ enum BuiltImage {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            throw new EngineException("the image " + repository() + " cannot be built on " + base.name() + ": "
+            throw new EngineException("cannot build the image " + repository() + " from " + base.name() + ": "
                     + e.getMessage() + "; " + cure(), e);
         }
     }
@@ -167,10 +169,10 @@ enum BuiltImage {
 
     private String cure() {
         return switch (this) {
-            case NODE -> "name another base with -Dimage.jre=, or a whole image with -Dimage.node=";
-            case LINKS -> "name another base with -Dimage.jre=, or take the real Toxiproxy with -Dlinks=toxiproxy";
+            case NODE -> "choose another base image with -Dimage.jre=, or a complete node image with -Dimage.node=";
+            case LINKS -> "choose another base image with -Dimage.jre=, or use Toxiproxy with -Dlinks=toxiproxy";
             case PATRONI ->
-                "the build downloads Debian and Python packages, so check that containers reach the network";
+                "the build downloads Debian and Python packages, so check that containers can reach the network";
         };
     }
 

@@ -65,8 +65,8 @@ public final class Engine {
     public static Engine find(Callable<DockerClient> connection) {
         if (!Boolean.parseBoolean(System.getenv(RYUK))) {
             throw new EngineException(
-                    "set " + RYUK + "=true in the environment: a run cleans up after itself, and needs no"
-                            + " container for that (the Maven commands set it)");
+                    "set the environment variable " + RYUK + "=true. Longhaul removes its own containers and does not"
+                            + " use the Ryuk container (the Maven commands set the variable for you)");
         }
         ExecutorService search = Executors.newSingleThreadExecutor(work -> {
             Thread thread = new Thread(work, "longhaul-engine");
@@ -81,10 +81,10 @@ public final class Engine {
                     silent.getCause());
         } catch (TimeoutException slow) {
             throw new EngineException("the container engine was not ready within " + FOUND_WITHIN
-                    + " s; check that 'docker info' answers", slow);
+                    + " s. Check that 'docker info' works", slow);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new EngineException("interrupted while looking for an engine", interrupted);
+            throw new EngineException("interrupted while looking for a container engine", interrupted);
         } finally {
             search.shutdown();
         }
@@ -97,9 +97,9 @@ public final class Engine {
     static String unreachable(String dockerHost, Throwable failure) {
         File socket = new File(dockerHost.replaceFirst("^unix://", ""));
         return socket.exists() && !socket.canWrite()
-                ? NO_PERMISSION + socket
-                        + ": join the group docker (sudo usermod -aG docker $USER), then log in again"
-                : "no container engine answers (" + reason(failure) + "); start Docker, or point DOCKER_HOST at one";
+                ? NO_PERMISSION + socket + ". Join the 'docker' group (sudo usermod -aG docker $USER), then log"
+                        + " in again"
+                : "no container engine was found (" + reason(failure) + "). Start Docker or set DOCKER_HOST";
     }
 
     private static String reason(Throwable failure) {
@@ -114,7 +114,8 @@ public final class Engine {
     /** For people, for example {@code Docker 20.10.24}. */
     public String name() {
         if (name == null) {
-            name = name(EngineException.translating("asking for the engine's version", client.versionCmd()::exec));
+            name = name(
+                    EngineException.translating("reading the container engine's version", client.versionCmd()::exec));
         }
         return name;
     }

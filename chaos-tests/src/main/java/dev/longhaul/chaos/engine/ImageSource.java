@@ -47,8 +47,8 @@ record ImageSource(DockerClient client, List<String> names) {
                     : name + " (" + failure + ")");
         }
         return BuiltImage.named(names).map(built -> built.on(client, baseOf(built).get(cure)))
-                .orElseThrow(() -> new EngineException("the engine has no image "
-                        + (failures.isEmpty() ? neverPulled() : String.join(", nor ", failures)) + "; " + cure));
+                .orElseThrow(() -> new EngineException("the container engine has no image "
+                        + (failures.isEmpty() ? neverPulled() : String.join(" or ", failures)) + "; " + cure));
     }
 
     /** What {@link #get} would have to do, as phrases such as "pulls postgres:15". */

@@ -20,8 +20,8 @@ public record Images(Image node, Image toxiproxy) {
     private static final String OWN_LINKS = "longhaul/links:0.1.0";
     private static final String SUBSTITUTE = "dev.longhaul.substitute";
     /** What to do in a project of others, which has no jar to make an image of. */
-    static final String NODE_ELSEWHERE = "take the one that a checkout's main job builds with -Dcluster=containers: -Dimage.node="
-            + ImageNames.NODE;
+    static final String NODE_ELSEWHERE = "run Longhaul once in a source checkout with -Dcluster=containers to build the"
+            + " node image, then use -Dimage.node=" + ImageNames.NODE;
     private static final int PULL_MINUTES = 5;
 
     /**
@@ -56,7 +56,7 @@ public record Images(Image node, Image toxiproxy) {
             return new Images(BuiltImage.NODE.on(client, jre(client, names).get(cure("image.jre"))), toxiproxy);
         }
         String cure = BuiltImage.NODE.buildable()
-                ? "leave -Dimage.node= out to have one built, or name one that is there with -Dimage.node="
+                ? "remove -Dimage.node= so that Longhaul builds the image, or set it to an existing image"
                 : NODE_ELSEWHERE;
         return new Images(newestNode(client, names)
                 .orElseGet(() -> BuiltImage.used(source(client, names.node(), List.of()).get(cure))), toxiproxy);
@@ -152,7 +152,7 @@ public record Images(Image node, Image toxiproxy) {
     }
 
     private static String cure(String property) {
-        return "build the images with chaos-tests/images/build, or name one that is there with -D" + property + "=";
+        return "build the images with chaos-tests/images/build, or specify an existing image with -D" + property + "=";
     }
 
     /** With the tag that is meant where a name has neither tag nor digest: the engine would pull all that there are. */
@@ -180,7 +180,7 @@ public record Images(Image node, Image toxiproxy) {
 
     /** Keeps what the registry's answer says of errors: it ends well all the same. */
     private static final class Pull extends ResultCallback.Adapter<PullResponseItem> {
-        private volatile String failure = "it was not there afterwards";
+        private volatile String failure = "the image is still missing after the pull";
 
         @Override
         public void onNext(PullResponseItem item) {
@@ -197,7 +197,7 @@ public record Images(Image node, Image toxiproxy) {
             Pull pull = client.pullImageCmd(name).exec(new Pull());
             return pull.awaitCompletion(PULL_MINUTES, TimeUnit.MINUTES)
                     ? firstLine(pull.failure)
-                    : "not done after " + PULL_MINUTES + " minutes";
+                    : "timed out after " + PULL_MINUTES + " minutes";
         } catch (RuntimeException refused) {
             return firstLine(String.valueOf(refused.getMessage()));
         } catch (InterruptedException interrupted) {

@@ -71,7 +71,7 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
     private NodeContainer supervised(Supervisor by) {
         OptionalLong pid = by.node();
         if (pid.isEmpty()) {
-            throw new EngineException("its process ended at once; it printed: " + printed());
+            throw new EngineException("the node's process exited immediately. Last output: " + printed());
         }
         return new NodeContainer(client, id, pid, Optional.of(by));
     }
@@ -151,7 +151,7 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
 
     /** Whether the engine says that it runs. */
     public boolean running() {
-        return EngineException.translating("asking for container " + id, () -> {
+        return EngineException.translating("inspecting container " + id, () -> {
             try {
                 return Boolean.TRUE.equals(client.inspectContainerCmd(id).exec().getState().getRunning());
             } catch (NotFoundException gone) {
@@ -162,7 +162,7 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
 
     /** The node's exit code; waits until its supervisor knows it, or else the engine. */
     public long exitCode() {
-        return EngineException.translating("asking how container " + id + " ended",
+        return EngineException.translating("reading the exit status of container " + id,
                 () -> supervisor.flatMap(Supervisor::status)
                         .orElseGet(() -> awaitExit(client, id).getExitCodeLong()));
     }
@@ -173,14 +173,15 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
                     .until(() -> client.inspectContainerCmd(id).exec().getState(),
                             state -> !Boolean.TRUE.equals(state.getRunning()));
         } catch (ConditionTimeoutException lives) {
-            throw new EngineException("the engine says that container " + id.substring(0, 12) + " runs "
-                    + EXIT_WITHIN.toSeconds() + " s after its end", lives);
+            throw new EngineException("the container engine still reports container " + id.substring(0, 12)
+                    + " as running " + EXIT_WITHIN.toSeconds() + " s after its process exited", lives);
         }
     }
 
     /** Measures the offset of the engine's wall clock, which the container uses. */
     public ClockOffset clockByEngine() {
-        return EngineException.translating("reading the engine's clock", () -> ClockOffset.measure(CLOCK_READINGS,
+        return EngineException.translating("reading the container engine's clock", () -> ClockOffset.measure(
+                CLOCK_READINGS,
                 () -> ClockOffset.nanos(OffsetDateTime.parse(client.infoCmd().exec().getSystemTime()).toInstant())));
     }
 
@@ -197,7 +198,7 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
 
     /** Has the engine let it run again. */
     public void resumeByEngine() {
-        EngineException.translating("continuing container " + id, () -> client.unpauseContainerCmd(id).exec());
+        EngineException.translating("resuming container " + id, () -> client.unpauseContainerCmd(id).exec());
     }
 
     /** Runs a command in it, beside what runs there; returns when that has ended, or its time is over. */
@@ -207,7 +208,7 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
 
     /** Passes on each line that it prints, from the first since its container was started last; returns when it has ended. */
     public void lines(Consumer<String> told) throws InterruptedException {
-        PrintedLines lines = EngineException.translating("reading what container " + id + " prints", () -> {
+        PrintedLines lines = EngineException.translating("reading the output of container " + id, () -> {
             Instant since = logFrom
                     .orElseGet(() -> Instant.parse(client.inspectContainerCmd(id).exec().getState().getStartedAt()));
             return client.logContainerCmd(id).withStdOut(true).withStdErr(true).withFollowStream(true)
@@ -230,7 +231,7 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException gone) {
-            return "(its output cannot be read: " + gone.getMessage() + ")";
+            return "(cannot read the output: " + gone.getMessage() + ")";
         }
         return String.join(" | ", lines);
     }

@@ -39,12 +39,12 @@ record PodNetwork(String id, String gateway, String pod) {
             } catch (DockerException refused) {
                 refusal = String.valueOf(refused.getMessage()).strip();
                 if (!isTaken(refusal)) {
-                    throw new EngineException("network " + name + " cannot be made: " + refusal, refused);
+                    throw new EngineException("cannot create the container network " + name + ": " + refusal, refused);
                 }
             }
         }
-        throw new EngineException("no network could be made: " + refusal
-                + "; 'docker network prune' removes networks that nothing uses");
+        throw new EngineException("cannot find a free subnet for a container network: " + refusal
+                + ". Remove unused networks with 'docker network prune'.");
     }
 
     /** Whether this machine is in it, as the engine's bridge: it can then dial the containers there. */

@@ -88,17 +88,18 @@ public final class PodSet implements AutoCloseable {
         List<Integer> ids = IntStream.range(0, size).boxed().toList();
         CompletableFuture<GenericContainer<?>> gate = CompletableFuture.completedFuture(null);
         try {
-            networks.addAll(EngineException.translating("making the networks of " + name,
+            networks.addAll(EngineException.translating("creating the networks of " + name,
                     () -> EngineCalls.each(ids,
                             node -> PodNetwork.create(engine.client(), name + "-n" + node, labels()))));
             gate = EngineCalls.begin(this::startGateway);
             pods.addAll(EngineException.translating("starting the pods of " + name,
                     () -> EngineCalls.each(ids, this::startPod)));
-            gateway = EngineException.translating("starting the gateway of " + name, gate::get);
+            gateway = EngineException.translating("starting the proxy container of " + name, gate::get);
             if (shape.direct()) {
                 wire();
             }
-            processesSeen = engine.onThisKernel() && EngineException.translating("looking for the gateway of " + name,
+            processesSeen = engine.onThisKernel() && EngineException.translating("inspecting the proxy container of "
+                    + name,
                     () -> NodeContainer.seen(engine.client(), gateway.getContainerId(), mark()).isPresent());
             networksHere = processesSeen && networks.stream().allMatch(PodNetwork::isHere);
         } catch (EngineException failed) {
@@ -114,7 +115,7 @@ public final class PodSet implements AutoCloseable {
 
     /** A network that all pods share, in which each has the name by which the others dial it. */
     private void wire() {
-        PodNetwork shared = EngineException.translating("wiring the nodes of " + name, () -> {
+        PodNetwork shared = EngineException.translating("connecting the nodes of " + name, () -> {
             PodNetwork made = PodNetwork.create(engine.client(), name + "-shared", labels());
             for (int node = 0; node < size; node++) {
                 engine.client().connectToNetworkCmd().withContainerId(pods.get(node).getContainerId())
@@ -246,7 +247,7 @@ public final class PodSet implements AutoCloseable {
     }
 
     private InetSocketAddress published(GenericContainer<?> container, int port) {
-        Ports ports = EngineException.translating("asking for the ports of " + name,
+        Ports ports = EngineException.translating("reading the published ports of " + name,
                 () -> container.getContainerInfo().getNetworkSettings().getPorts());
         Binding[] bindings = ports.getBindings().get(ExposedPort.tcp(port));
         if (bindings == null || bindings.length == 0) {
@@ -301,7 +302,7 @@ public final class PodSet implements AutoCloseable {
      * @throws EngineException if it does not start, or its program ends at once
      */
     public NodeContainer start(int node, Launch launch) {
-        String entryPoint = launch.program().isEmpty() ? " (its entry point has to be the node)" : "";
+        String entryPoint = launch.program().isEmpty() ? " (the image's entry point must start the node)" : "";
         return EngineException.translating("starting node " + node + " of " + name + " from image " + launch.image()
                 + entryPoint, () -> {
                     NodeContainer before = lives.get(node);

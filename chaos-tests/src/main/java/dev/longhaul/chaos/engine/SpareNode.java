@@ -16,7 +16,7 @@ public record SpareNode(ProcessHandle process, Path sign) {
      */
     public boolean isReady() {
         if (!Files.exists(sign) && !process.isAlive()) {
-            throw new EngineException("the spare process ended before it was needed");
+            throw new EngineException("the pre-started process exited before it was needed");
         }
         return Files.exists(sign);
     }

@@ -65,7 +65,7 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
      */
     static Supervisor of(long pid) {
         return new Supervisor(
-                ProcessHandle.of(pid).orElseThrow(() -> new EngineException("process " + pid + " has ended at once")),
+                ProcessHandle.of(pid).orElseThrow(() -> new EngineException("process " + pid + " exited immediately")),
                 Path.of("/proc/" + pid + "/root" + FOLDER), 1);
     }
 
@@ -161,10 +161,10 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
         try {
             new ProcessBuilder("sh", "-c", "kill -USR1 " + process.pid()).start().waitFor();
         } catch (IOException e) {
-            throw new EngineException("no signal can be sent: " + e.getMessage(), e);
+            throw new EngineException("cannot send a signal: " + e.getMessage(), e);
         }
-        return Optional.of(new SpareNode(await("start a spare process", () -> read("spare").flatMap(this::child))
-                .orElseThrow(() -> new EngineException("the container ended")), folder.resolve(READY)));
+        return Optional.of(new SpareNode(await("pre-start a process", () -> read("spare").flatMap(this::child))
+                .orElseThrow(() -> new EngineException("the container exited")), folder.resolve(READY)));
     }
 
     boolean hasSpare() {
@@ -214,14 +214,14 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
      * @return empty if it has already ended
      */
     OptionalLong node() {
-        return child(await("start it", () -> line().map(words -> words[0])).orElse(""))
+        return child(await("start the node", () -> line().map(words -> words[0])).orElse(""))
                 .map(node -> OptionalLong.of(node.pid()))
                 .orElse(OptionalLong.empty());
     }
 
     /** With which status it ended; waits until that is known. Empty if the supervisor is gone, and its container with it. */
     Optional<Long> status() {
-        return await("say how it ended",
+        return await("report the node's exit status",
                 () -> line().filter(words -> words.length > 1).map(words -> Long.valueOf(words[1])));
     }
 
@@ -231,7 +231,7 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
             return Awaitility.await().atMost(WITHIN).pollDelay(Duration.ZERO).pollInterval(LOOK)
                     .until(reading, found -> found.isPresent() || !process.isAlive());
         } catch (ConditionTimeoutException silent) {
-            throw new EngineException("the first process of its container did not " + what + " within "
+            throw new EngineException("the supervisor in the node's container did not " + what + " within "
                     + WITHIN.toSeconds() + " s", silent);
         }
     }

@@ -55,7 +55,8 @@ public final class Sweep {
             if (round > 0) {
                 Thread.sleep(PAUSE_MILLIS);
             }
-            int found = EngineException.translating("looking for what is left of the run", () -> once(engine, label));
+            int found = EngineException.translating("listing the run's remaining containers and networks",
+                    () -> once(engine, label));
             empty = found == 0 ? empty + 1 : 0;
         }
         return empty >= 2;
@@ -79,7 +80,7 @@ public final class Sweep {
      * @throws EngineException if the engine does not say what is there
      */
     static void partly(DockerClient client, String cluster) {
-        EngineException.translating("looking for what is left of " + cluster, () -> {
+        EngineException.translating("listing the remaining containers and networks of " + cluster, () -> {
             containers(client, client.listContainersCmd().withShowAll(true)
                     .withLabelFilter(Map.of(Engine.CLUSTER_LABEL, cluster)).exec().stream().map(Container::getId)
                     .toList());

@@ -104,7 +104,8 @@ public sealed interface Fault {
         /** @throws IllegalArgumentException for a cut that is a {@link CutOff}, {@link Deaf}, {@link Mute} or {@link Bridge} */
         public OnLinks {
             if (trouble instanceof Trouble.Cut && which.compareTo(Which.ONE_LINK) < 0) {
-                throw new IllegalArgumentException("a cut of links " + which.text() + " has a record of its own");
+                throw new IllegalArgumentException("a partition of the '" + which.text()
+                        + "' links cannot be an OnLinks fault. Use Fault.CutOff, Deaf, Mute or Bridge.");
             }
         }
 

@@ -7,61 +7,63 @@ import java.util.Optional;
 /** The kinds of {@link Fault}; {@link #text()} is how schedules and the run directory spell them. */
 public enum FaultKind {
     /** A process ends without warning (SIGKILL). */
-    KILL("its process ends without warning (SIGKILL)"),
+    KILL("the target process is killed without warning (SIGKILL)"),
     /** All processes end without warning. */
-    KILL_ALL("all processes end, one after the other without pause"),
+    KILL_ALL("all node processes are killed in immediate succession"),
     /** A process that is down starts again with the same data and address. */
-    RESTART("its process starts again, if it is down"),
+    RESTART("the target process is started again if it is down"),
     /** A process stands still (SIGSTOP); its sockets stay. */
-    PAUSE("its process stands still (SIGSTOP), its sockets stay"),
+    PAUSE("the target process is suspended (SIGSTOP); its sockets stay open"),
     /** All nodes of a region are cut off and end without warning. */
-    REGION_LOSS("its whole region: first cut off, then killed"),
+    REGION_LOSS("the target's whole region is partitioned, and then its processes are killed"),
     /** Nodes are cut from all others, both ways. */
-    CUT_OFF("isolated: all links to the others held, both ways, and those of clients that cross the cut"),
+    CUT_OFF("network partition: traffic is blocked in both directions between the target and the other nodes, and for"
+            + " clients across the partition"),
     /** A node hears no other node but is heard. */
-    DEAF("hears nobody but is heard"),
+    DEAF("inbound partition: the target can send to the other nodes but receives nothing from them"),
     /** A node is heard by no other node but hears. */
-    MUTE("is heard by nobody but hears"),
+    MUTE("outbound partition: the target receives from the other nodes but cannot send to them"),
     /** A node and one other are cut from each other, both ways; the rest still talks to both. */
-    BRIDGE("partial partition: it and one other cannot talk, the rest talks to both"),
+    BRIDGE("partial partition: the target and one other node cannot reach each other; the remaining nodes reach both"),
     /** One directed link of a node to another is cut. */
-    ONE_LINK("what it sends to one other is held, nothing else"),
+    ONE_LINK("traffic from the target to one other node is blocked in that direction only"),
     /** The others fall in two halves that only one node sees both of: Jepsen's bridge. */
-    BRIDGED_HALVES("the others fall in two halves, and it alone sees both (Jepsen's bridge)"),
+    BRIDGED_HALVES("the other nodes are split into two halves, and only the target reaches both (Jepsen's bridge)"),
     /** Each node sees a majority, and no two the same: Jepsen's majorities-ring. */
-    RING("each node sees a majority, no two the same (Jepsen's majorities-ring; five nodes or more)"),
+    RING("each node reaches a different quorum (Jepsen's majorities-ring; needs at least five nodes)"),
     /** Links are cut and healed in turn. */
-    FLAPPING("its links are held and released, half of each period each"),
+    FLAPPING("the target's links are blocked for half of each period and open for the other half"),
     /** Nodes are cut off one by one and healed in another order, over and over. */
-    SWIZZLE("nodes are isolated one by one and healed in another order, over and over (five nodes or more)"),
+    SWIZZLE("nodes are repeatedly partitioned one by one and reconnected in a different order (needs at least five"
+            + " nodes)"),
     /** Links are slower by a constant. */
-    SLOW("its links are slower by a constant; into or out_of: an asymmetric delay"),
+    SLOW("a constant delay is added to the target's links; links 'into' or 'out_of' make the delay asymmetric"),
     /** Links grow slower step by step. */
-    GROWING("its links grow slower in twenty steps, and stay so"),
+    GROWING("the delay on the target's links rises in 20 steps and then stays at its maximum"),
     /** Links are slower by an amount that changes from message to message. */
-    JITTER("its links are slower by anything from nothing to twice the spread"),
+    JITTER("a random delay between zero and twice the spread is added to the target's links"),
     /** The delay of links jumps up and down. */
-    ROUTE_FLAP("the delay of its links jumps up and down, half of each period each"),
+    ROUTE_FLAP("a delay is added to the target's links for half of each period"),
     /** Packets are lost, as TCP shows it: the stream stands still until the retransmission. */
-    LOSS("a packet is lost, as TCP shows it: all behind it waits for max(200 ms, 1.5 round trips)"),
+    LOSS("packet loss as TCP exposes it: each loss stalls the connection for max(200 ms, 1.5 RTT)"),
     /** Links carry only so many bytes a second. */
-    BANDWIDTH("its links carry only so much, each connection by itself"),
+    BANDWIDTH("the bandwidth of each connection on the target's links is limited"),
     /** Connections are closed now and then, and may be dialled anew at once. */
-    RESET("the connections of its links are closed, over and over; what was under way is lost"),
+    RESET("connections on the target's links are closed repeatedly, and data in flight is lost"),
     /** Connections are closed and refused. */
-    REFUSE("the connections of its links are closed and new ones refused"),
+    REFUSE("connections on the target's links are closed, and new connections are refused"),
     /** A clock jumps ahead. */
-    CLOCK_STEP("its monotonic clock jumps ahead, and is offset from then on"),
+    CLOCK_STEP("the target's monotonic clock jumps forward and keeps that offset"),
     /** A clock goes fast or slow. */
-    CLOCK_RATE("its monotonic clock goes fast or slow"),
+    CLOCK_RATE("the target's monotonic clock runs fast or slow"),
     /** Syncs of a disk take longer. */
-    DISK_SLOW("each sync of its disk takes longer"),
+    DISK_SLOW("every fsync on the target's disk is delayed"),
     /** No sync of a disk comes back. */
-    DISK_STALL("no sync of its disk comes back before it is healed"),
+    DISK_STALL("every fsync on the target's disk blocks until the fault is healed"),
     /** A disk takes nothing more. */
-    DISK_FULL("its disk takes no more: the next write ends its process"),
+    DISK_FULL("the target's disk is full, so its process exits at the next write"),
     /** A machine loses its power: what was not synced may be torn. */
-    POWER_CUT("its machine ends: of what was not synced any beginning may stay, down to a torn record");
+    POWER_CUT("the target loses power: unsynced data may be lost in whole or in part, which can leave a torn record");
 
     private final String told;
 

@@ -29,23 +29,25 @@ public final class AvailabilityAssert extends AbstractAssert<AvailabilityAssert,
     /** Share of the windows with an acknowledged write, 0 to 1. */
     public AbstractDoubleAssert<?> share() {
         worked();
-        return Assertions.assertThat(actual.share()).as("%s", "availability from " + region + ": " + actual.hits()
-                + " of n = " + actual.n() + " windows of 100 ms, run " + directory);
+        return Assertions.assertThat(actual.share()).as("%s", "write availability from " + region
+                + ": a write was acknowledged in " + actual.hits() + " of n = " + actual.n()
+                + " windows of 100 ms; run directory: " + directory);
     }
 
     /** The longest outage, from one acknowledged write to the next, as long as it was observed; zero if there was none. */
     public TimeAssert longestOutage() {
         worked();
         long longest = LongStream.concat(outages.observed(), outages.censored()).max().orElse(0);
-        return new TimeAssert(Duration.ofNanos(longest), "longest outage from " + region + ": "
-                + Numbers.duration(longest) + ", n = " + outages.n() + " in " + actual.n() + " windows of 100 ms, run "
-                + directory);
+        return new TimeAssert(Duration.ofNanos(longest), "longest write downtime from " + region + ": "
+                + Numbers.duration(longest) + " (n = " + outages.n() + " outages in " + actual.n()
+                + " windows of 100 ms); run directory: " + directory);
     }
 
     private void worked() {
         if (actual.n() == 0) {
-            failWithMessage("%s", "Nobody can say how available it is from " + region
-                    + ": no client there was to write for 100 ms; run " + directory);
+            failWithMessage("%s", "Cannot measure availability from " + region + ": no client in that region wrote for"
+                    + " at least 100 ms. Start a workload with Loads.start(...) and let it run. Run directory: "
+                    + directory);
         }
     }
 }

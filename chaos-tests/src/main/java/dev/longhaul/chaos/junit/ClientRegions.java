@@ -17,8 +17,8 @@ final class ClientRegions {
         int place = clients.indexOf(region);
         if (place < 0) {
             List<String> there = clients.stream().distinct().toList();
-            throw new IllegalArgumentException("no client is in '" + region + "'" + Nearest.hint(region, there)
-                    + " (there are " + String.join(", ", there) + ")");
+            throw new IllegalArgumentException("the topology has no client in region '" + region + "'"
+                    + Nearest.hint(region, there) + " (valid regions: " + String.join(", ", there) + ")");
         }
         return place;
     }

@@ -116,8 +116,9 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             return world;
         }
         if (nodes < 0 || nodes > there) {
-            throw place.refused("nodes", Integer.toString(nodes), world.name() + " has " + there + " nodes, in "
-                    + String.join(", ", world.nodes()) + "; ask for 1 to " + there + ", or name another world", null);
+            throw place.refused("nodes", Integer.toString(nodes), "topology " + world.name() + " has " + there
+                    + " nodes, in " + String.join(", ", world.nodes()) + ". Set 'nodes' to a number from 1 to " + there
+                    + ", or choose another topology.", null);
         }
         return new World(world.name() + "-first-" + nodes, world.title() + " (the first " + nodes + " nodes)",
                 world.nodes().subList(0, nodes), world.clients(), world.oneWay(), world.jitterShare(), world.drift(),

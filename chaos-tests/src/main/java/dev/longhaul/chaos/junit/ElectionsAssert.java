@@ -33,22 +33,22 @@ public final class ElectionsAssert extends AbstractAssert<ElectionsAssert, Quiet
         observed();
         return Assertions.assertThat(actual.leaderlessShare()).as("%s",
                 "share of time without a leader: " + Numbers.duration(actual.leaderless()) + " of "
-                        + Numbers.duration(actual.nanos()) + " with no fault in effect, run " + directory);
+                        + Numbers.duration(actual.nanos()) + " of steady state; run directory: " + directory);
     }
 
     private AbstractDoubleAssert<?> rate(String what, Rate rate) {
         observed();
         return Assertions.assertThat(rate.perHour()).as("%s",
                 String.format(Locale.ROOT,
-                        "%s per hour: n = %d in %s with no fault in effect (95 %%: %.1f to %.1f), run %s",
+                        "%s per hour: n = %d in %s of steady state (95%% CI: %.1f to %.1f); run directory: %s",
                         what, rate.events(), Numbers.duration(rate.nanos()), rate.interval().low(),
                         rate.interval().high(), directory));
     }
 
     private void observed() {
         if (actual.nanos() == 0) {
-            failWithMessage("%s", "Nobody can say how often there are elections: in no trial that counts was there time"
-                    + " without a fault; run " + directory);
+            failWithMessage("%s", "Cannot measure the election frequency: no valid trial had any time without a fault."
+                    + " Call TestCluster.advance(...) while no fault is active. Run directory: " + directory);
         }
     }
 }

@@ -11,11 +11,11 @@ import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.SchedulePlayer;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleReader;
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -115,10 +115,10 @@ public final class Faults {
 
     private String refusal(Effect effect) {
         FaultKind kind = effect.fault().kind();
-        return kind.text() + " of " + effect.fault().target().text() + " did not take effect: " + effect.proof()
-                + (cluster.supports().contains(kind)
+        return "the fault '" + kind.text() + "' on " + effect.fault().target().text() + " did not take effect: "
+                + effect.proof() + (cluster.supports().contains(kind)
                         ? ""
-                        : "; the table of faults in chaos-tests/FAULTS.md says where it can be had");
+                        : ". See docs/reference/faults.md for the backends that support it.");
     }
 
     /**
@@ -190,7 +190,7 @@ public final class Faults {
         long deadline = cluster.now() + nodes.cap();
         boolean up = links && cluster.await(deadline, ClusterView::allUp);
         if (!up) {
-            throw unhealed(Outcome.NOT_HEALED, links ? "a node did not come back" : "a link did not come back");
+            throw unhealed(Outcome.NOT_HEALED, links ? "a node did not restart" : "a link was not restored");
         }
         long healed = cluster.now();
         trials.open().healed(healed);
@@ -198,7 +198,8 @@ public final class Faults {
                 && cluster.await(healed + nodes.cap(),
                         view -> loads.writing().map(load -> load.acknowledgedSince(healed)).orElse(true));
         if (!live) {
-            throw unhealed(Outcome.NOT_RECOVERED, "healed, yet no leader and acknowledged write");
+            throw unhealed(Outcome.NOT_RECOVERED, "the faults were healed, but the cluster did not elect a leader and"
+                    + " acknowledge a write");
         }
         trials.open().live(cluster.now());
         trials.next(TrialKind.QUIET);
@@ -218,7 +219,7 @@ public final class Faults {
     private void windowEnds() {
         OpenTrial open = trials.open();
         if (open.kind() != TrialKind.SCHEDULE && open.kind() != TrialKind.QUIET && !nodes.leads()) {
-            open.outcome(Outcome.CENSORED, "healed before there was another leader");
+            open.outcome(Outcome.CENSORED, "the fault was healed before a new leader was elected");
         }
         open.windowEnds(cluster.now());
     }
@@ -230,7 +231,7 @@ public final class Faults {
     }
 
     private AssertionError unhealed(Outcome outcome, String why) {
-        String told = why + " within " + Duration.ofNanos(nodes.cap());
+        String told = why + " within " + Numbers.duration(nodes.cap());
         trials.open().outcome(outcome, told);
         trials.next(TrialKind.SCHEDULE);
         return new AssertionError(told);

@@ -4,9 +4,9 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadReport;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.TrialKind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +37,8 @@ public final class Loads {
      */
     public void start(Workload workload) {
         if (!nodes.takesLoads()) {
-            throw new IllegalStateException("Longhaul's clients do not speak to a service of the test's own; call it"
-                    + " yourself at TestCluster.address(...), and tell a Recorder what you do");
+            throw new IllegalStateException("Longhaul's workloads cannot call a custom service. Call the service from"
+                    + " the test at TestCluster.address(...), and record each operation with a Recorder.");
         }
         resting.clear();
         begin(workload);
@@ -62,7 +62,8 @@ public final class Loads {
         Load load = cluster.start(workload);
         if (!cluster.await(asked + nodes.cap(), view -> load.everyClientAcknowledgedSince(asked))) {
             load.close();
-            throw new AssertionError("no write of each client acknowledged within " + Duration.ofNanos(nodes.cap()));
+            throw new AssertionError("at least one client had no write acknowledged within "
+                    + Numbers.duration(nodes.cap()));
         }
         return new Running(workload, load, cluster.now());
     }

@@ -84,9 +84,9 @@ public final class LonghaulExtension implements BeforeEachCallback, AfterEachCal
                     + parameter.getDeclaringExecutable().getName();
             throw new ParameterResolutionException("parameter " + parameter.getParameter() + " of " + where + ": "
                     + (Place.of(context).isEmpty()
-                            ? "there is no @LonghaulCluster on the test or its class; put one there"
-                            : "a cluster is there for one test; take it as a parameter of the test, of @BeforeEach or"
-                                    + " of @AfterEach"));
+                            ? "neither the test nor its class has @LonghaulCluster. Add the annotation to one of them."
+                            : "the cluster exists only while a test runs. Declare this parameter on the test method, or"
+                                    + " on a @BeforeEach or @AfterEach method."));
         }
         return PARAMETERS.get(parameter.getParameter().getType()).apply(session);
     }

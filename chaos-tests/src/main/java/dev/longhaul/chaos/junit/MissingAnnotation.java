@@ -34,8 +34,8 @@ public final class MissingAnnotation implements TestExecutionListener {
         private static final long serialVersionUID = 1L;
 
         MissingCluster(String test) {
-            super(test
-                    + " takes a parameter of a cluster, and there is no @LonghaulCluster on the test or its class; put one there",
+            super(test + " has a Longhaul parameter, but neither the test nor its class has @LonghaulCluster. Add the"
+                    + " annotation to one of them.",
                     null, false, false);
         }
     }

@@ -22,10 +22,9 @@ final class OldLibraries {
     static Optional<String> cure(Version jackson, boolean snakeYamlOfTwo) {
         return jackson.compareTo(JACKSON) >= 0 && snakeYamlOfTwo
                 ? Optional.empty()
-                : Optional.of("@LonghaulCluster needs Jackson 2.15 and SnakeYAML 2.0, or later; here are Jackson "
-                        + jackson
-                        + (snakeYamlOfTwo ? "" : " and an older SnakeYAML")
-                        + ". With Spring Boot set the properties jackson-bom.version to 2.15.4 and snakeyaml.version to 2.2");
+                : Optional.of("@LonghaulCluster needs Jackson 2.15 or later and SnakeYAML 2.0 or later, but the class"
+                        + " path has Jackson " + jackson + (snakeYamlOfTwo ? "" : " and an older SnakeYAML")
+                        + ". With Spring Boot, set the properties jackson-bom.version to 2.15.4 and snakeyaml.version to 2.2.");
     }
 
     private static boolean isOfTwo() {

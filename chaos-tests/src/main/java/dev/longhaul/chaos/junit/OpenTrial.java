@@ -80,7 +80,7 @@ final class OpenTrial {
         List<String> all = new ArrayList<>(reasons);
         boolean answered = calibration.silent().isEmpty();
         if (!answered) {
-            all.add("no echo before the trial between " + calibration.silent());
+            all.add("the latency probe before the trial got no reply between " + calibration.silent());
         }
         return new TrialResult(begun, new Phases(begun, 0, from, to == 0 ? now : to, healed, live, now), outcome,
                 valid && answered, String.join("; ", all), leader, calibration.pairs(), List.of(),

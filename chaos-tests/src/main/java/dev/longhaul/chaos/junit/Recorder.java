@@ -97,16 +97,16 @@ public final class Recorder {
     /** As histories have elements of a list. */
     private static String ended(String element) {
         if (element.contains(",")) {
-            throw new IllegalArgumentException("the element '" + element + "' has a comma, by which elements are told"
-                    + " apart; append another");
+            throw new IllegalArgumentException("the list element '" + element + "' contains a comma, which the history"
+                    + " uses to separate elements. Use an element without a comma.");
         }
         return element + ",";
     }
 
     private static void demand(String key, String value) {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an empty value of key '" + key
-                    + "' could not be told from a key that is not there; write another, or delete() it");
+            throw new IllegalArgumentException("the value for key '" + key + "' is empty, and the history cannot"
+                    + " distinguish an empty value from a missing key. Write a non-empty value, or use delete().");
         }
     }
 
@@ -141,8 +141,8 @@ public final class Recorder {
         void end(Outcome outcome, String value) {
             synchronized (Recorder.this) {
                 if (ended) {
-                    throw new IllegalStateException("the end of this " + begun.op() + " of key '" + begun.key()
-                            + "' has been told already; begin another");
+                    throw new IllegalStateException("the result of this " + begun.op() + " of key '" + begun.key()
+                            + "' is already recorded. Start a new operation for each request.");
                 }
                 ended = true;
                 if (!closed) {

@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.junit;
 
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.CheckResult.Answer;
-import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.check.linearizability.ContradictionText;
 import dev.longhaul.results.measure.Availability;
 import dev.longhaul.results.measure.Proportion;
@@ -10,15 +10,15 @@ import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.TrialKind;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.assertj.core.api.AbstractAssert;
 
 /**
- * Assertions on the run of a test. Definitions are those of the report (results/RUN_DIRECTORY.md). None holds of nothing: where there was nothing
+ * Assertions on the run of a test. Definitions are those of the report (docs/reference/output-files.md). None holds of nothing: where there was nothing
  * to examine, they fail and say so.
  */
 public final class RunAssert extends AbstractAssert<RunAssert, TestRun> {
@@ -38,7 +38,8 @@ public final class RunAssert extends AbstractAssert<RunAssert, TestRun> {
         List<CheckResult> examined = actual.analysis().safety().checks().stream().filter(check -> check.examined() > 0)
                 .toList();
         if (examined.isEmpty()) {
-            failWithMessage("%s", "Nobody can say that the run is safe: there was nothing to be examined; run "
+            failWithMessage("%s", "Cannot verify that the run is safe: it has no operations or elections to check."
+                    + " Run directory: "
                     + actual.directory());
         }
         examined.forEach(this::holds);
@@ -118,8 +119,8 @@ public final class RunAssert extends AbstractAssert<RunAssert, TestRun> {
         long error = trial.error().ofElection();
         return error == 0 || trial.takeover().isEmpty()
                 ? Optional.empty()
-                : Optional.of("links, the fault or this machine were late, so that a time is known to within "
-                        + Duration.ofNanos(error) + " only");
+                : Optional.of("link delay, fault injection or host load limits the accuracy of a measurement to "
+                        + Numbers.duration(error));
     }
 
     private RunAssert holds(String name) {
@@ -130,27 +131,37 @@ public final class RunAssert extends AbstractAssert<RunAssert, TestRun> {
     }
 
     private void holds(CheckResult check) {
-        String of = check.examined() + " examined; run " + actual.directory();
+        String directory = "Run directory: " + actual.directory();
         if (check.answer() == Answer.UNKNOWN) {
-            failWithMessage("%s", "Expected: " + check.name() + "; nobody can say so: " + check.undecided()
-                    + " undecided of n = " + of + lines(List.of(check.remark())));
+            String why = check.examined() == 0
+                    ? "the run recorded nothing to check"
+                    : check.undecided() + " of n = " + check.examined() + " cases could not be decided";
+            failWith(Stream.of("Cannot verify '" + check.name() + "': " + why + ".", check.remark(), directory));
         }
         if (check.answer() == Answer.ILLEGAL) {
-            failWithMessage("%s", "Expected: " + check.name() + "; " + check.violations().size()
-                    + (check.violations().size() == 1 ? " violation" : " violations") + ", n = " + of
-                    + lines(evidence(check)));
+            int count = check.violations().size();
+            List<String> evidence = evidence(check);
+            failWith(Stream.concat(evidence.stream().limit(MOST_LINES), Stream.of(
+                    evidence.size() > MOST_LINES ? "(" + (evidence.size() - MOST_LINES) + " more lines omitted)" : "",
+                    "The check '" + check.name() + "' found " + count + (count == 1 ? " violation" : " violations")
+                            + " (n = " + check.examined() + " examined).",
+                    directory)));
         }
     }
 
     private List<String> evidence(CheckResult check) {
-        return check.name().equals(LINEARIZABLE)
-                ? actual.analysis().safety().illegal().stream()
-                        .flatMap(illegal -> ContradictionText.lines(illegal.contradiction(), true).stream()).toList()
-                : check.violations().stream().map(Violation::detail).toList();
+        if (!check.name().equals(LINEARIZABLE)) {
+            return ViolationLines.of(check.violations());
+        }
+        return actual.analysis().safety().illegal().stream().flatMap(illegal -> {
+            List<String> lines = ContradictionText.lines(illegal.contradiction(), true);
+            return Stream.concat(Stream.of("Not linearizable: " + lines.get(0)),
+                    lines.stream().skip(1).map(line -> "  " + line));
+        }).toList();
     }
 
-    private static String lines(List<String> lines) {
-        return lines.stream().filter(line -> !line.isEmpty()).limit(MOST_LINES)
-                .map(line -> System.lineSeparator() + "  " + line).collect(Collectors.joining());
+    private void failWith(Stream<String> lines) {
+        failWithMessage("%s",
+                lines.filter(line -> !line.isEmpty()).collect(Collectors.joining(System.lineSeparator())));
     }
 }

@@ -27,21 +27,27 @@ final class Services {
             return Optional.empty();
         }
         if (!asked.system().equals(Cell.OWN)) {
-            throw place.refused("system", '"' + asked.system() + '"', "there is a service, too; leave one of them out",
+            throw place.refused("system", '"' + asked.system() + '"', "'system' and 'service' cannot both be set."
+                    + " Remove one of them.",
                     null);
         }
         if (!asked.timeouts().isEmpty()) {
             throw place.refused("timeouts", '"' + asked.timeouts() + '"',
-                    "a service has its own; leave it out, and set them where the service starts", null);
+                    "Longhaul cannot set the timeouts of a custom service. Remove 'timeouts', and configure them in the"
+                            + " code that starts the service.",
+                    null);
         }
         if (List.of(NodeProgram.class, NodeObject.class).contains(type)) {
-            throw place.refused("service", type.getSimpleName() + ".class", "name a class that implements it", null);
+            throw place.refused("service", type.getSimpleName() + ".class", "this is an interface. Specify a class that"
+                    + " implements it.", null);
         }
         try {
             return Optional.of(new ServiceSystem(ReflectionSupport.newInstance(type)));
         } catch (Exception impossible) {
             throw place.refused("service", type.getSimpleName() + ".class",
-                    "a static class with a constructor without parameters is needed: " + impossible, impossible);
+                    "cannot instantiate the service. It must be a top-level or static class with a no-argument"
+                            + " constructor. Cause: " + impossible,
+                    impossible);
         }
     }
 
@@ -53,8 +59,8 @@ final class Services {
     static String backend(String asked) {
         if (!List.of("auto", ClusterChoice.PROCESSES).contains(asked)) {
             throw new BadChoice("cluster", asked,
-                    "a service of the test's own runs in real time and without containers;"
-                            + " take 'processes', or leave it out");
+                    "a custom service runs only as local processes in real time. Set 'cluster' to 'processes', or"
+                            + " remove it.");
         }
         return ClusterChoice.PROCESSES;
     }

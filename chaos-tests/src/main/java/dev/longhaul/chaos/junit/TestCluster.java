@@ -3,6 +3,7 @@ package dev.longhaul.chaos.junit;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.chart.Numbers;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,11 +65,11 @@ public final class TestCluster {
     public String address(String region, int node) {
         int client = ClientRegions.demand(region, world().clients());
         if (node < 0 || node >= world().nodes().size()) {
-            throw new IllegalArgumentException("there is no node " + node + "; there are 0 to "
-                    + (world().nodes().size() - 1));
+            throw new IllegalArgumentException("node " + node + " does not exist. The cluster has nodes 0 to "
+                    + (world().nodes().size() - 1) + ".");
         }
         if (cluster.addresses().isEmpty()) {
-            throw new IllegalStateException("nodes have no addresses in virtual time; take cluster = \"processes\"");
+            throw new IllegalStateException("simulated nodes have no network addresses. Use cluster = \"processes\".");
         }
         InetSocketAddress address = cluster.addresses().get(client).get(node);
         return address.getHostString() + ":" + address.getPort();
@@ -105,14 +106,14 @@ public final class TestCluster {
     public int awaitLeader() {
         if (cluster.view().isLeaderless()) {
             throw new IllegalStateException((takesLoads
-                    ? "nobody ever leads this system"
-                    : "a service of the test's own tells nobody who leads; ask it yourself")
-                    + ", and aim at Target.node(...) or a Target.Region");
+                    ? "awaitLeader() does not apply to a leaderless system"
+                    : "awaitLeader() cannot identify the leader of a custom service")
+                    + ". Direct faults at Target.node(...) or a Target.Region instead.");
         }
         goingOn.run();
         if (!cluster.await(cluster.now() + cap, this::leads)) {
-            throw new AssertionError("no " + (lostTerm == NOT_LOST ? "" : "new ") + "leader within "
-                    + Duration.ofNanos(cap) + "; run " + directory.toAbsolutePath());
+            throw new AssertionError("no " + (lostTerm == NOT_LOST ? "" : "new ") + "leader was elected within "
+                    + Numbers.duration(cap) + ". Run directory: " + directory.toAbsolutePath());
         }
         return leader().orElseThrow();
     }

@@ -50,7 +50,7 @@ public final class TestRun {
         try {
             return trials.soFar();
         } catch (IOException lost) {
-            throw new UncheckedIOException("the run directory cannot be read", lost);
+            throw new UncheckedIOException("cannot read the run directory", lost);
         }
     }
 

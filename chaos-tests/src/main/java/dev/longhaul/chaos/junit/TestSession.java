@@ -65,7 +65,7 @@ final class TestSession implements AutoCloseable {
     static TestSession open(ClusterChoice choice, Path directory, String command) throws IOException {
         Backend backend = backend(choice);
         if (choice.backend().equals("auto") && backend.name().equals("simulated")) {
-            System.err.println("Longhaul: simulated (" + backend.reason() + ")");
+            System.err.println("Longhaul: using the simulated backend (" + backend.reason() + ")");
         }
         TestSession session;
         long opened = backend.now();
@@ -161,8 +161,8 @@ final class TestSession implements AutoCloseable {
     /** @throws IllegalStateException in virtual time, which stands still while a client of the test's own waits */
     Recorder recorder() {
         if (cluster.addresses().isEmpty()) {
-            throw new IllegalStateException("a Recorder is for clients in real time, and this cluster is "
-                    + backend.name() + "; take cluster = \"processes\"");
+            throw new IllegalStateException("a Recorder needs a cluster that runs in real time, but the backend is '"
+                    + backend.name() + "'. Use cluster = \"processes\".");
         }
         return recorder;
     }
@@ -204,13 +204,13 @@ final class TestSession implements AutoCloseable {
         }
         return IntStream.range(0, choice.world().nodes().size())
                 .filter(node -> cluster.lastWords(node).isEmpty() && !cluster.printed(node).isBlank())
-                .mapToObj(node -> "node " + node + " printed last: " + cluster.printed(node)).toList();
+                .mapToObj(node -> "last output of node " + node + ": " + cluster.printed(node)).toList();
     }
 
     /** Of the nodes that ended by themselves where that is no failure of the harness: with what, and what they had printed. */
     List<String> lastWords() {
         return IntStream.range(0, choice.world().nodes().size()).filter(node -> !cluster.lastWords(node).isEmpty())
-                .mapToObj(node -> "node " + node + " ended by itself with " + cluster.lastWords(node)).toList();
+                .mapToObj(node -> "node " + node + " exited unexpectedly with " + cluster.lastWords(node)).toList();
     }
 
     private void close(boolean harness) throws IOException {
@@ -260,7 +260,7 @@ final class TestSession implements AutoCloseable {
             recording.close();
             backend.close();
         } catch (IOException lost) {
-            System.err.println("the run directory could not be closed: " + lost.getMessage());
+            System.err.println("Longhaul could not close the run directory: " + lost.getMessage());
         }
     }
 }

@@ -48,9 +48,9 @@ record TestSystem(List<SystemRecord> records, Map<String, String> notes, Start s
     /** @throws BadChoice if a system cannot be had without containers */
     static void demandCommandAlone(SystemDescriptor system) {
         if (system.processes().size() > 1 || !system.nodes().files().isEmpty()) {
-            throw new BadChoice("systems", system.name(), "its descriptor has "
-                    + (system.processes().size() > 1 ? "processes beside the nodes" : "files")
-                    + ", which need containers; leave cluster = \"processes\" out");
+            throw new BadChoice("systems", system.name(), "the descriptor of this system defines "
+                    + (system.processes().size() > 1 ? "auxiliary processes" : "files")
+                    + ", which need containers. Remove cluster = \"processes\".");
         }
     }
 
@@ -69,11 +69,12 @@ record TestSystem(List<SystemRecord> records, Map<String, String> notes, Start s
     }
 
     private static TestSystem of(ClusterChoice choice, ServiceSystem service, Backend backend) {
-        SystemRecord record = new SystemRecord(service.name(), "a service of the test's own", "", "", "",
+        SystemRecord record = new SystemRecord(service.name(), "custom service", "", "", "",
                 backend.links(false), choice.timeouts(), false, FollowerTimer.RESET, Map.of(), true);
         Map<String, String> notes = service.isOfProcesses()
                 ? Map.of()
-                : Map.of("how_nodes_start", "an object each, in the test's JVM", "how_nodes_are_killed", "not at all");
+                : Map.of("how_nodes_start", "as one object per node in the test's JVM", "how_nodes_are_killed", "nodes"
+                        + " cannot be killed");
         return new TestSystem(List.of(record), notes, start(choice, service, backend));
     }
 

@@ -48,7 +48,7 @@ final class TestTrials {
         OpenTrial start = new OpenTrial("t" + ++named, TrialKind.COLD_START, opened, cluster.view());
         start.struck(TrialKind.COLD_START, recording.lastUp());
         if (!led) {
-            start.outcome(Outcome.CENSORED, "no leader");
+            start.outcome(Outcome.CENSORED, "no leader was elected");
         }
         open = start;
         close();

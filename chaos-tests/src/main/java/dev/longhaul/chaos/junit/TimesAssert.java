@@ -32,7 +32,8 @@ public final class TimesAssert extends AbstractAssert<TimesAssert, Sample> {
     public TimesAssert hasAtLeast(int n) {
         if (actual.n() < n) {
             failWithMessage("%s",
-                    "Expected " + of + " of at least " + n + " cases, and there are " + actual.n() + why());
+                    "Expected at least " + n + " " + (n == 1 ? "measurement" : "measurements") + " of " + of
+                            + ", but found " + actual.n() + why());
         }
         return this;
     }
@@ -66,13 +67,15 @@ public final class TimesAssert extends AbstractAssert<TimesAssert, Sample> {
         hasAtLeast(1);
         Quantile found = actual.quantile(share).orElseThrow();
         Duration time = found.beyond() ? ChronoUnit.FOREVER.getDuration() : Duration.ofNanos(found.value());
-        String name = share == 0.5 ? "median" : share == 1 ? "longest" : "p" + Numbers.significant(100 * share);
+        String name = share == 0.5 ? "median" : share == 1 ? "maximum" : "p" + Numbers.significant(100 * share);
         String text = name + " " + of + ": " + (found.beyond() ? "more than " : "") + Numbers.duration(found.value())
-                + (longest(share, found.n()) ? ", of n = " + found.n() + " the longest" : ", n = " + found.n())
+                + (longest(share, found.n())
+                        ? " (the maximum, because the sample is small), n = " + found.n()
+                        : ", n = " + found.n())
                 + (actual.censoredCount() == 0
                         ? ""
-                        : ", " + actual.censoredCount() + " of them not over when observation ended")
-                + ", run " + directory;
+                        : ", of which " + actual.censoredCount() + " had not finished when observation ended")
+                + "; run directory: " + directory;
         return new TimeAssert(time, text);
     }
 
@@ -82,6 +85,7 @@ public final class TimesAssert extends AbstractAssert<TimesAssert, Sample> {
     }
 
     private String why() {
-        return (reasons.isEmpty() ? "" : " that count: " + reasons) + "; run " + directory;
+        return (reasons.isEmpty() ? "" : ". Trials were excluded because: " + reasons) + ". Run directory: "
+                + directory;
     }
 }

@@ -68,7 +68,7 @@ final class DrawnSchedule {
             steps.addAll(round);
             begin = steps.stream().mapToLong(this::end).max().orElse(0) + recovery;
         }
-        return new Schedule(name, count + " faults of chance", begin, steps,
+        return new Schedule(name, count + " random faults", begin, steps,
                 workload ? Optional.of(DrawnWorkload.draw(random)) : Optional.empty());
     }
 

@@ -42,10 +42,11 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
         forms.add(nodes(FaultKind.KILL, List.of(), (target, values) -> new Fault.Kill(target)));
         forms.add(new FaultForm(FaultKind.KILL_ALL.text(), FaultKind.KILL_ALL, FaultKind.KILL_ALL.told(), false, false,
                 List.of(), (target, links, values) -> new Fault.KillAll()));
-        forms.add(new FaultForm(RESTART, FaultKind.KILL, "a kill, and a start with the same data as soon as it is dead",
+        forms.add(new FaultForm(RESTART, FaultKind.KILL, "the target process is killed and immediately restarted with"
+                + " the same data",
                 true, false, List.of(),
                 (target, links, values) -> new Fault.Kill(target)));
-        forms.add(new FaultForm(ROLLING, FaultKind.KILL, "a restart of each node in turn", false, false,
+        forms.add(new FaultForm(ROLLING, FaultKind.KILL, "each node is killed and restarted in turn", false, false,
                 List.of(Parameter.EVERY), (target, links, values) -> new Fault.KillAll()));
         forms.add(nodes(FaultKind.PAUSE, List.of(), (target, values) -> new Fault.Pause(target)));
         forms.add(nodes(FaultKind.REGION_LOSS, List.of(), (target, values) -> new Fault.RegionLoss(target)));

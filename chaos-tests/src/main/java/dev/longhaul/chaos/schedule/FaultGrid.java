@@ -47,7 +47,8 @@ public final class FaultGrid {
         for (Map.Entry<String, Yaml> field : entry.fields().entrySet()) {
             combinations = times(combinations, field.getKey(), items(field));
             if (combinations.size() > MOST) {
-                throw new ProfileException(file, entry.place(), path + ": more than " + MOST + " combinations");
+                throw new ProfileException(file, entry.place(), path + ": the lists expand to more than " + MOST
+                        + " combinations. Shorten the lists.");
             }
         }
         List<ScheduleChoice.Once> faults = new ArrayList<>();

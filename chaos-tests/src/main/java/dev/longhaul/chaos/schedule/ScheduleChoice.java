@@ -59,12 +59,12 @@ public sealed interface ScheduleChoice {
         public Optional<String> refusal(List<World> worlds, String backend) {
             FaultForm form = FaultForm.ALL.get(word);
             if (!Backend.supports(backend).contains(form.kind())) {
-                return Optional.of(backend + " cannot have " + word);
+                return Optional.of("the '" + backend + "' backend does not support the fault '" + word + "'");
             }
             int least = form.kind().leastNodes();
             return worlds.stream().filter(world -> world.nodes().size() < least).findFirst()
-                    .map(world -> word + " needs " + least + " nodes, and " + world.name() + " has "
-                            + world.nodes().size());
+                    .map(world -> "the fault '" + word + "' needs at least " + least + " nodes, but topology "
+                            + world.name() + " has " + world.nodes().size());
         }
     }
 

@@ -170,8 +170,8 @@ public final class ScheduleReader {
         }
         long length = fields.duration("length", 1_000_000, LONGEST);
         if (length < end) {
-            throw fields.error("length", "the last step ends " + Times.text(end)
-                    + " after the begin; make it longer, or leave it out");
+            throw fields.error("length", "the schedule is too short, because its last step ends at " + Times.text(end)
+                    + ". Increase 'length' or remove it.");
         }
         return length;
     }
@@ -180,14 +180,15 @@ public final class ScheduleReader {
         List<Long> at = step.span("at", 0, LONGEST);
         FaultForm form = FaultForm.ALL.get(step.word("fault", List.copyOf(FaultForm.ALL.keySet())));
         if (!Backend.supports(backend).contains(form.kind())) {
-            throw step.error("fault", backend + " cannot have " + form.word() + "; on "
-                    + String.join(" and ", having(form)) + " it can be had");
+            throw step.error("fault", "the '" + backend + "' backend does not support the fault '" + form.word()
+                    + "' (backends that support it: " + String.join(", ", having(form)) + ")");
         }
         for (String key : step.keys()) {
             if (!List.of("at", "fault", "for").contains(key) && !form.keys().contains(key)) {
-                throw step.error(key, "means nothing to " + form.word() + (form.keys().isEmpty()
-                        ? ", which needs no more than at and for"
-                        : "; it takes " + String.join(", ", form.keys())));
+                throw step.error(key, "the fault '" + form.word() + "' does not take this key"
+                        + (form.keys().isEmpty()
+                                ? ". It takes only 'at' and 'for'."
+                                : ". It takes at, for, " + String.join(", ", form.keys()) + "."));
             }
         }
         long lasts = form.restarts() && !step.has("for") ? 0 : step.duration("for", 1_000_000, LONGEST);
@@ -226,16 +227,18 @@ public final class ScheduleReader {
         String text = step.text(TARGET);
         Optional<Target> parsed = Target.parse(Aliases.WORDS.resolve(spelled(text), TARGETS));
         if (parsed.isEmpty()) {
-            throw step.error(TARGET, "'" + text + "' is nobody" + Nearest.hint(text, TARGETS) + " (there are "
-                    + String.join(", ", TARGETS) + ", node N, region NAME, and client REGION)");
+            throw step.error(TARGET, "unknown target '" + text + "'" + Nearest.hint(text, TARGETS) + " (valid targets: "
+                    + String.join(", ", TARGETS) + ", node N, region NAME, client REGION)");
         }
         Target target = parsed.get();
         Optional<Which> links = form.which(links(step, form));
         if (target instanceof Target.Client && !links.equals(Optional.of(Which.AROUND))) {
-            throw step.error(TARGET, "clients have links to nodes alone: cut_off is for them, or links: around");
+            throw step.error(TARGET, "this fault cannot target clients. Use the fault 'cut_off', or a link fault with"
+                    + " 'links: around'.");
         }
         if (target instanceof Target.All && links.filter(Which::leadsOut).isPresent()) {
-            throw step.error(TARGET, "beside all there is nobody; name a part of them");
+            throw step.error(TARGET, "this fault affects the links between the target and the other nodes, but 'all'"
+                    + " leaves no other node. Choose a smaller target.");
         }
         worlds.forEach(world -> refuseAbsent(step, target, world));
         return target;
@@ -249,7 +252,8 @@ public final class ScheduleReader {
 
     private static void refuseAbsent(Fields step, Target target, World world) {
         if (target instanceof Target.Node node && node.id() >= world.nodes().size()) {
-            throw step.error(TARGET, world.name() + " has the nodes 0 to " + (world.nodes().size() - 1));
+            throw step.error(TARGET, "no such node. Topology " + world.name() + " has nodes 0 to "
+                    + (world.nodes().size() - 1) + ".");
         }
         boolean clients = target instanceof Target.Client;
         String region = target instanceof Target.Region named
@@ -258,11 +262,13 @@ public final class ScheduleReader {
         List<String> there = clients ? world.clients() : world.nodes();
         if (region != null && !there.contains(region)) {
             List<String> right = there.stream().distinct().toList();
-            throw step.error(TARGET, "no " + (clients ? "client" : "node") + " of " + world.name() + " is in '" + region
-                    + "'" + Nearest.hint(region, right) + " (there are " + String.join(", ", right) + ")");
+            throw step.error(TARGET, "topology " + world.name() + " has no " + (clients ? "client" : "node")
+                    + " in region '" + region + "'" + Nearest.hint(region, right) + " (valid regions: "
+                    + String.join(", ", right) + ")");
         }
         if (target instanceof Target.Minority && world.nodes().size() < 3) {
-            throw step.error(TARGET, world.name() + " has " + world.nodes().size() + " nodes, and so no minority");
+            throw step.error(TARGET, "a minority needs a cluster of at least 3 nodes, but topology " + world.name()
+                    + " has " + world.nodes().size() + ". Choose another target.");
         }
     }
 
@@ -271,8 +277,8 @@ public final class ScheduleReader {
         int least = Math.max(fault.kind().leastNodes(), ring ? 5 : 1);
         for (World world : worlds) {
             if (world.nodes().size() < least) {
-                throw step.error("fault", "needs " + least + " nodes, and " + world.name() + " has "
-                        + world.nodes().size());
+                throw step.error("fault", "this fault needs at least " + least + " nodes, but topology " + world.name()
+                        + " has " + world.nodes().size() + ". Choose a larger topology.");
             }
         }
     }

@@ -54,7 +54,8 @@ final class Usual {
             steps.add(Step.at(SECOND + steps.size() * 2 * lasts, new Fault.RegionLoss(target), lasts));
         }
         return new Schedule("each-region-" + world.name() + "-" + timeouts.label().replace('/', '-'),
-                "each region is lost and returns, the leader's first", SECOND + steps.size() * 2 * lasts, steps,
+                "each region fails and recovers in turn, starting with the leader's region",
+                SECOND + steps.size() * 2 * lasts, steps,
                 Optional.empty());
     }
 

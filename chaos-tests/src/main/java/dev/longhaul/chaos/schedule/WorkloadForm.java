@@ -44,14 +44,15 @@ final class WorkloadForm {
         if (load.has(SHARES)) {
             for (String other : new String[]{KIND, PUTS, STALE_READS}) {
                 if (load.has(other)) {
-                    throw load.error(other, "shares say it all; leave out one of the two");
+                    throw load.error(other, "this key cannot be combined with 'shares'. Remove one of the two.");
                 }
             }
             return shares(load);
         }
         Kind kind = load.has(KIND) ? Kind.of(load.word(KIND, Kind.names())) : Kind.MIXED;
         if (load.has(PUTS) && kind != Kind.MIXED) {
-            throw load.error(PUTS, "means nothing to " + kind.text() + "; write shares in place of kind");
+            throw load.error(PUTS, "this key does not apply to the workload kind '" + kind.text()
+                    + "'. To set the mix of operations, use 'shares' instead of 'kind'.");
         }
         double stale = number(load, STALE_READS, 0, 0, 1);
         return load.has(PUTS)

@@ -25,10 +25,11 @@ public record Behaviour(int snapshotAfter, List<ReadKind> reads, boolean session
     public Behaviour {
         reads = List.copyOf(reads);
         if (snapshotAfter < 0) {
-            throw new IllegalArgumentException("snapshots after " + snapshotAfter + " entries; 0 is none");
+            throw new IllegalArgumentException("the number of entries between snapshots must be 0 (no snapshots) or"
+                    + " more, not " + snapshotAfter);
         }
         if (reads.isEmpty()) {
-            throw new IllegalArgumentException("no kind of reads; at least one is needed");
+            throw new IllegalArgumentException("at least one kind of read is required");
         }
     }
 

@@ -22,10 +22,11 @@ public record DiskModel(List<Long> syncs, double stallShare, long stall, boolean
     public DiskModel {
         syncs = List.copyOf(syncs);
         if (syncs.isEmpty() || syncs.get(0) < 0 || !syncs.stream().sorted().toList().equals(syncs)) {
-            throw new IllegalArgumentException("times of syncs must ascend from 0 ns or more, not " + syncs);
+            throw new IllegalArgumentException("sync times must be non-negative and in ascending order, not " + syncs);
         }
         if (stall < 0 || !(stallShare >= 0 && stallShare <= 1)) {
-            throw new IllegalArgumentException("a disk's stalls must be 0 ns or more and their share 0 to 1");
+            throw new IllegalArgumentException("a disk stall must last 0 ns or more, and the share of stalls must be"
+                    + " from 0 to 1");
         }
     }
 

@@ -104,7 +104,7 @@ public abstract class Host implements SimLink.Receiver {
 
     private void boot() {
         if (disk().isCorrupt()) {
-            simulation.timeline().note(simulation.now(), id, "does not start: a checksum of its disk does not fit");
+            simulation.timeline().note(simulation.now(), id, "cannot start: checksum mismatch on its disk");
             return;
         }
         up = true;

@@ -14,7 +14,8 @@ public record LinkMode(boolean datagrams, double loss, double duplicates, long r
 
     public LinkMode {
         if (!(loss >= 0 && loss <= 1 && duplicates >= 0 && duplicates <= 1) || reorder < 0) {
-            throw new IllegalArgumentException("shares of a link must be 0 to 1 and its times 0 ns or more");
+            throw new IllegalArgumentException("the loss and duplicate shares of a link must be from 0 to 1, and its"
+                    + " reordering delay must be 0 ns or more");
         }
     }
 }

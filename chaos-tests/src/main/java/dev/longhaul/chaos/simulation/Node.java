@@ -112,7 +112,8 @@ public final class Node extends Host {
      */
     public void hold(Recovered state) {
         if (!isDown()) {
-            throw new IllegalStateException("node " + id() + " runs: what its disk holds is its own affair");
+            throw new IllegalStateException("cannot replace the disk contents of node " + id()
+                    + " while the node is running");
         }
         disk.hold(state);
     }

@@ -40,11 +40,11 @@ public record Setup(int nodes, int clients, Options options, DiskModel disk, Lin
 
     public Setup {
         if (nodes < 1 || nodes > MOST || clients < 0 || clients > MOST) {
-            throw new IllegalArgumentException("1 to " + MOST + " nodes and at most as many clients, not " + nodes
-                    + " and " + clients);
+            throw new IllegalArgumentException("a simulation needs 1 to " + MOST + " nodes and at most " + MOST
+                    + " clients, not " + nodes + " nodes and " + clients + " clients");
         }
         if (start < 0) {
-            throw new IllegalArgumentException("a start takes 0 ns or more, not " + start);
+            throw new IllegalArgumentException("the start time of a node must be 0 ns or more, not " + start);
         }
     }
 }

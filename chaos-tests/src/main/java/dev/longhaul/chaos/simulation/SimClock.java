@@ -34,7 +34,7 @@ final class SimClock {
     /** @param faster 1 for a true clock; 0.5 to 2 */
     void rate(double faster, long time) {
         if (!(faster >= 0.5 && faster <= 2)) {
-            throw new IllegalArgumentException("a clock's rate must be 0.5 to 2, not " + faster);
+            throw new IllegalArgumentException("the clock rate must be from 0.5 to 2, not " + faster);
         }
         local = at(time);
         since = time;
@@ -53,7 +53,7 @@ final class SimClock {
     /** @param ahead nanoseconds, 0 or more */
     void step(long ahead) {
         if (ahead < 0) {
-            throw new IllegalArgumentException("a monotonic clock does not go back: step of " + ahead + " ns");
+            throw new IllegalArgumentException("a monotonic clock cannot step backward (" + ahead + " ns)");
         }
         local += ahead;
     }

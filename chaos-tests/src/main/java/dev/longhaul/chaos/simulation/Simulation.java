@@ -137,7 +137,7 @@ public final class Simulation {
      */
     public long traceHash() {
         if (trace == null) {
-            throw new IllegalStateException("this simulation is not traced");
+            throw new IllegalStateException("this simulation has no trace. Call trace() before running it.");
         }
         return trace.hash();
     }
@@ -197,7 +197,8 @@ public final class Simulation {
         Timer timer = heap.take();
         now = timer.time;
         if (++events > mostEvents) {
-            throw new IllegalStateException("more than " + mostEvents + " events, and no end");
+            throw new IllegalStateException("the simulation did not finish within the limit of " + mostEvents
+                    + " events");
         }
         timer.fire();
     }

@@ -28,58 +28,61 @@ record Blame(SystemDescriptor system, Function<HttpAnswer, String> shown, ToIntF
     SystemFailure nobodyLeads(List<Heard> told, int served) {
         Heard one = told.stream().filter(heard -> heard.node() == served).findFirst().orElse(told.get(0));
         Optional<String> cure = Shape.place(one.answer().json(), text -> nodes.applyAsInt(text) != Belief.NOBODY);
-        return wrong(one, "leader", "no node is said to lead, though n" + served + " takes writes. It answered "
-                + one.asked() + " with " + Shape.of(one.answer())
-                + cure.map(place -> "; a node's name stands at " + place).orElse(""));
+        return wrong(one, "leader", "n" + served + " accepts writes, but this entry identifies no node as the leader."
+                + " The node answered " + one.asked() + " with " + Shape.of(one.answer())
+                + cure.map(place -> ". The response has a node name at " + place).orElse(""));
     }
 
     SystemFailure severalLead(List<Heard> told, List<Integer> leaders) {
         Heard one = told.stream().filter(Heard::leads).findFirst().orElseThrow();
-        return wrong(one, "leader", "by that "
+        return wrong(one, "leader", "according to this entry, "
                 + leaders.stream().map(ClusterNames::node).collect(Collectors.joining(" and "))
-                + " lead at once, with no fault on them. n" + one.node() + " answered " + one.asked() + " with "
-                + Shape.of(one.answer()));
+                + " are leaders at the same time although no fault is active. n" + one.node() + " answered "
+                + one.asked() + " with " + Shape.of(one.answer()));
     }
 
     /** The system may be to blame: it is not held against the descriptor. */
     SystemFailure nobodyServes(Optional<Heard> last) {
-        return new SystemFailure(system.name() + " does not serve clients: no node said that it leads"
+        return new SystemFailure(system.name() + " is not serving clients: no node reported that it is the leader"
                 + last.map(heard -> ", and n" + heard.node() + " answered " + heard.asked() + " with "
                         + shown.apply(heard.answer())).orElse("")
-                + " (" + system.spots().at("clients.operations." + Kind.STATUS.text())
-                + "). Does it have what 'setup' of its descriptor makes, and are secrets and members right?");
+                + " ("
+                + system.spots().at("clients.operations." + Kind.STATUS.text()) + "). Check the 'setup' steps, the"
+                + " secrets and the member list in the descriptor.");
     }
 
     SystemFailure silent(int node, IOException silence) {
-        return new SystemFailure(system.name() + " does not serve clients: n" + node + ", which leads, did not answer ("
+        return new SystemFailure(system.name() + " is not serving clients: the leader n" + node + " did not respond ("
                 + silence.getMessage() + ")");
     }
 
     SystemFailure notWritten(Heard heard) {
         boolean refused = heard.answer().status() >= GOOD;
-        return wrong(heard, "is", "a write was not taken for done. n" + heard.node() + ", which leads, answered "
-                + heard.asked() + " with " + (refused ? shown.apply(heard.answer()) : Shape.of(heard.answer()))
-                + (refused
-                        ? "; is that the right request, are secrets right, and is there what 'setup' makes?"
+        return wrong(heard, "is", "a test write was not recognized as successful. The leader n" + heard.node()
+                + " answered " + heard.asked() + " with "
+                + (refused ? shown.apply(heard.answer()) : Shape.of(heard.answer())) + (refused
+                        ? ". Check the request, the secrets and the 'setup' steps in the descriptor."
                         : ", " + taken(heard)));
     }
 
     SystemFailure notRead(Heard heard, String wanted) {
-        String found = heard.done() ? "is not what stands there" : "was not read";
+        String found = heard.done() ? "returned a different value" : "did not succeed";
         Optional<String> cure = Shape.place(heard.answer().json(), wanted::equals)
-                .or(() -> Shape.place(heard.answer().json(), isCoded(wanted)).map(place -> place + ", in base64"));
-        return wrong(heard, heard.done() ? "value" : "is", "a value that had just been written " + found + ". n"
+                .or(() -> Shape.place(heard.answer().json(), isCoded(wanted)).map(place -> place
+                        + ", encoded in base64"));
+        return wrong(heard, heard.done() ? "value" : "is", "reading back a value that was just written " + found + ". n"
                 + heard.node() + " answered " + heard.asked() + " with " + Shape.of(heard.answer())
                 + (heard.done() ? "" : ", " + taken(heard))
-                + cure.map(place -> "; the value stands at " + place).orElseGet(() -> whole(heard.answer(), wanted)));
+                + cure.map(place -> ". The response has the written value at " + place)
+                        .orElseGet(() -> whole(heard.answer(), wanted)));
     }
 
     private static String whole(HttpAnswer answer, String wanted) {
         String body = answer.text(JsonPointer.empty());
         return body.equals(wanted)
-                ? "; the value is all of it: 'value: body'"
+                ? ". The whole response body is the value: use 'value: body'"
                 : body.stripTrailing().equals(wanted)
-                        ? "; the value is all of it but the end of the line: 'value: body, coded: line'"
+                        ? ". The response body is the value plus a line break: use 'value: body, coded: line'"
                         : "";
     }
 
@@ -90,26 +93,26 @@ record Blame(SystemDescriptor system, Function<HttpAnswer, String> shown, ToIntF
     }
 
     SystemFailure otherVersion(Heard read, long written) {
-        return wrong(read, "version", "a value was written as version " + written + " and read as version "
-                + read.said().version() + ": one of both places is not the key's version. n" + read.node()
-                + " answered " + read.asked() + " with " + Shape.of(read.answer()));
+        return wrong(read, "version", "a value was written as version " + written + " but read back as version "
+                + read.said().version() + ", so the 'version' of either the write or the read does not point to the"
+                + " key's version. n" + read.node() + " answered " + read.asked() + " with " + Shape.of(read.answer()));
     }
 
     SystemFailure noNewVersion(Heard second, long before) {
-        return wrong(second, "version", "a second write of a key has version " + second.said().version()
-                + " there, and the first had " + before + ": this is not the key's version. n" + second.node()
-                + " answered " + second.asked() + " with " + Shape.of(second.answer()));
+        return wrong(second, "version", "this field is not the key's version: it was " + before
+                + " after the first write of a key and " + second.said().version() + " after the second. n"
+                + second.node() + " answered " + second.asked() + " with " + Shape.of(second.answer()));
     }
 
     SystemFailure somethingInNothing(Heard heard) {
-        return wrong(heard, "is", "a key that nobody has written was read as if it had a value. n" + heard.node()
-                + " answered " + heard.asked() + " with " + Shape.of(heard.answer()));
+        return wrong(heard, "is", "a read of a key that was never written was treated as returning a value. n"
+                + heard.node() + " answered " + heard.asked() + " with " + Shape.of(heard.answer()));
     }
 
     private static String taken(Heard heard) {
         return heard.meaning() < 0
-                ? "for which there is no entry here"
-                : "which counts as '" + heard.said().kind().name().toLowerCase(Locale.ROOT) + "'";
+                ? "which matches no entry under 'answers'"
+                : "which the descriptor maps to '" + heard.said().kind().name().toLowerCase(Locale.ROOT) + "'";
     }
 
     /** @param key of the answer that held */

@@ -88,7 +88,7 @@ final class ClusterLogs {
                 Files.write(folder.get().resolve(file(log.getKey())), bytes(log.getValue().lines(), redaction));
             }
         } catch (IOException lost) {
-            System.err.println("The node logs could not be written to " + folder.get() + ": " + lost);
+            System.err.println("Longhaul could not write the node logs to " + folder.get() + ": " + lost);
         }
     }
 

@@ -35,7 +35,7 @@ final class ClusterSetUp {
      */
     void run(BooleanSupplier goesOn) throws InterruptedException {
         for (SetUpStep step : system.setUp()) {
-            ask(step, "cannot be set up", goesOn);
+            ask(step, "setup failed", goesOn);
         }
     }
 
@@ -48,7 +48,7 @@ final class ClusterSetUp {
     void restored(BooleanSupplier goesOn) throws InterruptedException {
         for (SetUpStep step : system.setUp()) {
             if (step.restored()) {
-                ask(step, "is not as before the fault", goesOn);
+                ask(step, "did not recover after the fault", goesOn);
             }
         }
     }
@@ -65,7 +65,7 @@ final class ClusterSetUp {
      * @param goesOn false as soon as waiting is in vain, as the node has ended
      */
     void ready(int node, BooleanSupplier goesOn) throws InterruptedException {
-        ask(system.ready(), node, "is not ready", goesOn);
+        ask(system.ready(), node, "did not become ready", goesOn);
     }
 
     /** Waits until a node that has started again is ready, and gives it what it needs before it serves. */
@@ -73,7 +73,7 @@ final class ClusterSetUp {
         ready(node, goesOn);
         for (SetUpStep step : system.setUp()) {
             if (step.restart()) {
-                ask(step, node, "cannot be set up again", goesOn);
+                ask(step, node, "setup failed after a restart", goesOn);
             }
         }
     }
@@ -88,7 +88,7 @@ final class ClusterSetUp {
         int node = first;
         HttpAsked asked = step.ask().with(names.of(node));
         long begun = System.nanoTime();
-        String last = "no answer";
+        String last = "none";
         boolean answered = false;
         for (long left = step.within(); left > 0; left = step.within() - (System.nanoTime() - begun)) {
             Map<String, String> values = names.of(node);
@@ -104,19 +104,18 @@ final class ClusterSetUp {
             } catch (IOException silent) {
                 // an answer that the end of the time cut off says less than the one before
                 if (!answered || System.nanoTime() - begun < step.within()) {
-                    last = "no answer (" + (silent.getMessage() == null ? silent : silent.getMessage()) + ")";
+                    last = "none (" + (silent.getMessage() == null ? silent : silent.getMessage()) + ")";
                 }
             }
             if (!goesOn.getAsBoolean()) {
-                throw new SystemFailure(system.name() + " " + trouble + ": a node has ended by itself");
+                throw new SystemFailure(system.name() + " " + trouble + ": a node exited unexpectedly");
             }
             node = step.at() == SetUpStep.At.ANY ? (node + 1) % nodes.size() : node;
             Thread.sleep(PAUSE_MILLIS);
         }
-        throw new SystemFailure(system.name() + " " + trouble + ": " + ClusterNames.node(node) + " did not answer "
-                + names.withoutSecrets(asked.toString())
-                + " as its descriptor wants within "
-                + BigDecimal.valueOf(step.within(), 9).stripTrailingZeros().toPlainString() + " s; the last was "
+        throw new SystemFailure(system.name() + " " + trouble + ": " + ClusterNames.node(node)
+                + " did not give the expected response to " + names.withoutSecrets(asked.toString()) + " within "
+                + BigDecimal.valueOf(step.within(), 9).stripTrailingZeros().toPlainString() + " s. Last response: "
                 + names.withoutSecrets(last));
     }
 

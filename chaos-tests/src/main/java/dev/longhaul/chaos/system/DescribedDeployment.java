@@ -238,7 +238,7 @@ final class DescribedDeployment implements Deployment {
             return Optional.of(missing.getMessage());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new SystemFailure("interrupted while " + system.name() + " recovered", interrupted);
+            throw new SystemFailure("interrupted while waiting for " + system.name() + " to recover", interrupted);
         }
     }
 

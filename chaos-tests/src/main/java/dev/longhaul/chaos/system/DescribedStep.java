@@ -38,13 +38,13 @@ record DescribedStep(ManualTask task, ClusterNames names, Ground ground, Set<Int
                 .filter(process -> names.kind(process).name().equals(task.kind()))
                 .filter(process -> hit.contains(process) == (task.at() == At.LOST)).boxed().toList());
         if (meant.isEmpty()) {
-            return Optional.of("there is none of '" + task.kind() + "' that the fault has "
-                    + (task.at() == At.LOST ? "hit" : "left"));
+            return Optional.of("no '" + task.kind() + "' process "
+                    + (task.at() == At.LOST ? "was affected by" : "survived") + " the fault");
         }
         if (task.at() == At.LEFT) {
             Optional<Integer> one = task.most().isEmpty() ? Optional.of(meant.get(0)) : greatest(meant);
             if (one.isEmpty()) {
-                return Optional.of("no machine that is left said how much it has");
+                return Optional.of("the 'most' command did not print a number on any surviving machine");
             }
             meant = List.of(one.get());
         }
@@ -85,7 +85,7 @@ record DescribedStep(ManualTask task, ClusterNames names, Ground ground, Set<Int
 
     private String told(Ran ran) {
         String printed = names.withoutSecrets(ran.printed().strip().replaceAll("\\s+", " "));
-        return (ran.status().isPresent() ? "ended with status " + ran.status().getAsLong() : "did not end in time")
+        return (ran.status().isPresent() ? "exited with status " + ran.status().getAsLong() : "timed out")
                 + (printed.isEmpty() ? "" : ": " + printed.substring(Math.max(0, printed.length() - MOST_SHOWN)));
     }
 }

@@ -96,7 +96,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
         try {
             return world.regionOf(place);
         } catch (IllegalArgumentException none) {
-            throw new IllegalArgumentException(name() + " has '" + kind.name() + "' " + none.getMessage(), none);
+            throw new IllegalArgumentException(name() + " places '" + kind.name() + "' " + none.getMessage(), none);
         }
     }
 
@@ -137,7 +137,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
         Optional<Timeouts> chosen = Optional.of(options.timeouts())
                 .filter(wanted -> !usual().equals(Optional.of(wanted)))
                 .map(wanted -> descriptor.timing().orElseThrow(() -> new IllegalArgumentException(name()
-                        + " has no setting for election timeouts; leave -Dtimeouts out")).of(name(), wanted));
+                        + " has no configurable election timeout. Remove -Dtimeouts.")).of(name(), wanted));
         String run = "longhaul-" + Long.toHexString(random.named("run").seed());
         ClusterNames names = new ClusterNames(descriptor, ground, run, chosen);
         secrets.forEach(names::keep);

@@ -24,7 +24,7 @@ record DescribedToken(Tokens tokens, ClusterSetUp setUp, DescribedDeployment clu
 
     private boolean asked(SetUpStep step, int leader) throws InterruptedException {
         try {
-            setUp.ask(step, leader, "has trouble with tokens", () -> false);
+            setUp.ask(step, leader, "token request failed", () -> false);
             return true;
         } catch (SystemFailure refused) {
             return false;

@@ -125,8 +125,8 @@ final class DescribedWatch implements Watch {
     }
 
     private ClusterFailure flood() {
-        return new ClusterFailure(ClusterNames.node(node) + " of " + cluster.system().name() + " printed more than "
-                + (MOST_PRINTED >> 20) + " MiB since its start; have its descriptor lower the level of its log");
+        return new ClusterFailure(ClusterNames.node(node) + " of " + cluster.system().name() + " logged more than "
+                + (MOST_PRINTED >> 20) + " MiB since it started. Lower its log level in the descriptor.");
     }
 
     /** Waits until its start has no more effect on its timing, or it has had a minute for that, or has ended. */

@@ -81,7 +81,8 @@ final class DescriptorProof {
             part.play();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new SystemFailure("interrupted while asking " + cluster.system().name() + " who leads", interrupted);
+            throw new SystemFailure("interrupted while looking for the leader of " + cluster.system().name(),
+                    interrupted);
         }
     }
 }

@@ -85,7 +85,8 @@ public final class Dialect {
     private Operation operation(Call call) {
         Operation operation = operations.get(kind(call));
         if (operation == null) {
-            throw new IllegalArgumentException("this system has no operation " + kind(call).text());
+            throw new IllegalArgumentException("the descriptor of this system does not define the operation '"
+                    + kind(call).text() + "'");
         }
         return operation;
     }

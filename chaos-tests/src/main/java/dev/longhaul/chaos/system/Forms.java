@@ -45,7 +45,7 @@ final class Forms {
 
     private static String whole(Fields fields, String key, Yaml value) {
         if (!(value instanceof Yaml.Scalar scalar) || scalar.text().length() > MOST_TEXT) {
-            throw fields.error(key, value.place(), "needs a text of at most " + MOST_TEXT + " characters");
+            throw fields.error(key, value.place(), "must be a string of at most " + MOST_TEXT + " characters");
         }
         return scalar.text();
     }
@@ -66,7 +66,7 @@ final class Forms {
         }
         List<Template> texts = new ArrayList<>();
         if (!(fields.value(key) instanceof Yaml.Sequence list)) {
-            throw fields.error(key, fields.value(key).place(), "needs a list of texts");
+            throw fields.error(key, fields.value(key).place(), "must be a list of strings");
         }
         list.items().forEach(item -> texts.add(template(fields, key, item, known)));
         return List.copyOf(texts);
@@ -92,7 +92,7 @@ final class Forms {
         return told(fields, key, place, () -> {
             if (!text.startsWith("/")) {
                 throw new IllegalArgumentException(
-                        "'" + text + "' is no place in a JSON document; write for example /header/term");
+                        "'" + text + "' is not a JSON Pointer. Use a path that starts with '/', such as /header/term.");
             }
             return JsonPointer.compile(text);
         });
@@ -117,8 +117,8 @@ final class Forms {
                 return Pattern.compile(fields.text(key));
             } catch (PatternSyntaxException wrong) {
                 throw new IllegalArgumentException(fields.text(key).contains("(?P<")
-                        ? "a group with a name is written (?<term>...) here, without the P"
-                        : "is no regular expression: " + wrong.getDescription() + " at character "
+                        ? "(?P<name>...) is not Java syntax. Write a named group without the P, such as (?<term>...)."
+                        : "invalid regular expression: " + wrong.getDescription() + " at character "
                                 + (wrong.getIndex() + 1),
                         wrong);
             }
@@ -132,8 +132,8 @@ final class Forms {
         while (group.find()) {
             String name = group.group(1);
             if (!groups.contains(name)) {
-                throw fields.error(key, fields.value(key).place(), "nothing is read from a group '" + name + "'"
-                        + Nearest.hint(name, groups) + " (there are " + String.join(", ", groups) + ")");
+                throw fields.error(key, fields.value(key).place(), "unknown named group '" + name + "'"
+                        + Nearest.hint(name, groups) + " (valid groups: " + String.join(", ", groups) + ")");
             }
         }
         return pattern;

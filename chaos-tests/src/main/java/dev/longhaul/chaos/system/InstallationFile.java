@@ -92,16 +92,19 @@ public final class InstallationFile {
         List<Fields> secure = nodes.stream().filter(node -> node.text("address").startsWith(SECURE)).toList();
         if (secure.isEmpty()) {
             if (fields.has(CERTIFICATE)) {
-                throw fields.error(CERTIFICATE, "no node is asked by https; begin their addresses with " + SECURE);
+                throw fields.error(CERTIFICATE, "a certificate is set, but no node address uses HTTPS. Start the"
+                        + " addresses with " + SECURE + " or remove this key.");
             }
             return Optional.empty();
         }
         if (secure.size() < nodes.size()) {
-            throw secure.get(0).error("address", "other nodes are asked without https; ask all of them in one way");
+            throw secure.get(0).error("address", "this node uses HTTPS but others do not. Use the same scheme for all"
+                    + " nodes.");
         }
         if (!descriptor.protocol().overTls()) {
             throw secure.get(0).error("address",
-                    descriptor.name() + " is asked in " + descriptor.protocol().name() + ", not by https");
+                    "Longhaul connects to " + descriptor.name() + " through " + descriptor.protocol().name()
+                            + ", not HTTPS. Remove https:// from the address.");
         }
         try {
             return Optional.of(Trust.of(fields.has(CERTIFICATE)
@@ -109,11 +112,11 @@ public final class InstallationFile {
                             ProfileException.told(() -> UserPaths.find(fields.text(CERTIFICATE), Optional.of(folder))))
                     : Optional.empty()));
         } catch (IOException missing) {
-            throw fields.error(CERTIFICATE, "'" + fields.text(CERTIFICATE) + "' cannot be read");
+            throw fields.error(CERTIFICATE, "cannot read the certificate file '" + fields.text(CERTIFICATE) + "'");
         } catch (GeneralSecurityException other) {
             throw fields.error(CERTIFICATE,
-                    "'" + fields.text(CERTIFICATE)
-                            + "' has no certificate; it needs lines from BEGIN to END CERTIFICATE");
+                    "'" + fields.text(CERTIFICATE) + "' contains no certificate. Use a PEM file with BEGIN CERTIFICATE"
+                            + " and END CERTIFICATE lines.");
         }
     }
 
@@ -122,11 +125,12 @@ public final class InstallationFile {
         for (Fields node : fields.list("nodes", 1, MOST_NODES, NODE)) {
             String name = node.has("name") ? node.text("name") : "n" + nodes.size();
             if (!NAME.matcher(name).matches()) {
-                throw node.error("name", "needs letters, digits, '.', '-' and '_' alone: commands are given it");
+                throw node.error("name", "a node name may contain only letters, digits, '.', '-' and '_', because it is"
+                        + " passed to commands");
             }
             if (nodes.stream().anyMatch(other -> other.name().equals(name))) {
-                throw node.error(node.has("name") ? "name" : "address", "another node is called '" + name
-                        + "', too, and commands could not tell them apart; give each a name of its own");
+                throw node.error(node.has("name") ? "name" : "address", "duplicate node name '" + name
+                        + "'. Give each node a unique name, because commands identify nodes by name.");
             }
             nodes.add(new Place(name, node.text("region"), address(node)));
         }
@@ -137,11 +141,11 @@ public final class InstallationFile {
         String text = node.text("address");
         Matcher address = ADDRESS.matcher(text);
         if (!address.matches() || Integer.parseInt(address.group(2)) > 65_535) {
-            throw node.error("address", "'" + text + "' is no address; write for example 127.0.0.1:8200");
+            throw node.error("address", "invalid address '" + text + "'. Use HOST:PORT, such as 127.0.0.1:8200.");
         }
         InetSocketAddress found = new InetSocketAddress(address.group(1), Integer.parseInt(address.group(2)));
         if (found.isUnresolved()) {
-            throw node.error("address", "there is no host " + address.group(1));
+            throw node.error("address", "cannot resolve the host name '" + address.group(1) + "'");
         }
         return found;
     }
@@ -154,12 +158,13 @@ public final class InstallationFile {
             for (String name : named.keys()) {
                 String variable = named.text(name);
                 secrets.put(name, environment.apply(variable).filter(value -> !value.isBlank()).orElseThrow(
-                        () -> named.error(name, "the environment has no variable " + variable + "; export it")));
+                        () -> named.error(name, "the environment variable " + variable
+                                + " is not set. Export it before the run.")));
             }
         }
         descriptor.toldSecrets().stream().filter(name -> !secrets.containsKey(name)).findFirst().ifPresent(missing -> {
-            throw fields.error("like", descriptor.name() + " is asked with a secret '" + missing
-                    + "'; name the variable of the environment that has it: secrets: {" + missing + ": VARIABLE}");
+            throw fields.error("like", "requests to " + descriptor.name() + " need the secret '" + missing
+                    + "'. Specify the environment variable that holds it, as in secrets: {" + missing + ": VARIABLE}");
         });
         return secrets;
     }

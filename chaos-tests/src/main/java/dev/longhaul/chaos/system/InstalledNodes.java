@@ -29,12 +29,12 @@ final class InstalledNodes implements Deployment {
 
     @Override
     public Launch launch(int node) {
-        throw new UnsupportedOperationException("it already runs");
+        throw new UnsupportedOperationException("Longhaul does not start the nodes of an existing cluster");
     }
 
     @Override
     public Watch watch(int node) {
-        throw new UnsupportedOperationException("it already runs");
+        throw new UnsupportedOperationException("Longhaul does not read the logs of an existing cluster");
     }
 
     @Override

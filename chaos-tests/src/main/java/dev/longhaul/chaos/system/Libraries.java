@@ -50,9 +50,8 @@ public record Libraries(List<String> named, Optional<Path> folder, String place,
         return local().named.stream().filter(name -> !Files.isRegularFile(file(name))).findFirst()
                 .map(name -> COORDINATES.matcher(name).matches()
                         ? "the snapshot " + name + " is not in Maven's local repository; install it with 'mvn install'"
-                        : "there is no file " + file(name)
-                                + "; write the path of a jar, or its Maven coordinates, such as"
-                                + " org.mariadb.jdbc:mariadb-java-client:3.5.3")
+                        : "the file " + file(name) + " does not exist. Specify the path of a jar, or Maven coordinates"
+                                + " such as org.mariadb.jdbc:mariadb-java-client:3.5.3")
                 .or(() -> toFetch(cache).isEmpty() || isInRepository()
                         ? Optional.empty()
                         : cache.obstacle(coordinates()))
@@ -98,7 +97,7 @@ public record Libraries(List<String> named, Optional<Path> folder, String place,
     }
 
     private String placed(String problem) {
-        return "cannot be asked: " + place + ": " + problem;
+        return "cannot be tested: " + place + ": " + problem;
     }
 
     private List<String> coordinates() {

@@ -42,7 +42,8 @@ final class LikeDescriptor {
                 text = EarlierText.containing(from, text);
             }
             if (!text.contains(from)) {
-                throw change.errorAt("from", from, "'" + from + "' stands nowhere in the descriptor of " + other);
+                throw change.errorAt("from", from, "the descriptor of " + other + " does not contain the text '" + from
+                        + "'. Copy the text exactly from that descriptor.");
             }
             text = text.replace(from, Forms.whole(change, "to"));
         }

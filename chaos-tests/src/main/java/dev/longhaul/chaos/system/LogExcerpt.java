@@ -33,7 +33,7 @@ final class LogExcerpt {
     /** The error lines, then the last lines; each begins with a line break. */
     String text() {
         if (lines.isEmpty()) {
-            return "\n  It printed nothing.";
+            return "\n  The process produced no output.";
         }
         List<String> severe = matching(SEVERE);
         List<String> errors = bothEnds(severe.isEmpty() ? matching(SUSPECT) : severe);

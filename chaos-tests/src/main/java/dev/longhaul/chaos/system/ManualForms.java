@@ -52,7 +52,7 @@ final class ManualForms {
         String kind = step.has("of") ? step.word("of", kinds) : kinds.get(0);
         Collection<String> known = names.apply(kind);
         if (step.value("run") instanceof Yaml.Scalar) {
-            throw step.error("run", "needs a list: the program, then each argument");
+            throw step.error("run", "must be a list: the program, followed by its arguments");
         }
         return new ManualTask(step.text("step"), Purpose.valueOf(step.word("for", PURPOSES).toUpperCase(Locale.ROOT)),
                 step.has("after") ? after(step) : LOSSES,
@@ -66,7 +66,7 @@ final class ManualForms {
     private static List<String> faults(Fields step) {
         List<String> faults = step.texts("after", 1, FAULTS.size());
         faults.stream().filter(fault -> !FAULTS.contains(fault)).findFirst().ifPresent(fault -> {
-            throw step.errorAt("after", fault, "there is no fault '" + fault + "'" + Nearest.hint(fault, FAULTS));
+            throw step.errorAt("after", fault, "unknown fault '" + fault + "'" + Nearest.hint(fault, FAULTS));
         });
         return faults;
     }

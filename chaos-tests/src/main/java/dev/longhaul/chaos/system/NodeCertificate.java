@@ -61,10 +61,10 @@ record NodeCertificate(String certificate, String key, SSLContext trust) {
                 Files.delete(folder);
             }
         } catch (IOException | GeneralSecurityException failed) {
-            throw new ClusterFailure("no certificate for nodes can be made: " + failed.getMessage(), failed);
+            throw new ClusterFailure("cannot create a TLS certificate for the nodes: " + failed.getMessage(), failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while making a certificate", interrupted);
+            throw new ClusterFailure("interrupted while creating a TLS certificate", interrupted);
         }
     }
 
@@ -84,7 +84,7 @@ record NodeCertificate(String certificate, String key, SSLContext trust) {
         Process keytool = builder.start();
         String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         if (keytool.waitFor() != 0) {
-            throw new IOException("keytool ended with status " + keytool.exitValue() + ": " + said);
+            throw new IOException("keytool exited with status " + keytool.exitValue() + ": " + said);
         }
     }
 

@@ -36,10 +36,10 @@ final class ProcessForms {
         named = fields.fields("processes");
         names = List.copyOf(named.keys());
         if (names.isEmpty()) {
-            throw fields.error("processes", "needs one kind of processes at least");
+            throw fields.error("processes", "must define at least one kind of process");
         }
         names.stream().filter(List.of(PEERS, CLIENTS, ALL, OTHERS)::contains).findFirst().ifPresent(taken -> {
-            throw named.error(taken, "'" + taken + "' has a meaning of its own here; give this kind another name");
+            throw named.error(taken, "'" + taken + "' is a reserved name. Give this kind of process another name.");
         });
     }
 
@@ -66,12 +66,12 @@ final class ProcessForms {
         List<String> regions = kind.has("regions") ? kind.texts("regions", 1, MOST_NODES) : List.of();
         if (isOfNodes(name)) {
             List.of("count", "regions", "ready").stream().filter(kind::has).findFirst().ifPresent(key -> {
-                throw kind.error(key, "is for processes beside the nodes; these stand where the world has its nodes"
-                        + (key.equals("ready") ? ", and the descriptor itself has a 'ready' for them" : ""));
+                throw kind.error(key, "this key applies only to auxiliary processes, not to the nodes"
+                        + (key.equals("ready") ? ". For the nodes, use the top-level 'ready' key." : ""));
             });
         }
         if (kind.value("command") instanceof Yaml.Scalar) {
-            throw kind.error("command", "needs a list: the program with its path, then each argument");
+            throw kind.error("command", "must be a list: the path of the program, followed by its arguments");
         }
         ProcessKind read = new ProcessKind(name, kind.texts("images", 1, 10), Forms.optional(kind, "build", kind::text),
                 count,
@@ -122,10 +122,11 @@ final class ProcessForms {
         }
         long forClients = found.stream().filter(Port::forClients).count();
         if (isOfNodes(name) && forClients != 1) {
-            throw kind.error("ports", "needs exactly one that clients dial");
+            throw kind.error("ports", "exactly one port of the nodes must be for 'clients'");
         }
         if (!isOfNodes(name) && forClients > 0) {
-            throw kind.error("ports", "clients dial the nodes alone, which are the processes '" + names.get(0) + "'");
+            throw kind.error("ports", "an auxiliary process cannot have a port for 'clients'. Clients connect only to"
+                    + " the nodes ('" + names.get(0) + "').");
         }
         return List.copyOf(found);
     }
@@ -133,8 +134,8 @@ final class ProcessForms {
     private String nobody(String who) {
         List<String> right = new ArrayList<>(List.of(PEERS, CLIENTS));
         right.addAll(names.subList(1, names.size()));
-        return "'" + who + "' is nobody who dials it" + Nearest.hint(who, right) + " (there are "
-                + String.join(", ", right.subList(0, right.size() - 1)) + " and " + right.get(right.size() - 1) + ")";
+        return "unknown source of connections '" + who + "'" + Nearest.hint(who, right) + " (valid sources: "
+                + String.join(", ", right.subList(0, right.size() - 1)) + ", " + right.get(right.size() - 1) + ")";
     }
 
     private void readLists() {

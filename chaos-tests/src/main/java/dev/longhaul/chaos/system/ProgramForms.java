@@ -49,8 +49,8 @@ final class ProgramForms {
     }
 
     private void refuseSecret(String word) {
-        throw program.errorAt(COMMAND, word, "'" + word + "' is handed over as it stands, on a command line that other"
-                + " users of the machine can read. Pass secrets under 'environment'");
+        throw program.errorAt(COMMAND, word, "'" + word + "' would put a secret on the command line, where other users"
+                + " of the host can read it. Pass secrets under 'environment'.");
     }
 
     private void refuseListsOfOneNode(Fields fields, String key, Template text) {

@@ -33,7 +33,7 @@ public record ProjectFiles(String folder, List<String> packed) {
                 files.filter(file -> file.toString().endsWith(ENDING)).map(ProjectFiles::stem)
                         .filter(name -> !names.contains(name)).sorted().forEach(names::add);
             } catch (IOException unreadable) {
-                throw new ProfileException(found + ": cannot be listed: " + unreadable.getMessage());
+                throw new ProfileException(found + ": cannot list the directory: " + unreadable.getMessage());
             }
         });
         return List.copyOf(names);
@@ -56,11 +56,11 @@ public record ProjectFiles(String folder, List<String> packed) {
         String file = folder + "/" + name + ENDING;
         try (InputStream in = ProjectFiles.class.getResourceAsStream(file)) {
             if (in == null) {
-                throw new ProfileException(file + ": is missing in this build");
+                throw new ProfileException(file + ": this file is missing from the Longhaul build");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
-            throw new ProfileException(file + ": cannot be read: " + unreadable.getMessage());
+            throw new ProfileException(file + ": cannot read the file: " + unreadable.getMessage());
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  * {@code sql}, and a line in {@link Protocols}.
  *
  * <p>Descriptors read every answer as a status and a body that may be JSON; a protocol without these says how its own answers become them, as SQL does
- * in {@code SYSTEMS.md}. Values that it has to quote are a spelling of {@link Template}.
+ * in {@code docs/reference/descriptor.md}. Values that it has to quote are a spelling of {@link Template}.
  */
 public interface Protocol {
     /** For people. */

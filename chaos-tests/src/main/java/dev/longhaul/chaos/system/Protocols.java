@@ -32,8 +32,8 @@ final class Protocols {
 
     /** How one asks, for people. */
     static String help() {
-        return "needs a method and what is asked, for example "
-                + ALL.stream().map(Protocol::example).collect(Collectors.joining(" or ")) + "; methods are "
-                + ALL.stream().flatMap(protocol -> protocol.methods().stream()).collect(Collectors.joining(", "));
+        return "must be a method followed by a request, such as "
+                + ALL.stream().map(Protocol::example).collect(Collectors.joining(" or ")) + " (valid methods: "
+                + ALL.stream().flatMap(protocol -> protocol.methods().stream()).collect(Collectors.joining(", ")) + ")";
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 final class Recognition {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final long PAUSE_MILLIS = 50;
-    private static final String NEVER = "never seen to lead: ";
+    private static final String NEVER = "leader not detected: ";
 
     private final DescribedDeployment cluster;
     private final int size;
@@ -92,10 +92,11 @@ final class Recognition {
 
     private DescriptorFailure unchanged(int leader) {
         int other = sameTerm(leader).orElse(leader);
-        return log(rule(Role.Leader).map(rule -> rule + ".term").orElse(".lines"), "by that n" + leader
-                + " leads in term " + present(leader).map(Present::leaderTerm).orElse(0L) + ", and n" + other
-                + " had led in term " + cluster.leaderships().term(other).orElse(0) + " before. A term rises with each"
-                + " leader; 'term: next' counts them where the system does not");
+        return log(rule(Role.Leader).map(rule -> rule + ".term").orElse(".lines"), "the term did not increase after a"
+                + " failover. According to this rule, n" + leader + " is the leader in term "
+                + present(leader).map(Present::leaderTerm).orElse(0L) + ", but n" + other
+                + " was already the leader in term " + cluster.leaderships().term(other).orElse(0)
+                + ". If the system has no terms, use 'term: next' to count them.");
     }
 
     private DescriptorFailure never(String key, String what) {
@@ -125,18 +126,20 @@ final class Recognition {
     private DescriptorFailure unseen(int leader) {
         if (cluster.system().roles().log().isEmpty()) {
             return new DescriptorFailure(NEVER + cluster.system().spots().at("roles") + ": n" + leader
-                    + " leads, and only a log can show that: polls say whom others follow");
+                    + " is the leader, but only a log can show when a node becomes leader. Polls show only which leader"
+                    + " a node follows. Add 'log' under 'roles'.");
         }
         Page page = cluster.life(leader).flatMap(DescribedWatch::page).orElseThrow();
         boolean json = cluster.system().roles().log().orElseThrow().line().isEmpty();
-        String who = "n" + leader + " leads, and by its log it does not: ";
+        String who = "n" + leader + " is the leader, but Longhaul cannot see that in the node's log. ";
         if (page.parted() == 0) {
             return never(json ? "" : ".line", who + (json
-                    ? "none of its " + page.lines() + " lines is JSON; 'line' takes others apart"
-                    : "this fits none of its " + page.lines() + " lines"));
+                    ? "None of the " + page.lines() + " log lines is JSON. Use 'line' to parse plain-text lines."
+                    : "This pattern matches none of the " + page.lines() + " log lines."));
         }
         if (page.worded() == 0) {
-            return never(json ? ".message" : ".line", who + "there is no text; a line is " + page.shape());
+            return never(json ? ".message" : ".line", who + "This key selects no message text. A log line has the form "
+                    + page.shape());
         }
         List<Integer> leading = new ArrayList<>();
         for (int rule = 0; rule < rules().size(); rule++) {
@@ -147,24 +150,24 @@ final class Recognition {
         for (int rule : leading) {
             if (page.of(rule) == Finding.NO_STAMP || page.of(rule) == Finding.OTHER_TIME) {
                 return never(json ? ".time" : ".line", who + (page.of(rule) == Finding.NO_STAMP
-                        ? "there is no time such as 2026-01-31T12:00:00.123Z"
-                        : "the time is not the present one, as if it were of another time zone")
-                        + (json ? "; a line is " + page.shape() : ""));
+                        ? "This key selects no timestamp such as 2026-01-31T12:00:00.123Z"
+                        : "The timestamp is not the current time, so the log may use another time zone")
+                        + (json ? ". A log line has the form " + page.shape() : ""));
             }
         }
         if (leading.isEmpty()) {
-            return never(".lines", who + "none of these has 'role: Leader'");
+            return never(".lines", who + "No entry under 'lines' has 'role: Leader'.");
         }
         return leading.stream().allMatch(rule -> page.of(rule) == Finding.NOTHING)
-                ? never(rule(leading.get(0)) + ".text", who + "there was no line for 'role: Leader'")
-                : never(rule(page.role()), who + "this line came later, and took the lead from it");
+                ? never(rule(leading.get(0)) + ".text", who + "No log line matched this pattern for 'role: Leader'.")
+                : never(rule(page.role()), who + "A later log line matched this entry and removed the leader role.");
     }
 
     /** Too few others are seen to follow it. */
     private DescriptorFailure unfollowed(int leader) throws InterruptedException {
         List<Poll> polls = cluster.system().roles().polls();
         int other = IntStream.range(0, size).filter(node -> !follows(node, leader)).findFirst().orElse(leader);
-        String who = "n" + leader + " leads, and n" + other + " is not seen to follow it: ";
+        String who = "n" + leader + " is the leader, but Longhaul cannot see that n" + other + " follows it. ";
         for (int i = 0; i < polls.size(); i++) {
             Optional<String> wrong = misread(other, polls.get(i));
             if (wrong.isPresent()) {
@@ -176,17 +179,18 @@ final class Recognition {
         for (int rule = 0; rule < rules().size(); rule++) {
             boolean leads = rules().get(rule).role().equals(Optional.of(Role.Leader));
             if (leads && page.of(rule) == Finding.NO_TERM) {
-                return log(rule(rule) + ".term", who + "there is no number for the leader's term; a line is "
-                        + page.shape());
+                return log(rule(rule) + ".term", who + "This key selects no number for the leader's term. A log line"
+                        + " has the form " + page.shape());
             }
         }
         long its = present(other).map(Present::term).orElse(0L);
         long term = present(leader).map(Present::leaderTerm).orElse(0L);
         return its > term
-                ? log(rule(Role.Leader).orElse(""), who + "it is in term " + its + ", and this says term " + term)
+                ? log(rule(Role.Leader).orElse(""), who + "The follower is in term " + its
+                        + ", but this entry gives the leader term " + term + ".")
                 : new DescriptorFailure(cluster.system().spots().at("roles") + ": " + who
-                        + "neither a line with (?<leader>...) nor a poll has named its leader. Where a node leads by its"
-                        + " own word alone, say 'majority: no'");
+                        + "No log line with a (?<leader>...) group and no poll identified the follower's leader. If a leader of"
+                        + " this system does not need a quorum, set 'majority: no'.");
     }
 
     /** What is wrong with a node's answer to a poll; empty if it names a node. */
@@ -196,15 +200,15 @@ final class Recognition {
         try {
             answer = cluster.send(node, asked, PATIENCE);
         } catch (IOException silent) {
-            return Optional.of("it does not answer " + cluster.shown(asked));
+            return Optional.of("The follower did not respond to " + cluster.shown(asked));
         }
         String named = poll.leader().map(answer::text).orElse("");
         if (poll.when().holds(answer, cluster.names(node)) && cluster.named(named) >= 0) {
             return Optional.empty();
         }
-        return Optional.of((named.isEmpty() ? "there is nothing" : "what stands there names no node")
-                + " in its answer to " + cluster.shown(asked) + ", which has " + Shape.of(answer)
+        return Optional.of((named.isEmpty() ? "This key selects nothing" : "This key selects no node name")
+                + " in the response to " + cluster.shown(asked) + ", which has " + Shape.of(answer)
                 + Shape.place(answer.json(), text -> cluster.named(text) >= 0)
-                        .map(place -> "; a node's name stands at " + place).orElse(""));
+                        .map(place -> ". The response has a node name at " + place).orElse(""));
     }
 }

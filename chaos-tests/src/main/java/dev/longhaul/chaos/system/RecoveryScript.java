@@ -25,11 +25,11 @@ public final class RecoveryScript {
     private static final String TOOLS = """
 
             fail() {
-              echo "not done: $*" >&2
+              echo "failed: $*" >&2
               exit 1
             }
 
-            # on KIND MACHINE COMMAND...: runs it there
+            # on KIND MACHINE COMMAND...: runs the command on that machine over ssh
             on() {
               local -n settings="settings_$1"
               local machine=$2
@@ -37,7 +37,7 @@ public final class RecoveryScript {
               ssh "$machine" "$(printf '%q ' env "${settings[@]}" "$@")"
             }
 
-            # greatest KIND COMMAND...: of the machines that are left the one whose command prints the greatest number
+            # greatest KIND COMMAND...: prints the surviving machine on which the command outputs the largest number
             greatest() {
               local -n machines="left_$1"
               local kind=$1 machine number best='' most=''
@@ -48,7 +48,7 @@ public final class RecoveryScript {
                   best=$machine most=$number
                 fi
               done
-              [ -n "$best" ] || fail "no machine that is left said how much it has"
+              [ -n "$best" ] || fail "the command did not print a number on any surviving machine"
               echo "$best"
             }
 
@@ -57,7 +57,7 @@ public final class RecoveryScript {
     private static final String CALL = """
             case ${1:-} in
               recovery | return) "$1_steps" ;;
-              *) fail "call it with recovery, or with return" ;;
+              *) fail "usage: $0 recovery | return" ;;
             esac
             """;
 
@@ -77,8 +77,8 @@ public final class RecoveryScript {
      */
     public static String of(SystemDescriptor system) {
         if (system.steps().isEmpty()) {
-            throw new ProfileException(system.name() + " has no 'steps' in its descriptor: people have nothing"
-                    + " to do for it after a fault");
+            throw new ProfileException(system.name() + " has no manual recovery steps: its descriptor has no"
+                    + " 'steps' key");
         }
         return new RecoveryScript(system).text();
     }
@@ -94,17 +94,19 @@ public final class RecoveryScript {
         StringBuilder head = new StringBuilder("#!/usr/bin/env bash\n# ").append(system.title()).append(", version ")
                 .append(system.version())
                 .append("""
-                        : what people do after a fault.
-                        # Fill in the first part. Then call this with 'recovery' to be served again after a fault, and with 'return' once it is over.
+                        : manual recovery steps.
+                        # Fill in the variables below. Run this script with 'recovery' to restore service during a fault,
+                        # and with 'return' to restore the original setup after the fault is over.
                         set -euo pipefail
 
-                        # Machines as ssh takes them, by what the fault has done to them.
+                        # SSH destinations: left_* lists the machines that survived the fault, lost_* those that failed.
                         """);
         kinds.forEach(kind -> head.append("left_").append(variable(kind)).append("=()\nlost_").append(variable(kind))
                 .append("=()\n"));
         if (!names.isEmpty()) {
             head.append(
-                    "\n# As they are on those machines; SYSTEMS.md says what each name stands for. Secrets are better read from a file.\n");
+                    "\n# Values of the descriptor's variables on those machines (see docs/reference/descriptor.md).\n#"
+                            + " Read secrets from a file instead of writing them here.\n");
             names.forEach(name -> head.append(variable(name)).append("=\n"));
         }
         return head + "\n" + settings + TOOLS + steps + CALL;

@@ -45,8 +45,8 @@ final class RequestForms {
         Optional<String> itsBody = protocol.body(known);
         if (itsBody.isPresent()) {
             List.of("headers", "body").stream().filter(fields::has).findFirst().ifPresent(key -> {
-                throw fields.error(key, "what goes with a request in " + protocol.name() + " is always the same;"
-                        + " leave it out");
+                throw fields.error(key, protocol.name() + " requests have a fixed format, so this key does not apply."
+                        + " Remove it.");
             });
         }
         Map<String, Template> headers = new LinkedHashMap<>(always);
@@ -96,7 +96,8 @@ final class RequestForms {
         for (String text : texts) {
             Matcher status = STATUS.matcher(text);
             if (!status.matches()) {
-                throw fields.errorAt("status", text, "'" + text + "' is no HTTP status; write for example 200 or 5xx");
+                throw fields.errorAt("status", text, "invalid HTTP status '" + text + "'. Use a code such as 200, or a"
+                        + " class such as 5xx.");
             }
             UnaryOperator<String> end = digits -> status.group(2).equals("xx") ? digits : status.group(2);
             statuses.add(new Statuses(Integer.parseInt(status.group(1) + end.apply("00")),

@@ -44,7 +44,7 @@ public record Requirements(Libraries libraries, Map<String, String> variables, b
         Map<String, String> there = secrets(environment);
         return variables.entrySet().stream().filter(secret -> !there.containsKey(secret.getKey()))
                 .sorted(Map.Entry.comparingByKey())
-                .findFirst().map(secret -> "cannot run: the environment has no variable " + secret.getValue()
-                        + ", which is to have its secret '" + secret.getKey() + "'; export it");
+                .findFirst().map(secret -> "cannot run: the environment variable " + secret.getValue()
+                        + " is not set. Export it with the value of the secret '" + secret.getKey() + "'.");
     }
 }

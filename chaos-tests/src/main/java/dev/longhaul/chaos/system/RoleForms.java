@@ -21,8 +21,8 @@ final class RoleForms {
             List.of("every", "leader")).flatMap(List::stream).toList();
     private static final List<String> ROLES = Stream.of(Role.values()).map(Role::name).toList();
     private static final String ROLES_KEY = "roles";
-    private static final String CURE = "; say under 'log' or 'polls' how leaders are read, or write 'roles: none' where"
-            + " nobody ever leads";
+    private static final String CURE = ". Describe how to detect the leader under 'log' or 'polls', or use 'roles:"
+            + " none' for a leaderless system.";
     private static final String NONE = "none";
     /** Of a line of text. */
     private static final List<String> PARTS = List.of("time", "message");
@@ -38,7 +38,7 @@ final class RoleForms {
     static RoleSources read(Fields system, Collection<String> known) {
         if (system.value(ROLES_KEY) instanceof Yaml.Scalar) {
             if (!system.text(ROLES_KEY).equals(NONE)) {
-                throw system.error(ROLES_KEY, "'" + system.text(ROLES_KEY) + "' says nothing" + CURE);
+                throw system.error(ROLES_KEY, "invalid value '" + system.text(ROLES_KEY) + "'" + CURE);
             }
             return new RoleSources(Optional.empty(), List.of(), false, true);
         }
@@ -53,7 +53,7 @@ final class RoleForms {
             fields.list("polls", 1, 5, POLL).forEach(poll -> polls.add(poll(poll, known)));
         }
         if (log.isEmpty() && polls.isEmpty()) {
-            throw system.error(ROLES_KEY, "neither log nor polls are there" + CURE);
+            throw system.error(ROLES_KEY, "neither 'log' nor 'polls' is set" + CURE);
         }
         return new RoleSources(log, List.copyOf(polls),
                 fields.has("majority") && !Forms.yes(fields, "majority"));
@@ -68,7 +68,8 @@ final class RoleForms {
         Optional<Pattern> line = Forms.optional(log, "line", key -> Forms.pattern(log, key, PARTS));
         if (line.isPresent()
                 && !PARTS.stream().allMatch(part -> log.text("line").contains("(?<" + part + ">"))) {
-            throw log.error("line", log.value("line").place(), "needs the groups (?<time>...) and (?<message>...)");
+            throw log.error("line", log.value("line").place(), "the pattern must contain the named groups (?<time>...)"
+                    + " and (?<message>...)");
         }
         List<LogRule> rules = new ArrayList<>();
         log.list("lines", 1, 100, LINE).forEach(rule -> rules.add(rule(rule)));

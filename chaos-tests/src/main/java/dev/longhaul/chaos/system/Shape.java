@@ -19,7 +19,10 @@ final class Shape {
     static String of(HttpAnswer answer) {
         String body = answer.json().isContainerNode()
                 ? of(answer.json(), 0)
-                : answer.body().isEmpty() ? "nothing else" : "a text of " + answer.body().length() + " characters";
+                : answer.body().isEmpty()
+                        ? "an empty body"
+                        : "a text body of " + answer.body().length()
+                                + " characters";
         return "status " + answer.status() + " and " + shortened(body);
     }
 
@@ -43,7 +46,7 @@ final class Shape {
         if (json.isArray()) {
             return json.isEmpty() ? "[]" : "[" + of(json.get(0), depth + 1) + (json.size() > 1 ? ", ..." : "") + "]";
         }
-        return json.isNumber() ? "number" : json.isBoolean() ? "yes or no" : json.isNull() ? "null" : "text";
+        return json.isNumber() ? "number" : json.isBoolean() ? "boolean" : json.isNull() ? "null" : "text";
     }
 
     /** The first place at which such a text stands, as descriptors spell places. */

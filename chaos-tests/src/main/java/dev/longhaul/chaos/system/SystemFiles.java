@@ -41,8 +41,8 @@ public final class SystemFiles {
         if (UserPaths.isPath(nameOrPath)) {
             Path file = ProfileException.told(() -> UserPaths.find(nameOrPath));
             if (!Files.exists(file)) {
-                throw new ProfileException(nameOrPath + ": there is no such file in " + Path.of("").toAbsolutePath()
-                        + "; without a path there are " + String.join(", ", names()));
+                throw new ProfileException(nameOrPath + ": no such file in " + Path.of("").toAbsolutePath()
+                        + " (built-in systems: " + String.join(", ", names()) + ")");
             }
             return read(nameOrPath, ProjectFiles.stem(file), Yaml.read(file)).in(file.toAbsolutePath().getParent());
         }
@@ -51,9 +51,9 @@ public final class SystemFiles {
         Path checkout = Path.of(files.file(nameOrPath)).toAbsolutePath();
         return files.document(nameOrPath).map(document -> read(files.file(nameOrPath), nameOrPath, document))
                 .map(system -> Files.exists(checkout) ? system.in(checkout.getParent()) : system)
-                .orElseThrow(() -> new ProfileException("there is no system '" + nameOrPath + "'"
-                        + Nearest.hint(nameOrPath, names()) + " (there are " + OWN + ", " + String.join(", ", names())
-                        + ", and the path of a YAML file of your own)"));
+                .orElseThrow(() -> new ProfileException("unknown system '" + nameOrPath + "'"
+                        + Nearest.hint(nameOrPath, names()) + " (valid systems: " + OWN + ", "
+                        + String.join(", ", names()) + ", or the path of a YAML descriptor)"));
     }
 
     private static ProjectFiles packing(String name) {

@@ -102,15 +102,14 @@ final class SystemReader {
         for (Protocol protocol : system.protocols()) {
             protocol.needed().filter(needed -> !fields.fields("clients", CLIENTS).has(needed.key()))
                     .ifPresent(needed -> {
-                        throw fields.error("clients", "has no '" + needed.key() + "', which a system that is asked in "
-                                + protocol.name() + " needs, for example " + needed.example());
+                        throw fields.error("clients", "the key '" + needed.key() + "' is missing, and "
+                                + protocol.name() + " requests need it. Example: " + needed.example());
                     });
         }
         if (requirements.tls() && !system.protocol().overTls()) {
-            throw fields.error("clients", "has 'tls: yes', and is asked in " + system.protocol().name()
-                    + ", not by HTTP; leave it out, and have "
-                    + (system.connect().isPresent() ? "'connect'" : "the program")
-                    + " speak TLS");
+            throw fields.error("clients", "'tls: yes' applies only to HTTP, but this system uses "
+                    + system.protocol().name() + ". Remove 'tls', and configure TLS in "
+                    + (system.connect().isPresent() ? "'connect'" : "the client program") + ".");
         }
         if (system.roles().leaderless()) {
             refuseLeaders(system);
@@ -125,19 +124,20 @@ final class SystemReader {
     private void refuseLeaders(SystemDescriptor system) {
         if (system.stay().isEmpty()) {
             throw fields.error("clients",
-                    "has no 'stay', which a system with 'roles: none' needs: how long clients wait"
-                            + " for an answer of the node nearest to them, for example 'stay: 10 s'");
+                    "the key 'stay' is missing, and a system with 'roles: none' needs it. It sets how long a client"
+                            + " waits for its nearest node, such as 'stay: 10 s'.");
         }
         // a program says itself what an answer means, and may name a leader or not
         boolean meant = system.spots().has("clients.operations.status.answers")
                 || system.spots().has("clients.answers");
         if (meant && system.tellsWhoLeads()) {
-            throw fields.error("roles", "is 'none', yet an answer under clients.operations.status names a 'leader';"
-                    + " take that out, or say under 'roles' how leaders are read");
+            throw fields.error("roles", "'roles: none' declares a leaderless system, but an entry under"
+                    + " clients.operations.status has a 'leader' key. Remove that key, or describe under 'roles' how to"
+                    + " detect the leader.");
         }
         if (system.tokens().isPresent()) {
-            throw fields.error("tokens", "are given out by a leader, and 'roles: none' says that nobody leads; leave"
-                    + " them out");
+            throw fields.error("tokens", "tokens are issued by the leader, but 'roles: none' declares a leaderless"
+                    + " system. Remove 'tokens'.");
         }
     }
 

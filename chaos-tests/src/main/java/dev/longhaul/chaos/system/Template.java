@@ -53,11 +53,11 @@ public record Template(String text, List<Part> parts) {
 
     private static String known(String name, Collection<String> known) {
         if (!known.contains(name)) {
-            throw new IllegalArgumentException("there is no ${" + name + "} here" + Nearest.hint(name, known)
+            throw new IllegalArgumentException("unknown variable ${" + name + "}" + Nearest.hint(name, known)
                     + (known.isEmpty()
-                            ? " (this text has no names to use; define one under 'secrets' or, for a client program,"
+                            ? " (no variables are available here; define one under 'secrets' or, for a client program,"
                                     + " under 'lists')"
-                            : " (there are " + String.join(", ", known.stream().sorted().toList()) + ")"));
+                            : " (available variables: " + String.join(", ", known.stream().sorted().toList()) + ")"));
         }
         return name;
     }
@@ -67,8 +67,8 @@ public record Template(String text, List<Part> parts) {
             return UnaryOperator.identity();
         }
         if (!SPELLINGS.containsKey(name)) {
-            throw new IllegalArgumentException("there is no spelling '" + name + "'"
-                    + Nearest.hint(name, SPELLINGS.keySet()) + " (there are base64, json, sql, url)");
+            throw new IllegalArgumentException("unknown encoding '" + name + "'"
+                    + Nearest.hint(name, SPELLINGS.keySet()) + " (valid encodings: base64, json, sql, url)");
         }
         return SPELLINGS.get(name);
     }
@@ -82,7 +82,7 @@ public record Template(String text, List<Part> parts) {
             } else if (part instanceof Part.Name name) {
                 String value = values.get(name.name());
                 if (value == null) {
-                    throw new IllegalStateException("${" + name.name() + "} has no value yet");
+                    throw new IllegalStateException("the variable ${" + name.name() + "} has no value yet");
                 }
                 filled.append(name.spelling().apply(value));
             }

@@ -67,9 +67,9 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
         boolean same = nearest.min() == wanted.min() && nearest.max() == wanted.max()
                 && Math.abs(share - legal) < ROUNDING;
         if (!same) {
-            throw new IllegalArgumentException(system + " cannot have " + wanted.label() + ": " + range()
-                    + "; the nearest is " + nearest.min() / MILLISECOND + "-" + nearest.max() / MILLISECOND
-                    + (chosen ? "/" + milliseconds(nearest.heartbeat()) : ""));
+            throw new IllegalArgumentException(system + " does not support the election timeout " + wanted.label()
+                    + ": " + range() + ". The nearest supported setting is " + nearest.min() / MILLISECOND + "-"
+                    + nearest.max() / MILLISECOND + (chosen ? "/" + milliseconds(nearest.heartbeat()) : ""));
         }
         return timer == FollowerTimer.TICKS ? inHeartbeats(nearest) : nearest;
     }
@@ -83,9 +83,9 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
     /** What people have to know who chose this range. */
     public Optional<String> warning(String system, Timeouts chosen) {
         return unsupported.filter(beyond -> chosen.min() > longest)
-                .map(beyond -> system + " at " + chosen.label() + " ms is not supported by its maker: "
-                        + beyond.source()
-                        + "; its MIN is " + milliseconds(shortest) + " to " + milliseconds(longest) + " ms");
+                .map(beyond -> "the vendor of " + system + " does not support an election timeout of " + chosen.label()
+                        + " ms: " + beyond.source() + ". The supported minimum timeout is " + milliseconds(shortest)
+                        + " to " + milliseconds(longest) + " ms");
     }
 
     /** Heartbeats are whole milliseconds, as settings of systems are. */
@@ -95,14 +95,16 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
 
     private String range() {
         String heartbeats = leastHeartbeat == mostHeartbeat
-                ? "its heartbeat is " + percent(heartbeat) + " of MIN"
-                : "a heartbeat is " + percent(leastHeartbeat) + " to " + percent(mostHeartbeat) + " of MIN";
-        return "its MIN is " + milliseconds(shortest) + " to " + milliseconds(longest) + " ms in steps of "
-                + milliseconds(step) + ", its MAX " + plain(BigDecimal.valueOf(spread)) + " times that, " + heartbeats;
+                ? "the heartbeat interval must be " + percent(heartbeat) + " of the minimum"
+                : "the heartbeat interval must be " + percent(leastHeartbeat) + " to " + percent(mostHeartbeat)
+                        + " of the minimum";
+        return "the minimum must be " + milliseconds(shortest) + " to " + milliseconds(longest) + " ms in steps of "
+                + milliseconds(step) + " ms, the maximum must be " + plain(BigDecimal.valueOf(spread))
+                + " times the minimum, and " + heartbeats;
     }
 
     private static String percent(double share) {
-        return plain(BigDecimal.valueOf(Math.round(share * 1000), 1)) + " %";
+        return plain(BigDecimal.valueOf(Math.round(share * 1000), 1)) + "%";
     }
 
     /** What sets a chosen range, in the product's own words; empty where nothing does. */

@@ -1,6 +1,6 @@
 /**
  * Other people's systems in the nodes' place, each told by a YAML descriptor: how its processes are started, set up, read and asked. Files in
- * {@code chaos-tests/systems}; their keys are explained in {@code chaos-tests/SYSTEMS.md}.
+ * {@code chaos-tests/systems}; their keys are explained in {@code docs/reference/descriptor.md}.
  *
  * <p>What is asked of a node goes through a {@link dev.longhaul.chaos.system.Protocol}: one folder for each.
  *

@@ -63,7 +63,8 @@ public sealed interface KeyDistribution {
     /** The n-th key in proportion to 1/n<sup>exponent</sup> (Zipf's law); the exponent is above 0 to 10. */
     record Zipf(double exponent) implements KeyDistribution {
         public Zipf {
-            require(exponent > 0 && exponent <= 10, "the exponent of zipf is above 0 to 10, not " + exponent);
+            require(exponent > 0 && exponent <= 10, "the zipf exponent must be greater than 0 and at most 10, not "
+                    + exponent);
         }
 
         @Override
@@ -90,7 +91,8 @@ public sealed interface KeyDistribution {
     /** The first key has this share, above 0 to 1, and the others have the rest alike. */
     record Hot(double share) implements KeyDistribution {
         public Hot {
-            require(share > 0 && share <= 1, "the share of a hot key is above 0 to 1, not " + share);
+            require(share > 0 && share <= 1, "the share of the hot key must be greater than 0 and at most 1, not "
+                    + share);
         }
 
         @Override
@@ -117,12 +119,13 @@ public sealed interface KeyDistribution {
         if (!zipf && !words[0].equals("hot") || words.length != 2) {
             List<String> right = List.of("uniform", "own", "zipf", "hot");
             throw new IllegalArgumentException((right.contains(words[0])
-                    ? "'" + text + "' lacks its number"
-                    : "there is no '" + text + "'" + Nearest.hint(words[0], right))
-                    + " (there are uniform, own, zipf EXPONENT such as zipf 1.1, and hot SHARE such as hot 0.9)");
+                    ? "'" + text + "' has the wrong number of arguments"
+                    : "unknown key distribution '" + text + "'" + Nearest.hint(words[0], right))
+                    + " (valid distributions: uniform, own, zipf EXPONENT such as zipf 1.1, hot SHARE such as"
+                    + " hot 0.9)");
         }
         double number = NumberText.decimal(words[1]).orElseThrow(() -> new IllegalArgumentException(
-                "'" + words[1] + "' is no number; write for example " + (zipf ? "zipf 1.1" : "hot 0.9")));
+                "'" + words[1] + "' is not a number. Use a value such as '" + (zipf ? "zipf 1.1" : "hot 0.9") + "'."));
         return zipf ? new Zipf(number) : new Hot(number);
     }
 

@@ -61,21 +61,21 @@ public record Mix(Map<Share, Double> shares) {
         shares.forEach((share, part) -> {
             if (!(part >= 0 && part <= MOST)) {
                 throw new IllegalArgumentException(
-                        "the share of " + share.text() + " must be 0 to 1000000, not " + part);
+                        "the share of " + share.text() + " must be from 0 to 1000000, not " + part);
             }
             if (part > 0) {
                 kept.put(share, part);
             }
         });
         if (kept.isEmpty()) {
-            throw new IllegalArgumentException("no operation has a share above 0");
+            throw new IllegalArgumentException("at least one operation must have a share greater than 0");
         }
         if (kept.containsKey(Share.LOCK)) {
             kept.keySet().stream().filter(share -> share.writes() && share != Share.LOCK).findFirst()
                     .ifPresent(other -> {
                         throw new IllegalArgumentException(
-                                "lock shares its keys with get and stale_get alone: " + other.text()
-                                        + " would break locks");
+                                "'lock' can be combined only with 'get' and 'stale_get', because '" + other.text()
+                                        + "' would overwrite the locks");
                     });
         }
         shares = Collections.unmodifiableMap(kept);

@@ -66,11 +66,12 @@ public record Workload(Mix mix, double rate, int keys, KeyDistribution distribut
     }
 
     public Workload {
-        require(rate > 0 && rate <= 10_000, "rate", rate, "above 0 to 10000 operations a second");
+        require(rate > 0 && rate <= 10_000, "rate", rate, "greater than 0 and at most 10000 operations per second");
         require(keys >= 1 && keys <= 1000, "keys", keys, "1 to 1000");
         require(valueBytes >= 0 && valueBytes <= 65_536, "valueBytes", valueBytes, "0 to 65536");
         require(opTimeout > 0, "opTimeout", opTimeout, "above 0 ns");
-        require(isPrefix(keyPrefix), "keyPrefix", keyPrefix, "letters, digits, . _ -");
+        require(isPrefix(keyPrefix), "keyPrefix", keyPrefix, "at most " + LONGEST_PREFIX
+                + " letters, digits, '.', '_' or '-'");
     }
 
     /**

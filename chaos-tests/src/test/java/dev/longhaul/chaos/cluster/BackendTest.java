@@ -14,7 +14,8 @@ class BackendTest {
     void anUnknownBackendIsRefusedWithThoseThereAre() {
         IllegalArgumentException seen = assertThrows(IllegalArgumentException.class,
                 () -> Backend.open("procesess", ImageNames.DEFAULTS));
-        assertEquals("no backend 'procesess'; there are auto, containers, processes, simulated", seen.getMessage());
+        assertEquals("unknown backend 'procesess' (valid backends: auto, containers, processes, simulated)",
+                seen.getMessage());
     }
 
     @Test

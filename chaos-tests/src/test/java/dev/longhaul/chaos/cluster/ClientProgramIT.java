@@ -87,7 +87,7 @@ class ClientProgramIT {
                 assertEquals(report.started(), report.acknowledged(), report::toString);
                 assertReadsAreOfWrites();
                 String added = backend.facts().get("added_by_client_programs");
-                assertTrue(added.matches("trial in Dublin: \\d+\\.\\d\\d ms to a request \\(median; .*"), added);
+                assertTrue(added.matches("trial in Dublin: \\d+\\.\\d\\d ms per request \\(median; .*"), added);
                 assertFalse(backend.facts().containsKey("client_programs_started_again"), backend.facts()::toString);
             }
         }

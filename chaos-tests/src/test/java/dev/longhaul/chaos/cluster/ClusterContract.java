@@ -119,7 +119,7 @@ public abstract class ClusterContract {
                         .until(() -> {
                             toxic.setLatency(wrong);
                             Calibration calibration = cluster.calibrate();
-                            return !calibration.valid() && calibration.reason().contains("pair 0-1 takes");
+                            return !calibration.valid() && calibration.reason().contains("pair 0-1 has an RTT of");
                         });
             }
         } finally {

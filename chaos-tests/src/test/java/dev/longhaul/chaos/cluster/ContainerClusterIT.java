@@ -157,7 +157,7 @@ class ContainerClusterIT extends ClusterContract {
         NodeContainer before = pods().life(leader);
         ContainerState started = state(before.id());
         Effect effect = cluster().apply(new Fault.Kill(Target.LEADER));
-        assertTrue(effect.proof().contains("(process " + before.hostPid().getAsLong() + ") ended with status 137"),
+        assertTrue(effect.proof().contains("(process " + before.hostPid().getAsLong() + ") exited with status 137"),
                 effect::proof);
         assertEquals(0, Programs.state(before.hostPid().getAsLong()), "reaped");
         assertTrue(before.running());

@@ -23,6 +23,6 @@ class ContainerLinkFaultsIT extends LinkFaultContract {
     void whatToxiproxyCannotSafelyDoIsNotTried() {
         Effect effect = cluster().apply(new Fault.OnLinks(Which.AROUND, Target.LEADER, new Trouble.Bandwidth(10)));
         assertFalse(effect.tookEffect());
-        assertEquals("longhaul in containers cannot have a fault bandwidth", effect.proof());
+        assertEquals("longhaul does not support the fault 'bandwidth' on the 'containers' backend", effect.proof());
     }
 }

@@ -34,7 +34,7 @@ class EndOfTimeIT {
                 assertTrue(backend.endAt(backend.now()));
                 String why = assertThrows(ClusterFailure.class, () -> cluster.await(Long.MAX_VALUE, view -> false))
                         .getMessage();
-                assertEquals("the time of the run is over", why);
+                assertEquals("the run's time budget is used up", why);
             }
             assertThrows(ClusterFailure.class,
                     () -> Cluster.open(backend, world, OPTIONS, new Streams(2), line -> {}),

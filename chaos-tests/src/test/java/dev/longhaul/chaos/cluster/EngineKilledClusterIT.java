@@ -72,7 +72,7 @@ class EngineKilledClusterIT extends ClusterContract {
         for (int node = 0; node < 3; node++) {
             assertFalse(body(node).killsAtOnce());
         }
-        assertEquals("by the engine, because the node's processes run on another kernel",
+        assertEquals("by the container engine, because the node's processes run on another kernel",
                 cluster().backend().facts().get("how_nodes_are_killed"));
     }
 
@@ -112,7 +112,7 @@ class EngineKilledClusterIT extends ClusterContract {
     void aNodeThatEndsByItselfIsSeenToEnd() {
         int leader = awaitLeader();
         Effect cut = cluster().apply(new Fault.PowerCut(Target.node(leader)));
-        assertTrue(cut.tookEffect() && !cut.proof().contains("it did nothing itself"), cut::proof);
+        assertTrue(cut.tookEffect() && !cut.proof().contains("did not execute the power cut"), cut::proof);
         assertFalse(cluster().view().node(leader).up());
         assertTrue(cluster().heal(cut).healed() > 0);
         awaitLeader();
@@ -131,7 +131,7 @@ class EngineKilledClusterIT extends ClusterContract {
         try (ClusterLinks links = links(backend, world, place)) {
             links.open();
             ClusterFailure seen = assertThrows(ClusterFailure.class, () -> links(backend, world, place).open());
-            assertTrue(seen.getMessage().startsWith("the links of silent cannot be opened: "), seen.getMessage());
+            assertTrue(seen.getMessage().startsWith("cannot open the links of cluster silent: "), seen.getMessage());
         } finally {
             client.pauseContainerCmd(gateway).exec();
             place.close();

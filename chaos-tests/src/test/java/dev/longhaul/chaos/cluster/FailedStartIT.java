@@ -53,7 +53,7 @@ class FailedStartIT {
                         new NodeOptions(store.usual().orElseThrow(), "all"), new Streams(1), line -> {}))
                 .getMessage().lines().map(String::strip).toList();
 
-        assertTrue(message.get(0).endsWith("ended by itself with status 100"), message::toString);
+        assertTrue(message.get(0).endsWith("exited unexpectedly with status 100"), message::toString);
         assertEquals(List.of("Error lines:", "ERROR: no data for (secret)"), message.subList(1, 3));
         Path log = Path.of(message.get(message.size() - 1).replace("Full log: ", ""));
         List<String> lines = Files.readAllLines(log);

@@ -111,7 +111,7 @@ abstract class NodeFaultContract {
     void aFastClockCampaignsFirstAndItsStampsStayTrue() {
         int fast = follower();
         Effect effect = inEffect(new Fault.ClockRate(Target.node(fast), 2));
-        assertTrue(effect.proof().contains("clock goes at 2.0: node " + fast + " says so"), effect::proof);
+        assertTrue(effect.proof().contains("clock rate set to 2.0: node " + fast + " confirmed"), effect::proof);
         int before = lines.size();
         Effect kill = inEffect(new Fault.Kill(Target.LEADER));
         assertTrue(cluster.await(cluster.now() + 40 * SECOND, view -> campaigns(before).findAny().isPresent()));
@@ -182,7 +182,7 @@ abstract class NodeFaultContract {
             assertTrue(cluster.await(cluster.now() + 40 * SECOND, view -> downs(before, leader)));
             Effect healed = heal(effect);
             assertTrue(healed.proof().contains("No space left on device")
-                    && healed.proof().contains("answers again"), healed::proof);
+                    && healed.proof().contains("respond again"), healed::proof);
             awaitWrites(load);
         }
     }
@@ -204,7 +204,7 @@ abstract class NodeFaultContract {
             Effect stall = inEffect(new Fault.Disk(Target.node(leader), new DiskTrouble.Stall()));
             assertTrue(cluster.await(cluster.now() + 40 * SECOND, view -> view.recognisedTerm() > term));
             Effect cut = inEffect(new Fault.PowerCut(Target.node(leader)));
-            assertTrue(cut.proof().matches(".* ended with status 5: .* of [1-9][0-9]* bytes that were not synced .*"),
+            assertTrue(cut.proof().matches(".* exited with status 5: .* of [1-9][0-9]* bytes that were not synced .*"),
                     cut::proof);
             assertFalse(cluster.view().node(leader).up());
             assertTrue(cluster.heal(stall).healed() > 0);

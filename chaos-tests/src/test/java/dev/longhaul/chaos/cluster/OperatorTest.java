@@ -37,7 +37,7 @@ class OperatorTest {
 
     @Test
     void whatACommandPrintedIsForTheTerminalAlone() throws Exception {
-        assertEquals(Optional.of("its command ended with status 3"),
+        assertEquals(Optional.of("the command exited with status 3"),
                 step(Optional.of("echo hunter2; exit 3")).take());
         assertTrue(terminal.toString().contains("hunter2"), terminal::toString);
     }
@@ -48,7 +48,7 @@ class OperatorTest {
         assertEquals(ManualStep.By.HAND, asked.by());
         assertEquals(Optional.empty(), asked.take());
         assertEquals(Optional.of("the door is locked"), asked.take());
-        assertEquals(Optional.of("nobody answered: standard input has ended"), asked.take());
-        assertTrue(terminal.toString().contains("BY HAND: pull the plug of n1"), terminal::toString);
+        assertEquals(Optional.of("standard input was closed before the step was confirmed"), asked.take());
+        assertTrue(terminal.toString().contains("MANUAL STEP: pull the plug of n1"), terminal::toString);
     }
 }

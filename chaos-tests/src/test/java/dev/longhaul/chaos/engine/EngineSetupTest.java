@@ -66,12 +66,12 @@ class EngineSetupTest {
     void aSocketWithoutPermissionIsNotReportedAsAMissingEngine(@TempDir Path folder) throws IOException {
         Path socket = folder.resolve("docker.sock");
         Exception refused = new IllegalStateException("refused");
-        assertThat(Engine.unreachable("unix://" + socket, refused)).startsWith("no container engine answers");
+        assertThat(Engine.unreachable("unix://" + socket, refused)).startsWith("no container engine was found");
 
         Files.createFile(socket).toFile().setReadOnly();
 
         assumeFalse(Files.isWritable(socket), "root may open any socket");
         assertThat(Engine.unreachable("unix://" + socket, refused))
-                .startsWith("no permission for the engine's socket " + socket + ": join the group docker");
+                .startsWith("no permission for the engine's socket " + socket + ". Join the 'docker' group");
     }
 }

@@ -47,7 +47,7 @@ class ImageSourceTest {
     void theProjectsNamespaceIsNeverPulled(String name) {
         registry.add(Images.tagged(name));
         EngineException seen = assertThrows(EngineException.class, () -> source(name).get("the cure"));
-        assertEquals("the engine has no image " + name + ", which is never pulled from a registry; the cure",
+        assertEquals("the container engine has no image " + name + ", which is never pulled from a registry; the cure",
                 seen.getMessage());
         assertEquals(List.of(), calls);
     }

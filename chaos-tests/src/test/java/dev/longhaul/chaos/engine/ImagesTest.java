@@ -48,7 +48,7 @@ class ImagesTest {
     void whatTheRegistryAnswersInTheStreamIsTold() {
         assertEquals("manifest unknown", Images.pull(answering("""
                 {"errorDetail": {"message": "manifest unknown\\nand more"}, "error": "manifest unknown"}"""), "a:1"));
-        assertEquals("it was not there afterwards", Images.pull(answering("""
+        assertEquals("the image is still missing after the pull", Images.pull(answering("""
                 {"status": "Pulling from a"}"""), "a:1"));
     }
 

@@ -44,7 +44,9 @@ class PodNetworkTest {
     @Test
     void whatNoOtherAddressMendsIsTriedOnce() {
         String seen = refusal("no space left on device");
-        assertTrue(seen.startsWith("network n cannot be made: ") && seen.contains("no space left on device"), seen);
+        assertTrue(
+                seen.startsWith("cannot create the container network n: ") && seen.contains("no space left on device"),
+                seen);
         assertEquals(1, asked.get());
     }
 }

@@ -16,6 +16,6 @@ class SweepTest {
     @Test
     void whatIsLeftCannotBeToldOverALostConnection() {
         EngineException seen = assertThrows(EngineException.class, () -> Sweep.partly(LostEngine.client(), "c1"));
-        assertEquals("looking for what is left of c1 failed: Broken pipe", seen.getMessage());
+        assertEquals("listing the remaining containers and networks of c1 failed: Broken pipe", seen.getMessage());
     }
 }

@@ -55,7 +55,8 @@ class ExperimentIT {
                 .get(0).destroyForcibly();
         Finished finished = run.join();
         assertEquals(ExitCode.HARNESS_FAILED, finished.exit());
-        assertTrue(told.toString(StandardCharsets.UTF_8).contains("ended by itself with status 137"), told::toString);
+        assertTrue(told.toString(StandardCharsets.UTF_8).contains("exited unexpectedly with status 137"),
+                told::toString);
         assertTrue(Files.size(finished.report()) > 0);
     }
 

@@ -91,6 +91,6 @@ class HostileNodesIT {
                 "byte[] hello() {\n        return",
                 "byte[] hello() {\n        if (startedAt > 0) { return new byte[0]; }\n        return"));
         assertEquals(ExitCode.HARNESS_FAILED, finished.exit(), () -> told.toString(StandardCharsets.UTF_8));
-        assertTold("is not answered by process");
+        assertTold("expected process");
     }
 }

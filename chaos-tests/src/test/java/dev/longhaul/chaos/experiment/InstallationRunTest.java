@@ -247,7 +247,7 @@ class InstallationRunTest {
             InstalledSystem shut = InstallationFile.read(file, name -> Optional.of("another"));
             try (Backend backend = Backend.at(shut.installation(), new Operator(Optional.empty(), NOWHERE))) {
                 String message = assertThrows(SystemFailure.class, () -> open(backend, shut)).getMessage();
-                assertTrue(message.contains("password authentication failed for user \"postgres\"; put right"),
+                assertTrue(message.contains("password authentication failed for user \"postgres\". Check the variable"),
                         message);
             }
         }
@@ -276,7 +276,7 @@ class InstallationRunTest {
         Properties properties = properties("kill: {begin: by hand, end: by hand}", "kill");
         String message = assertThrows(BadChoice.class,
                 () -> new Experiment(properties.selection(1), NOWHERE).run(folder.resolve("runs"))).getMessage();
-        assertTrue(message.contains("start the run in a terminal"), message);
+        assertTrue(message.contains("Start the run in a terminal"), message);
         assertFalse(Files.exists(folder.resolve("runs")));
     }
 

@@ -160,9 +160,10 @@ class SystemsIT {
         assertEquals(List.of("etcd"), run.trials().stream().map(trial -> trial.cell().system()).toList(), this::told);
         assertEquals(List.of(true, true, false), run.header().cells().stream()
                 .map(cell -> cell.leftOut().stream().anyMatch(left -> left.kind() == TrialKind.KILL)).toList());
-        assertTrue(why(run, 0).matches("node \\d of c\\d ended by itself with status 2: .*no-such-flag.* Full log: .*"),
+        assertTrue(why(run, 0).matches("node \\d of cluster c\\d exited unexpectedly with status 2: .*no-such-flag.*"
+                + " Full log: .*"),
                 why(run, 0));
-        assertTrue(why(run, 1).startsWith("never seen to lead"), why(run, 1));
+        assertTrue(why(run, 1).startsWith("leader not detected"), why(run, 1));
         assertEquals(ExitCode.UNKNOWN, exit);
     }
 

@@ -44,11 +44,12 @@ class AssertionsTest {
         Sample five = Sample.of(LongStream.of(1, 2, 3, 4, 5).map(s -> s * SECOND));
         times(five).p99().isLessThan(Duration.ofMillis(5001));
         times(five).median().isEqualTo(Duration.ofSeconds(3));
-        says(() -> times(five).p99().isLessThan(Duration.ofSeconds(5)), "p99 time to leader: 5 s, of n = 5 the longest",
+        says(() -> times(five).p99().isLessThan(Duration.ofSeconds(5)),
+                "p99 time to leader: 5 s (the maximum, because the sample is small), n = 5",
                 "/runs/x");
-        says(() -> times(five).median().isLessThan(Duration.ofSeconds(3)), "median time to leader: 3 s, n = 5, run");
-        says(() -> times(five).max().isLessThan(Duration.ofSeconds(5)), "longest time to leader: 5 s, n = 5, run");
-        says(() -> times(five).hasAtLeast(6), "at least 6", "there are 5", "/runs/x");
+        says(() -> times(five).median().isLessThan(Duration.ofSeconds(3)), "median time to leader: 3 s, n = 5; run");
+        says(() -> times(five).max().isLessThan(Duration.ofSeconds(5)), "maximum time to leader: 5 s, n = 5; run");
+        says(() -> times(five).hasAtLeast(6), "at least 6", "but found 5", "/runs/x");
     }
 
     @Test
@@ -56,13 +57,13 @@ class AssertionsTest {
         Sample open = Sample.of(LongStream.of(SECOND, 2 * SECOND), LongStream.of(10 * SECOND));
         times(open).median().isEqualTo(Duration.ofSeconds(2));
         says(() -> times(open).p99().isLessThan(Duration.ofDays(1000)), "p99 time to leader: more than 10 s", "n = 3",
-                "1 of them not over", "/runs/x");
+                "of which 1 had not finished", "/runs/x");
     }
 
     @Test
     void noTimesAreNeverShortEnough() {
         says(() -> new TimesAssert("time to leader", Sample.EMPTY, "calibration before: 0-1", Path.of("/runs/x"))
-                .p99(), "there are 0 that count", "calibration before: 0-1", "/runs/x");
+                .p99(), "but found 0", "calibration before: 0-1", "/runs/x");
     }
 
     @LonghaulCluster(world = "us-eu-ap", timeouts = "800-1200", cluster = "simulated")
@@ -70,16 +71,17 @@ class AssertionsTest {
         @Test
         void wasDone(TestRun run) {
             String directory = run.directory().toString();
-            says(() -> assertThat(run).isLinearizable(), "histories are linearizable", "0 examined", directory);
-            says(() -> assertThat(run).hasNoLostWrites(), "no acknowledged write is lost", "0 examined", directory);
-            says(() -> assertThat(run).hasNoStaleReads(), "no stale read", "0 examined", directory);
-            says(() -> assertThat(run).timeToLeader().p99(), "there are 0", directory);
-            says(() -> assertThat(run).elections().perHour(), "Nobody can say how often", directory);
-            says(() -> assertThat(run).availability("eu-west-1").share(), "Nobody can say how available", directory);
+            says(() -> assertThat(run).isLinearizable(), "histories are linearizable", "nothing to check", directory);
+            says(() -> assertThat(run).hasNoLostWrites(), "no acknowledged write is lost", "nothing to check",
+                    directory);
+            says(() -> assertThat(run).hasNoStaleReads(), "no stale read", "nothing to check", directory);
+            says(() -> assertThat(run).timeToLeader().p99(), "but found 0", directory);
+            says(() -> assertThat(run).elections().perHour(), "Cannot measure the election frequency", directory);
+            says(() -> assertThat(run).availability("eu-west-1").share(), "Cannot measure availability", directory);
             IllegalArgumentException seen = assertThrows(IllegalArgumentException.class,
                     () -> assertThat(run).availability("eu-west"));
-            assertEquals("no client is in 'eu-west'; did you mean 'eu-west-1'? (there are us-east-1, eu-west-1,"
-                    + " ap-northeast-1)", seen.getMessage());
+            assertEquals("the topology has no client in region 'eu-west'; did you mean 'eu-west-1'? (valid regions:"
+                    + " us-east-1, eu-west-1, ap-northeast-1)", seen.getMessage());
         }
     }
 
@@ -103,10 +105,10 @@ class AssertionsTest {
             run.recording().accept(new Operation(cluster.now().toNanos(), write.cluster(), "", write.client(), 999,
                     "get", write.key(), "", Outcome.OK, 0, cluster.now().toNanos() + 1, 0, write.term(), 0, 0));
             String directory = run.directory().toString();
-            says(() -> assertThat(run).isLinearizable(), "Expected: histories are linearizable",
+            says(() -> assertThat(run).isLinearizable(), "Not linearizable: ",
                     "no valid order of operations explains process 999",
                     write.key(), directory);
-            says(() -> assertThat(run).isSafe(), "Expected: no acknowledged write is lost; ", directory);
+            says(() -> assertThat(run).isSafe(), "The check 'no acknowledged write is lost' found ", directory);
             says(() -> assertThat(run).hasNoLostWrites(), "no acknowledged write is lost", write.key(), directory);
             says(() -> assertThat(run).availability("eu-west-1").share().isEqualTo(1), "availability from eu-west-1",
                     "windows of 100 ms", directory);

@@ -177,7 +177,7 @@ class ErrorsTest {
     @Test
     void aSystemThatProcessesCannotBe() {
         refused(SystemOfContainers.class, "system = \"openbao-postgres\"",
-                "which need containers; leave cluster = \"processes\" out");
+                "which need containers. Remove cluster = \"processes\"");
     }
 
     @LonghaulCluster(service = OwnServiceIT.Programs.class, cluster = "simulated")
@@ -190,7 +190,7 @@ class ErrorsTest {
 
     @Test
     void aServiceInVirtualTime() {
-        refused(SimulatedService.class, "cluster = \"simulated\"", "take 'processes', or leave it out");
+        refused(SimulatedService.class, "cluster = \"simulated\"", "Set 'cluster' to 'processes', or remove it");
     }
 
     @LonghaulCluster(service = OwnServiceIT.Programs.class, timeouts = "150-300")
@@ -203,7 +203,7 @@ class ErrorsTest {
 
     @Test
     void timeoutsOfAService() {
-        refused(TimedService.class, "timeouts = \"150-300\"", "a service has its own; leave it out");
+        refused(TimedService.class, "timeouts = \"150-300\"", "custom service. Remove 'timeouts'");
     }
 
     @LonghaulCluster(service = OwnServiceIT.Programs.class, system = "etcd")
@@ -216,7 +216,7 @@ class ErrorsTest {
 
     @Test
     void aServiceAndASystem() {
-        refused(ServiceAndSystem.class, "system = \"etcd\"", "there is a service, too");
+        refused(ServiceAndSystem.class, "system = \"etcd\"", "'system' and 'service' cannot both be set");
     }
 
     static final class Parametric implements NodeProgram {
@@ -240,7 +240,7 @@ class ErrorsTest {
 
     @Test
     void aServiceThatCannotBeMade() {
-        refused(NoConstructor.class, "service = Parametric.class", "a constructor without parameters is needed");
+        refused(NoConstructor.class, "service = Parametric.class", "no-argument constructor");
     }
 
     @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "containers")
@@ -269,7 +269,7 @@ class ErrorsTest {
     @Test
     void aParameterWithoutTheAnnotation() {
         told(new Kit(NoAnnotation.class, runs), ParameterResolutionException.class, "Faults",
-                NoAnnotation.class.getName() + ", test", "there is no @LonghaulCluster on the test or its class");
+                NoAnnotation.class.getName() + ", test", "neither the test nor its class has @LonghaulCluster");
     }
 
     @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "simulated")
@@ -286,7 +286,8 @@ class ErrorsTest {
 
     @Test
     void aParameterWhereNoClusterIsYet() {
-        told(new Kit(TooEarly.class, runs), ParameterResolutionException.class, "a cluster is there for one test");
+        told(new Kit(TooEarly.class, runs), ParameterResolutionException.class, "the cluster exists only while a"
+                + " test runs");
     }
 
     @LonghaulCluster(world = "single-zone", timeouts = "150-300", cluster = "simulated")
@@ -327,8 +328,8 @@ class ErrorsTest {
             System.setErr(before);
         }
         Throwable seen = summary.getSummary().getFailures().get(0).getException();
-        String cure = "test(TestCluster) takes a parameter of a cluster, and there is no @LonghaulCluster on the test or"
-                + " its class; put one there";
+        String cure = "test(TestCluster) has a Longhaul parameter, but neither the test nor its class has"
+                + " @LonghaulCluster. Add the annotation to one of them.";
         assertEquals(cure, seen.getSuppressed()[0].getMessage());
         assertTrue(told.toString(StandardCharsets.UTF_8).contains("longhaul: " + cure), told::toString);
     }

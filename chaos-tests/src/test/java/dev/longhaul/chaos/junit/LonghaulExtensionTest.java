@@ -226,7 +226,8 @@ class LonghaulExtensionTest {
     @Test
     void aFaultThatHitsNobodyFailsTheTest() throws IOException {
         Throwable seen = new Kit(Misses.class, runs).failure().orElseThrow();
-        assertEquals("kill of node 1 did not take effect: no process ran", seen.getMessage());
+        assertEquals("the fault 'kill' on node 1 did not take effect: no target process was running",
+                seen.getMessage());
         Run run = RunReader.read(runs.resolve(Misses.class.getName()).resolve("nobody"));
         assertEquals(1, run.trials().stream().filter(trial -> !trial.valid()).count());
     }
@@ -236,7 +237,7 @@ class LonghaulExtensionTest {
         @Test
         void begins(TestCluster cluster, TestRun run) {
             AssertionError seen = assertThrows(AssertionError.class, cluster::awaitLeader);
-            assertTrue(seen.getMessage().startsWith("no leader within PT10S; run "), seen.getMessage());
+            assertTrue(seen.getMessage().startsWith("no leader was elected within 10 s"), seen.getMessage());
             assertThat(run).elections().leaderlessShare().isGreaterThan(0.5);
         }
     }

@@ -55,10 +55,8 @@ class OwnServiceIT {
     void theExamplesFindTheLostWrite(String name) throws Exception {
         Class<?> example = Class.forName(EXAMPLES + name);
         Throwable seen = assertInstanceOf(AssertionError.class, new Kit(example, runs).failure().orElseThrow());
-        assertTrue(seen.getMessage().contains("Expected: no acknowledged write is lost; 1 violation,")
-                && seen.getMessage().contains(
-                        "the write of 'pen' to key cart was acknowledged, but the final read of the key returned"
-                                + " the older value 'book'"),
+        assertTrue(seen.getMessage().startsWith("Lost write on key 'cart': put 'pen' was acknowledged")
+                && seen.getMessage().contains("returned 'book'") && seen.getMessage().contains("found 1 violation "),
                 seen::getMessage);
         Path directory = runs.resolve(EXAMPLES + name).resolve("noWriteIsLostWhenARegionIsCutOff");
         assertTrue(Files.readString(directory.resolve("report.html")).contains("pen"),
@@ -160,7 +158,7 @@ class OwnServiceIT {
             faults.heal();
             assertEquals(List.of(1, 2), Objects.peersOfTheFirst.stream().map(OwnServiceIT::heard).toList());
             IllegalStateException seen = assertThrows(IllegalStateException.class, () -> faults.kill(Target.node(0)));
-            assertTrue(seen.getMessage().contains("cannot have a fault kill"), seen.getMessage());
+            assertTrue(seen.getMessage().contains("does not support the fault 'kill'"), seen.getMessage());
             assertThrows(IllegalStateException.class, cluster::awaitLeader);
             assertThrows(AssertionError.class, () -> assertThat(run).elections().leaderlessShare(),
                     "nobody knows who leads");
@@ -193,7 +191,7 @@ class OwnServiceIT {
     void anObjectThatDoesNotStartIsTold() {
         Throwable seen = new Kit(NotThere.class, runs).failure().orElseThrow();
         assertTrue(
-                seen.getMessage().contains("did not start") && seen.getMessage().contains("return what close() stops"),
+                seen.getMessage().contains("did not start") && seen.getMessage().contains("Return an AutoCloseable"),
                 seen.getMessage());
     }
 
@@ -252,8 +250,9 @@ class OwnServiceIT {
     void aProgramThatEndsByItselfStandsInTheReport() throws IOException {
         assertEquals("as planned", new Kit(Crash.class, runs).failure().orElseThrow().getMessage());
         String report = Files.readString(runs.resolve(Crash.class.getName()).resolve("ofANode/report.html"));
-        assertTrue(report.contains("node 1 ended by itself with status 7; it printed: at your service | had enough"));
-        assertTrue(report.contains("node 2 printed last: at your service"));
+        assertTrue(report.contains("node 1 exited unexpectedly with status 7. Last output: at your service | had"
+                + " enough"));
+        assertTrue(report.contains("last output of node 2: at your service"));
     }
 
     static final class Ends implements NodeProgram {
@@ -274,6 +273,6 @@ class OwnServiceIT {
     @Test
     void aProgramThatEndsAtOnceIsToldWithWhatItPrinted() {
         Throwable seen = new Kit(NeverUp.class, runs).failure().orElseThrow();
-        assertTrue(seen.getMessage().contains("status 3; it printed: no room at the inn"), seen.getMessage());
+        assertTrue(seen.getMessage().contains("status 3. Last output: no room at the inn"), seen.getMessage());
     }
 }

@@ -83,7 +83,7 @@ class RecorderTest {
             recorder.put(EU, "a", "1").done();
             recorder.compareAndSet(US, "a", null, "2").done();
             recorder.get(EU, "a").found("2");
-            says(() -> assertThat(run).isLinearizable(), "Expected: histories are linearizable");
+            says(() -> assertThat(run).isLinearizable(), "Not linearizable: ");
         }
 
         @Test
@@ -92,7 +92,7 @@ class RecorderTest {
             recorder.append(EU, "list", "x").done();
             recorder.append(US, "list", "y").done();
             recorder.get(EU, "list").foundElements(List.of("y"));
-            says(() -> assertThat(run).hasNoLostWrites(), "key list");
+            says(() -> assertThat(run).hasNoLostWrites(), "Lost write on key 'list': append 'x,'");
         }
     }
 
@@ -114,9 +114,9 @@ class RecorderTest {
             recorder.put(EU, "a", "old").done();
             recorder.put(US, "a", "new").done();
             recorder.get(EU, "a").found("old");
-            says(() -> assertThat(run).hasNoLostWrites(), "'new' was acknowledged for key a",
-                    "the final read of the key returned the older value 'old'");
-            says(() -> assertThat(run).isLinearizable(), "Expected: histories are linearizable");
+            says(() -> assertThat(run).hasNoLostWrites(), "Lost write on key 'a': put 'new' was acknowledged",
+                    "the read from " + EU, "returned 'old'");
+            says(() -> assertThat(run).isLinearizable(), "Not linearizable: ");
         }
 
         @Test
@@ -127,7 +127,8 @@ class RecorderTest {
             recorder.get(EU, "a").found("old");
             recorder.get(EU, "a").found("new");
             assertThat(run).hasNoLostWrites();
-            says(() -> assertThat(run).hasNoStaleReads(), "returned 'old' after the newer value 'new'");
+            says(() -> assertThat(run).hasNoStaleReads(), "Stale read of key 'a'",
+                    "returned 'old', although put 'new'");
         }
 
         @Test
@@ -135,7 +136,7 @@ class RecorderTest {
             Recorder recorder = recorder(run.recording()::accept);
             recorder.put(EU, "a", "1").refused();
             recorder.get(EU, "a").found("1");
-            says(() -> assertThat(run).isLinearizable(), "Expected: histories are linearizable");
+            says(() -> assertThat(run).isLinearizable(), "Not linearizable: ");
         }
     }
 
@@ -179,15 +180,16 @@ class RecorderTest {
     @Test
     void whatCannotBeIsRefused() {
         Recorder recorder = recorder(line -> {});
-        assertEquals("no client is in 'eu-west'; did you mean 'eu-west-1'? (there are us-east-1, eu-west-1)",
+        assertEquals("the topology has no client in region 'eu-west'; did you mean 'eu-west-1'? (valid regions:"
+                + " us-east-1, eu-west-1)",
                 assertThrows(IllegalArgumentException.class, () -> recorder.get("eu-west", "a")).getMessage());
         assertTrue(assertThrows(IllegalArgumentException.class, () -> recorder.put(EU, "a", "")).getMessage()
-                .contains("write another, or delete() it"));
+                .contains("non-empty value, or use delete()"));
         assertTrue(assertThrows(IllegalArgumentException.class, () -> recorder.append(EU, "a", "1,2")).getMessage()
-                .contains("'1,2' has a comma"));
+                .contains("'1,2' contains a comma"));
         Recorder.Read read = recorder.get(EU, "a");
         read.found("1");
-        assertEquals("the end of this get of key 'a' has been told already; begin another",
+        assertEquals("the result of this get of key 'a' is already recorded. Start a new operation for each request.",
                 assertThrows(IllegalStateException.class, () -> read.found("1")).getMessage());
     }
 
@@ -202,6 +204,6 @@ class RecorderTest {
     @Test
     void virtualTimeHasNoClientsOfTheTestsOwn() {
         Throwable seen = new Kit(InVirtualTime.class, runs).failure().orElseThrow();
-        assertTrue(seen.getMessage().contains("take cluster = \"processes\""), seen.getMessage());
+        assertTrue(seen.getMessage().contains("Use cluster = \"processes\""), seen.getMessage());
     }
 }

@@ -79,7 +79,8 @@ class ScheduleTrialTest {
         TrialResult result = play(schedule(Step.at(SECOND, new Fault.Kill(Target.node(1)), 5 * SECOND),
                 Step.at(2 * SECOND, new Fault.Kill(Target.node(1)), SECOND)));
         assertFalse(result.valid());
-        assertTrue(result.reason().contains("kill did not take effect: no process ran"), result.reason());
+        assertTrue(result.reason().contains("kill did not take effect: no target process was running"),
+                result.reason());
     }
 
     @Test

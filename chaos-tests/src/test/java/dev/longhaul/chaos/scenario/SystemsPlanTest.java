@@ -87,9 +87,11 @@ class SystemsPlanTest {
 
     @Test
     void aSettingThatASystemCannotHaveIsRefusedWithTheNearest() {
-        assertRefused("-Dtimeouts=150-300: openbao cannot have 150-300: its MIN is 1000 to 10000 ms in steps of 1000",
+        assertRefused("-Dtimeouts=150-300: openbao does not support the election timeout 150-300: the minimum must be"
+                + " 1000 to 10000 ms in steps of 1000",
                 "systems", "longhaul,openbao", "timeouts", "1000-2000,150-300");
-        assertRefused("the nearest is 1000-2000, or 'default'", "systems", "openbao", "timeouts", "150-300");
+        assertRefused("nearest supported setting is 1000-2000, or 'default'", "systems", "openbao", "timeouts",
+                "150-300");
     }
 
     @Test

@@ -133,9 +133,9 @@ class ScheduleReaderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
             "fault: kill|fault: kil|11:19: schedule[3].fault: there is no 'kil'; did you mean 'kill'?",
-            "target: leader|target: leeder|9:36: schedule[1].target: 'leeder' is nobody; did you mean 'leader'?",
-            "node 1|node 3|11:32: schedule[3].target: us-eu-ap has the nodes 0 to 2",
-            "client eu-west-1|client eu-west-2|12:34: schedule[4].target: no client of us-eu-ap is in 'eu-west-2'; "
+            "target: leader|target: leeder|9:36: schedule[1].target: unknown target 'leeder'; did you mean 'leader'?",
+            "node 1|node 3|11:32: schedule[3].target: no such node. Topology us-eu-ap has nodes 0 to 2",
+            "client eu-west-1|client eu-west-2|12:34: schedule[4].target: topology us-eu-ap has no client in region 'eu-west-2'; "
                     + "did you mean 'eu-west-1'?",
             "links: into|links: in|10:56: schedule[2].links: there is no 'in'; did you mean 'into'?",
             "delay: 200 ms|delay: 200|10:69: schedule[2].delay: '200' is no time",
@@ -143,25 +143,28 @@ class ScheduleReaderTest {
             "delay: 200 ms|delay: 2 h|10:69: schedule[2].delay: 2 h is impossible; allowed is 0.001 s to 60 s",
             "8s..12s|12s..8s|11:8: schedule[3].at: needs one time, or two with the earlier first",
             "for: 3s|fro: 3s|9:52: schedule[1].fro: unknown key; did you mean 'for'?",
-            "for: 3s|delay: 3s, for: 3s|9:52: schedule[1].delay: means nothing to cut_off; it takes target",
-            "length: 20 s|length: 10 s|7:9: length: the last step ends 18000 ms after the begin",
+            "for: 3s|delay: 3s, for: 3s|9:52: schedule[1].delay: the fault 'cut_off' does not take this key. It takes"
+                    + " at, for, target",
+            "length: 20 s|length: 10 s|7:9: length: the schedule is too short, because its last step ends at 18000 ms",
             "us-eu-ap|us-eu-pa|2:8: world: there is no 'us-eu-pa'; did you mean 'us-eu-ap'?",
             "150-300/50|fast|3:11: timeouts: 'fast': write MIN-MAX",
             "puts: 1|kind: regster|6:22: workload.kind: there is no 'regster'; did you mean 'register'?",
-            "puts: 1|kind: lock, puts: 1|6:34: workload.puts: means nothing to lock; write shares in place of kind",
-            "puts: 1|shares: {get: 1}, kind: lock|6:40: workload.kind: shares say it all; leave out one of the two",
+            "puts: 1|kind: lock, puts: 1|6:34: workload.puts: this key does not apply to the workload kind 'lock'",
+            "puts: 1|shares: {get: 1}, kind: lock|6:40: workload.kind: this key cannot be combined with 'shares'",
             "puts: 1|shares: {gte: 1}|6:31: workload.shares.gte: unknown key; did you mean 'get'?",
-            "puts: 1|shares: {get: 0}|6:22: workload.shares: no operation has a share above 0",
-            "puts: 1|shares: {lock: 1, add: 1}|6:22: workload.shares: lock shares its keys with get and stale_get "
-                    + "alone: add would break locks",
-            "puts: 1|distribution: zipff 2|6:36: workload.distribution: there is no 'zipff 2'; did you mean 'zipf'?",
-            "puts: 1|distribution: hot 2|6:36: workload.distribution: the share of a hot key is above 0 to 1, not 2.0",
+            "puts: 1|shares: {get: 0}|6:22: workload.shares: at least one operation must have a share greater than 0",
+            "puts: 1|shares: {lock: 1, add: 1}|6:22: workload.shares: 'lock' can be combined only with 'get' and"
+                    + " 'stale_get', because 'add' would",
+            "puts: 1|distribution: zipff 2|6:36: workload.distribution: unknown key distribution 'zipff 2'; did you mean 'zipf'?",
+            "puts: 1|distribution: hot 2|6:36: workload.distribution: the share of the hot key must be greater than 0"
+                    + " and at most 1, not 2.0",
             "rate: 10|rat: 10|6:12: workload.rat: unknown key; did you mean 'rate'?",
             "rate: 10|rate: 50000|6:12: workload.rate: 50000 is impossible; allowed is 0.01 to 10000",
-            "fault: kill, target: node 1|fault: ring|11:19: schedule[3].fault: needs 5 nodes, and us-eu-ap has 3",
-            "target: leader|target: all|9:36: schedule[1].target: beside all there is nobody",
-            "fault: kill, target: node 1|fault: deaf, target: client eu-west-1|11:32: schedule[3].target: clients "
-                    + "have links to nodes alone",
+            "fault: kill, target: node 1|fault: ring|11:19: schedule[3].fault: this fault needs at least 5 nodes, but topology us-eu-ap has 3",
+            "target: leader|target: all|9:36: schedule[1].target: this fault affects the links between the target and"
+                    + " the other nodes",
+            "fault: kill, target: node 1|fault: deaf, target: client eu-west-1|11:32: schedule[3].target: this fault"
+                    + " cannot target clients",
             "schedule:|shedule:|8:1: shedule: unknown key; did you mean 'schedule'?"})
     void aMistakeIsNamedWithLineColumnKeyAndCure(String right, String wrong, String expected) throws IOException {
         String text = GOOD.replace(right, wrong);
@@ -202,7 +205,8 @@ class ScheduleReaderTest {
     void aFaultThatTheBackendCannotHaveIsRefused() {
         String text = "schedule:\n  - {at: 1s, fault: bandwidth, target: leader, rate: 20, for: 1s}\n";
         String message = assertThrows(ProfileException.class, () -> read(text, "containers")).getMessage();
-        assertTrue(message.contains("containers cannot have bandwidth; on processes and simulated it can be had"),
+        assertTrue(message.contains("the 'containers' backend does not support the fault 'bandwidth' (backends that"
+                + " support it: processes, simulated)"),
                 message);
     }
 

@@ -151,7 +151,8 @@ class SweepPlanTest {
             "kill, cut-off|{fault: slow, delay: 5, for: 1 s}|9:31: faults.delay: '5' is no time",
             "kill, cut-off|{fault: slow, delay: [5 ms, 2 h], for: 1 s}|9:38: faults.delay: 2 h is impossible",
             "kill, cut-off|{fault: slow, delay: 5 ms}|9:10: faults.for: is missing",
-            "kill, cut-off|{fault: kill, delay: 5 ms, for: 1 s}|9:24: faults.delay: means nothing to kill",
+            "kill, cut-off|{fault: kill, delay: 5 ms, for: 1 s}|9:24: faults.delay: the fault 'kill' does not take"
+                    + " this key",
             "kill, cut-off|{fault: kill, target: region us-est-1, for: 1 s}|9:24: faults.target: no node of us-eu-ap is "
                     + "in 'us-est-1'; did you mean 'us-east-1'?",
             "clients: resting|clients: sleeping|10:10: clients: there is no 'sleeping'",

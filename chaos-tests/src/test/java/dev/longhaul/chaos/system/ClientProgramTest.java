@@ -67,10 +67,11 @@ class ClientProgramTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "a b | \"${secret.password}\" | clients.program.command: '${secret.password}' is handed over as it stands",
-            "PROGRAM put} | PROGRAM put, body: x} | clients.operations.put.body: what goes with a request",
-            "PROGRAM put} | PROGRAM start} | clients.operations.put.ask: needs a method",
-            "  program: { | # { | clients: has no 'program'"})
+            "a b | \"${secret.password}\" | clients.program.command: '${secret.password}' would put a secret on the"
+                    + " command line",
+            "PROGRAM put} | PROGRAM put, body: x} | clients.operations.put.body: PROGRAM requests have a fixed format",
+            "PROGRAM put} | PROGRAM start} | clients.operations.put.ask: must be a method",
+            "  program: { | # { | clients: the key 'program' is missing"})
     void whatCannotWorkIsRefusedAtItsPlace(String right, String wrong, String told) {
         String message = assertThrows(ProfileException.class, () -> read(SYSTEM.replace(right, wrong))).getMessage();
 
@@ -93,8 +94,8 @@ class ClientProgramTest {
         String told = assertThrows(SystemFailure.class, () -> system.deploy(new Loopback(1),
                 new NodeOptions(system.usual().orElseThrow(), "all"), new Streams(1))).getMessage();
 
-        assertEquals("made-up cannot be asked: made-up.yaml:14:13: clients.program.command: there is no program"
-                + " 'no-such-program' in PATH; install it, or write its path", told);
+        assertEquals("made-up cannot be tested: made-up.yaml:14:13: clients.program.command: the client program"
+                + " 'no-such-program' was not found in PATH. Install it, or specify its full path.", told);
     }
 
     /** Where the program says itself what answers mean there is no such place in the file. */
@@ -109,7 +110,8 @@ class ClientProgramTest {
         String told = new Blame(read(SYSTEM), HttpAnswer::body, ClusterNames::nodeIn).nobodyLeads(List.of(heard), 0)
                 .getMessage();
 
-        assertTrue(told.startsWith("made-up.yaml:16:5: clients.operations.status: no node is said to lead"), told);
+        assertTrue(told.startsWith("made-up.yaml:16:5: clients.operations.status: n"), told);
+        assertTrue(told.contains("identifies no node as the leader"), told);
     }
 
     /** Whoever has such a system running is asked for them. */

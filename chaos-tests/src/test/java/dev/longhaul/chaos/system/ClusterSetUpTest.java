@@ -109,7 +109,8 @@ class ClusterSetUpTest {
 
         SystemFailure failure = assertThrows(SystemFailure.class, () -> setUp(names(system())).run(() -> true));
 
-        assertTrue(failure.getMessage().contains("n0 did not answer POST /use"), failure.getMessage());
+        assertTrue(failure.getMessage().contains("n0 did not give the expected response to POST /use"),
+                failure.getMessage());
         assertTrue(failure.getMessage().contains("status 500"), failure.getMessage());
         assertFalse(failure.getMessage().contains("t3cret"), failure.getMessage());
         assertEquals(1, failure.getMessage().lines().count());

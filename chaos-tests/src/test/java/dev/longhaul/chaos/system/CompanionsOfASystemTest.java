@@ -89,8 +89,8 @@ class CompanionsOfASystemTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"count: 1 | regions: [4] | it has us-east-1, eu-west-1, ap-northeast-1",
             "count: 1 | regions: [mars] | 'postgres' in region mars, which world us-eu-ap does not have",
-            "{sql: nodes} | {sql: node} | 'node' is nobody who dials it; did you mean 'nodes'?",
-            "{sql: nodes} | {sql: clients} | clients dial the nodes alone, which are the processes 'openbao'",
+            "{sql: nodes} | {sql: node} | unknown source of connections 'node'; did you mean 'nodes'?",
+            "{sql: nodes} | {sql: clients} | Clients connect only to the nodes ('openbao')",
             "of: postgres | of: postgress | did you mean 'postgres'?"})
     void aMistakeIsNamedWithWhatWouldBeRight(String from, String to, String told) throws Exception {
         String refusal = refusal(from, to);

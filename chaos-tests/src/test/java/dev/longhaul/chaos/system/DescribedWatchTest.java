@@ -172,8 +172,7 @@ class DescribedWatchTest {
                 .getMessage();
 
         assertEquals(
-                "n0 of made-up printed more than 256 MiB since its start; have its descriptor lower the level of its"
-                        + " log",
+                "n0 of made-up logged more than 256 MiB since it started. Lower its log level in the descriptor.",
                 message);
     }
 

@@ -124,7 +124,7 @@ class DescriptorProofTest {
         proof.afterFault();
 
         DescriptorProof bent = proof(equal.replace("value: /value", "value: /val"));
-        assertTrue(assertThrows(DescriptorFailure.class, bent::first).getMessage().contains("stands at /value"));
+        assertTrue(assertThrows(DescriptorFailure.class, bent::first).getMessage().contains("written value at /value"));
     }
 
     /** As many answer whose code prints a line. */
@@ -137,21 +137,21 @@ class DescriptorProofTest {
             proof.first();
         } else {
             String message = assertThrows(DescriptorFailure.class, proof::first).getMessage();
-            assertTrue(message.endsWith("all of it but the end of the line: 'value: body, coded: line'"), message);
+            assertTrue(message.endsWith("the value plus a line break: use 'value: body, coded: line'"), message);
         }
     }
 
     @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "value: /value | value: body | clients.operations.get.answers[1].value | stands at /value",
-            "value: /value | value: /val | clients.operations.get.answers[1].value | stands at /value",
+            "value: /value | value: body | clients.operations.get.answers[1].value | written value at /value",
+            "value: /value | value: /val | clients.operations.get.answers[1].value | written value at /value",
             "{status: 200, is: done, value | {status: 201, is: done, value | clients.operations.get.answers | no entry",
             "done, version: /version}]| done, version: /age}]| clients.operations.get.answers[1].version | version 7",
             "[{status: 200, is: done, version | [{status: 204, is: done, version | clients.operations.put.answers | 200",
             "PUT /keys/ | PUT /key/ | clients.operations.put | status 404",
-            "done, leader: /leader | done, leader: /lead | clients.operations.status.answers[1].leader | stands at /leader",
-            "25 ms, leader: /leader | 25 ms, leader: /leader_id | roles.polls[1].leader | stands at /leader",
+            "done, leader: /leader | done, leader: /lead | clients.operations.status.answers[1].leader | node name at /leader",
+            "25 ms, leader: /leader | 25 ms, leader: /leader_id | roles.polls[1].leader | node name at /leader",
             "time: /at | time: /ts | roles.log.time | `\"at\": text`",
             "message: /text | message: /message | roles.log.message | `\"text\": text`",
             "'^won$' | '^elected$' | roles.log.lines[2].text | role: Leader",
@@ -162,7 +162,7 @@ class DescriptorProofTest {
 
         String message = assertThrows(DescriptorFailure.class, () -> proof(bent).first()).getMessage();
 
-        assertTrue(message.matches("(?s)(never seen to lead: )?made-up.yaml:\\d+:\\d+: " + Pattern.quote(key) + ".*"),
+        assertTrue(message.matches("(?s)(leader not detected: )?made-up.yaml:\\d+:\\d+: " + Pattern.quote(key) + ".*"),
                 message);
         assertTrue(message.contains(found), message);
         assertEquals(1, message.lines().count());
@@ -177,6 +177,7 @@ class DescriptorProofTest {
 
         String message = assertThrows(DescriptorFailure.class, proof::afterFault).getMessage();
 
-        assertTrue(message.contains("roles.log.lines[2].term: by that n1 leads in term 3"), message);
+        assertTrue(message.contains("roles.log.lines[2].term: the term did not increase after a failover. According to"
+                + " this rule, n1 is the leader in term 3"), message);
     }
 }

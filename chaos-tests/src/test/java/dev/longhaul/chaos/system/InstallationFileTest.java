@@ -86,14 +86,15 @@ class InstallationFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "TRIAL_TOKEN | OTHER | the environment has no variable OTHER; export it",
-            "secrets: {token: TRIAL_TOKEN} | '' | openbao is asked with a secret 'token'",
-            "like: openbao | like: patroni | patroni is asked with a secret 'database'; name the variable",
-            "http://127 | https://127 | other nodes are asked without https",
-            "secrets: | 'certificate: ca.pem\nsecrets:' | no node is asked by https",
-            "127.0.0.1:8201 | 127.0.0.1 | is no address; write for example 127.0.0.1:8200",
-            "bao-1 | a; rm | needs letters, digits",
-            "bao-1 | n1 | another node is called 'n1'",
+            "TRIAL_TOKEN | OTHER | the environment variable OTHER is not set",
+            "secrets: {token: TRIAL_TOKEN} | '' | requests to openbao need the secret 'token'",
+            "like: openbao | like: patroni | requests to patroni need the secret 'database'. Specify the environment"
+                    + " variable",
+            "http://127 | https://127 | this node uses HTTPS but others do not",
+            "secrets: | 'certificate: ca.pem\nsecrets:' | no node address uses HTTPS",
+            "127.0.0.1:8201 | 127.0.0.1 | invalid address '127.0.0.1'. Use HOST:PORT",
+            "bao-1 | a; rm | may contain only letters, digits",
+            "bao-1 | n1 | duplicate node name 'n1'",
             "kill: { | kil: { | unknown key; did you mean 'kill'?"})
     void whatIsWrongIsToldAtItsPlace(String from, String to, String told) throws IOException {
         assertTrue(WHOLE.contains(from), from);

@@ -48,6 +48,6 @@ class LibrariesTest {
         assertTrue(snapshot.contains("my.yaml:9:3") && snapshot.contains("mvn install"), snapshot);
         String missing = named("drvier.jar").missing().orElseThrow();
         assertTrue(missing.contains("my.yaml:9:3") && missing.contains("drvier.jar")
-                && missing.contains("write the path of a jar"), missing);
+                && missing.contains("Specify the path of a jar"), missing);
     }
 }

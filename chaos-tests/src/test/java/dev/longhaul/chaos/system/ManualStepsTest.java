@@ -130,11 +130,11 @@ class ManualStepsTest {
     void aStepThatIsNotDoneSaysWhereAndWhyWithoutSecrets() throws Exception {
         String told = taken("postgres-standby", new Fault.Kill(Target.LEADER), Purpose.RECOVERY,
                 (process, command) -> command.contains("promote") ? said("f") : said("1")).get(0).orElseThrow();
-        assertEquals("n1 ended with status 0: f", told);
+        assertEquals("n1 exited with status 0: f", told);
 
         String silent = taken("postgres-standby", new Fault.Kill(Target.LEADER), Purpose.RECOVERY,
                 (process, command) -> new Ran(OptionalLong.of(2), "no route")).get(0).orElseThrow();
-        assertEquals("no machine that is left said how much it has", silent);
+        assertEquals("the 'most' command did not print a number on any surviving machine", silent);
     }
 
     /** The end of a process leaves the database beside it, the loss of its region does not. */

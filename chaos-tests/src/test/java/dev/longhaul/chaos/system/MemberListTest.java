@@ -94,7 +94,7 @@ class MemberListTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "--members=${members} | ${logins} | command: '${logins}' is handed over as it stands",
+            "--members=${members} | ${logins} | command: '${logins}' would put a secret on the command line",
             "--members=${members} | ${peers} | command: ${peers} differs from node to node",
             "MEMBERS: \"${members} | MEMBERS: \"${peers} | environment.MEMBERS: ${peers} differs from node to node",
             "--members=${members} | ${member} | did you mean 'members'?"})
@@ -109,7 +109,7 @@ class MemberListTest {
         String message = assertThrows(IllegalArgumentException.class, () -> Template.of("${members}", List.of()))
                 .getMessage();
 
-        assertFalse(message.contains("there are"), message);
+        assertFalse(message.contains("available variables"), message);
         assertTrue(message.contains("'lists'"), message);
     }
 }

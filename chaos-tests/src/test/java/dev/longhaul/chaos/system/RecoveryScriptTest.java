@@ -90,9 +90,9 @@ class RecoveryScriptTest {
     void aCheckThatFailsEndsIt() throws Exception {
         String told = run(filled("postgres-standby").replace("'^t$'", "'^never$'"), "recovery");
 
-        assertTrue(told.contains("not done: b: t"), told);
+        assertTrue(told.contains("failed: b: t"), told);
         assertTrue(told.endsWith("status 1"), told);
-        assertTrue(run(filled("postgres-standby"), "").contains("call it with recovery, or with return"));
+        assertTrue(run(filled("postgres-standby"), "").contains("recovery | return"));
     }
 
     @ParameterizedTest
@@ -109,6 +109,6 @@ class RecoveryScriptTest {
         String refusal = assertThrows(ProfileException.class, () -> RecoveryScript.of(SystemFiles.load("etcd")))
                 .getMessage();
 
-        assertTrue(refusal.contains("people have nothing to do for it after a fault"), refusal);
+        assertTrue(refusal.contains("has no manual recovery steps"), refusal);
     }
 }

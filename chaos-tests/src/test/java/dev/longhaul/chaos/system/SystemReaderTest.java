@@ -87,7 +87,8 @@ class SystemReaderTest {
         Files.writeString(file, Files.readString(file).replace("from: \"--logger=zap\"", "from: \"--loger\""));
         String refusal = assertThrows(ProfileException.class, () -> SystemFiles.load(file.toString())).getMessage();
         assertTrue(
-                refusal.contains("mine.yaml:4:12: change[1].from: '--loger' stands nowhere in the descriptor of etcd"),
+                refusal.contains("mine.yaml:4:12: change[1].from: the descriptor of etcd does not contain the text"
+                        + " '--loger'"),
                 refusal);
     }
 
@@ -122,18 +123,18 @@ class SystemReaderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
             "licence: Apache-2.0 | license: Apache-2.0 | mine.yaml:4:1: license: unknown key; did you mean 'licence'?",
-            "--name=${node} | --name=${nodee} | there is no ${nodee} here; did you mean 'node'?",
-            "`${key|base64}\",\"value` | `${key|base46}\",\"value` | there is no spelling 'base46'; did you mean 'base64'?",
+            "--name=${node} | --name=${nodee} | unknown variable ${nodee}; did you mean 'node'?",
+            "`${key|base64}\",\"value` | `${key|base46}\",\"value` | unknown encoding 'base46'; did you mean 'base64'?",
             "role: Candidate | role: Candidat | there is no 'Candidat'; did you mean 'Candidate'?",
-            "message: /msg | message: msg | 'msg' is no place in a JSON document; write for example /header/term",
+            "message: /msg | message: msg | 'msg' is not a JSON Pointer",
             "is: conflict | is: conflicting | there is no 'conflicting'; did you mean 'conflict'?",
-            "client: clients | client: client | 'client' is nobody who dials it; did you mean 'clients'?",
-            "client: clients | client: nodes | ports: needs exactly one that clients dial",
-            "ask: POST /v3/kv/put | ask: /v3/kv/put | needs a method and what is asked, for example GET /health",
+            "client: clients | client: client | unknown source of connections 'client'; did you mean 'clients'?",
+            "client: clients | client: nodes | ports: exactly one port of the nodes must be for 'clients'",
+            "ask: POST /v3/kv/put | ask: /v3/kv/put | must be a method followed by a request, such as GET /health",
             "headers: {Content-Type: application/json} | keys: few | clients.keys: there is no 'few'",
-            "status: [400, 429] | status: [400, 4290] | '4290' is no HTTP status; write for example 200 or 5xx",
-            "became leader at | became (leader at | is no regular expression: Unclosed group",
-            "became leader at term (?<term> | became leader at term (?<terms> | a group 'terms'; did you mean 'term'?",
+            "status: [400, 429] | status: [400, 4290] | invalid HTTP status '4290'",
+            "became leader at | became (leader at | invalid regular expression: Unclosed group",
+            "became leader at term (?<term> | became leader at term (?<terms> | named group 'terms'; did you mean 'term'?",
             "like: get | like: gett | there is no 'gett'; did you mean 'get'?"})
     void aWrongFileIsRefusedWithItsPlaceAndWhatWouldBeRight(String right, String wrong, String told)
             throws IOException {
@@ -152,10 +153,12 @@ class SystemReaderTest {
     /** Each is a change of a descriptor of nodes that are all alike, and what the refusal has to name. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "roles: none | roles: nobody | roles: 'nobody' says nothing; say under 'log' or 'polls' how leaders are read, or write 'roles: none'",
-            "roles: none | roles: {majority: no} | roles: neither log nor polls are there; say under",
-            "stay: 5 s | headers: {A: b} | clients: has no 'stay', which a system with 'roles: none' needs",
-            "status: 200, is: done} | status: 200, is: done, leader: itself} | roles: is 'none', yet an answer under"})
+            "roles: none | roles: nobody | roles: invalid value 'nobody'. Describe how to detect the leader under 'log'"
+                    + " or 'polls', or use 'roles: none'",
+            "roles: none | roles: {majority: no} | roles: neither 'log' nor 'polls' is set. Describe how",
+            "stay: 5 s | headers: {A: b} | clients: the key 'stay' is missing",
+            "status: 200, is: done} | status: 200, is: done, leader: itself} | roles: 'roles: none' declares a"
+                    + " leaderless system, but an entry under"})
     void whereNobodyLeadsNothingIsAskedOfALeader(String right, String wrong, String told) throws IOException {
         String text = Files.readString(Path.of("src", "test", "resources", "installations", "equal-nodes.yaml"));
         assertTrue(SystemReader.read("mine.yaml", "mine", Yaml.parse("mine.yaml", text)).roles().leaderless());
@@ -178,8 +181,8 @@ class SystemReaderTest {
                 "secrets: {licence: LONGHAUL_TEST_NO_SUCH, password: 12}\nprocesses:");
 
         assertEquals(12, licensed.secrets().get("password"));
-        assertEquals("cannot run: the environment has no variable LONGHAUL_TEST_NO_SUCH, which is to have its secret"
-                + " 'licence'; export it", licensed.missing().orElseThrow());
+        assertEquals("cannot run: the environment variable LONGHAUL_TEST_NO_SUCH is not set. Export it with the value"
+                + " of the secret 'licence'.", licensed.missing().orElseThrow());
     }
 
     @Test
@@ -188,7 +191,7 @@ class SystemReaderTest {
         String file = "/x: \"${tls.key}\"";
         String text = Files.readString(Path.of("systems", "etcd.yaml")).replace("    command:",
                 "    files: {" + file + "}\n    command:");
-        assertTrue(refusal(text).contains("there is no ${tls.key} here"), () -> refusal(text));
+        assertTrue(refusal(text).contains("unknown variable ${tls.key}"), () -> refusal(text));
         SystemReader.read("mine.yaml", "mine",
                 Yaml.parse("mine.yaml", text.replace("clients:\n", "clients:\n  tls: yes\n")));
     }
@@ -211,6 +214,6 @@ class SystemReaderTest {
     void anUnknownNameIsRefusedWithTheNearestOne() {
         String refusal = assertThrows(ProfileException.class, () -> SystemFiles.load("ectd")).getMessage();
 
-        assertTrue(refusal.startsWith("there is no system 'ectd'; did you mean 'etcd'?"), refusal);
+        assertTrue(refusal.startsWith("unknown system 'ectd'; did you mean 'etcd'?"), refusal);
     }
 }

@@ -70,9 +70,10 @@ class TimingTest {
 
         assertEquals(Optional.empty(), openbao.warning("openbao", most));
         assertEquals("performance_multiplier = 20", openbao.text().with(openbao.values(more)));
-        assertEquals("openbao at 20000-40000/2000 ms is not supported by its maker: its manual allows a "
-                + "performance_multiplier of 10 at most (https://openbao.org/docs/configuration/storage/raft/); "
-                + "its MIN is 1000 to 10000 ms", openbao.warning("openbao", more).orElseThrow());
+        assertEquals("the vendor of openbao does not support an election timeout of 20000-40000/2000 ms: its manual"
+                + " allows a performance_multiplier of 10 at most"
+                + " (https://openbao.org/docs/configuration/storage/raft/). The supported minimum timeout is 1000 to"
+                + " 10000 ms", openbao.warning("openbao", more).orElseThrow());
     }
 
     /** In milliseconds. */
@@ -84,7 +85,8 @@ class TimingTest {
         String refusal = assertThrows(IllegalArgumentException.class,
                 () -> timing(system).of(system, new Timeouts(min * MS, max * MS, heartbeat * MS))).getMessage();
 
-        assertEquals("the nearest is " + nearest, refusal.substring(refusal.lastIndexOf(';') + 2), refusal);
+        assertEquals("The nearest supported setting is " + nearest, refusal.substring(refusal.lastIndexOf(". ") + 2),
+                refusal);
     }
 
     private static Timing timing(String system) {

@@ -14,7 +14,8 @@ class WorkloadTest {
     @Test
     void valuesOutOfRangeAreRefusedByNameWithTheRange() {
         IllegalArgumentException rate = assertThrows(IllegalArgumentException.class, () -> Workload.mixed(0, "k"));
-        assertEquals("workload: rate must be above 0 to 10000 operations a second, not 0.0", rate.getMessage());
+        assertEquals("workload: rate must be greater than 0 and at most 10000 operations per second, not 0.0",
+                rate.getMessage());
         IllegalArgumentException prefix = assertThrows(IllegalArgumentException.class,
                 () -> Workload.mixed(1, "a key"));
         assertTrue(prefix.getMessage().contains("a key"), prefix.getMessage());
@@ -107,7 +108,7 @@ class WorkloadTest {
     void locksShareTheirKeysWithNoOtherWrite() {
         IllegalArgumentException mixed = assertThrows(IllegalArgumentException.class,
                 () -> new Mix(Map.of(Mix.Share.LOCK, 1.0, Mix.Share.PUT, 1.0)));
-        assertTrue(mixed.getMessage().contains("put would break locks"), mixed.getMessage());
+        assertTrue(mixed.getMessage().contains("'put' would overwrite the locks"), mixed.getMessage());
         assertThrows(IllegalArgumentException.class, () -> new Mix(Map.of(Mix.Share.PUT, 0.0)));
         assertThrows(IllegalArgumentException.class, () -> new Mix(Map.of(Mix.Share.PUT, Double.NaN)));
     }

@@ -77,12 +77,15 @@ public final class Roles {
         int size = view.nodes().size();
         int least = fault.kind().leastNodes();
         if (least > size) {
-            return Aim.nobody(fault.kind().text() + " needs " + least + " nodes, there are " + size);
+            return Aim.nobody("the fault '" + fault.kind().text() + "' needs at least " + least
+                    + " nodes, but the cluster has " + size);
         }
         if (fault.target() instanceof Target.Client client) {
             List<Integer> clients = IntStream.range(0, world.clients().size())
                     .filter(id -> world.clients().get(id).equals(client.region())).boxed().toList();
-            return clients.isEmpty() ? Aim.nobody("no client is in " + client.region()) : Aim.atClients(clients);
+            return clients.isEmpty()
+                    ? Aim.nobody("the topology has no client in " + client.region())
+                    : Aim.atClients(clients);
         }
         Which which = CutLinks.which(fault);
         if (which == Which.RING) {
@@ -90,7 +93,7 @@ public final class Roles {
         }
         List<Integer> targets = resolve(fault.target(), view);
         if (targets.isEmpty()) {
-            return Aim.nobody("nobody is " + fault.target().text());
+            return Aim.nobody("no node matches the target '" + fault.target().text() + "'");
         }
         if (fault instanceof Fault.RegionLoss) {
             List<String> regions = targets.stream().map(world.nodes()::get).toList();
@@ -100,7 +103,7 @@ public final class Roles {
         if (which == Which.PAIR || which == Which.ONE_LINK) {
             List<Integer> other = oneOf(view, targets.get(0));
             return other.isEmpty()
-                    ? Aim.nobody("no other node runs")
+                    ? Aim.nobody("no other node is running")
                     : Aim.at(List.of(targets.get(0), other.get(0)));
         }
         return Aim.at(which == Which.BRIDGED_HALVES ? first(targets.get(0), size) : targets);

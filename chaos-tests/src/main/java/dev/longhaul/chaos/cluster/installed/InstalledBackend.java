@@ -38,7 +38,7 @@ public final class InstalledBackend extends RealTimeBackend<InstalledCluster> {
 
     @Override
     public String reason() {
-        return "it already runs";
+        return "existing cluster";
     }
 
     @Override
@@ -48,12 +48,12 @@ public final class InstalledBackend extends RealTimeBackend<InstalledCluster> {
 
     @Override
     public String links(boolean own) {
-        return "none of Longhaul's";
+        return "not emulated";
     }
 
     @Override
     public Images.Image image(List<String> names, String cure) {
-        throw new ClusterFailure("an installation has no images: it already runs");
+        throw new ClusterFailure("an existing cluster has no container images");
     }
 
     @Override
@@ -63,7 +63,7 @@ public final class InstalledBackend extends RealTimeBackend<InstalledCluster> {
 
     @Override
     public Cluster cluster(World world, NodeOptions options, Streams random, RunSink sink) {
-        throw new ClusterFailure("Longhaul's own nodes are started elsewhere than at an installation");
+        throw new ClusterFailure("built-in nodes cannot be started in an existing cluster");
     }
 
     @Override

@@ -57,7 +57,7 @@ final class InstalledCluster extends RealTimeCluster {
         }
         if (!await(now() + ANSWER_WITHIN, ClusterView::allUp)) {
             ClusterView seen = view();
-            throw new ClusterFailure("of the nodes of " + installation.system().name() + " these do not answer: "
+            throw new ClusterFailure("these nodes of " + installation.system().name() + " do not respond: "
                     + IntStream.range(0, polls.size()).filter(node -> !seen.node(node).up())
                             .mapToObj(node -> installation.nodes().get(node))
                             .map(node -> node.name() + " at " + node.text()).collect(Collectors.joining(", ")));

@@ -71,7 +71,7 @@ final class RunbookFaults {
         if (aim.hitsNobody() || !installation.runbooks().containsKey(kind)) {
             return Effect.none(fault, aim.nodes(), planned, aim.hitsNobody()
                     ? aim.missing()
-                    : "the installation has no runbook for " + kind.text());
+                    : "the existing cluster's file has no runbook for the fault '" + kind.text() + "'");
         }
         List<Integer> hit = aim.nodes();
         lasting(kind, hit);
@@ -83,14 +83,14 @@ final class RunbookFaults {
         if (undone.isPresent() || !silent && kind != FaultKind.CUT_OFF) {
             take(kind, Purpose.HEALING, hit);
             over(kind);
-            return Effect.none(fault, hit, planned, undone.orElse(names(hit) + " went on to answer"));
+            return Effect.none(fault, hit, planned, undone.orElse(names(hit) + " kept responding after the fault"));
         }
         List<Contact> last = hit.stream().map(contacts::apply).toList();
         return silent && last.stream().allMatch(contact -> contact.since() >= begun)
                 ? new Effect(fault, hit, planned, last.stream().mapToLong(Contact::answered).min().orElseThrow(),
                         last.stream().mapToLong(Contact::since).max().orElseThrow(), 0, 0,
-                        names(hit) + " fell silent")
-                : new Effect(fault, hit, planned, begun, done, 0, 0, "the runbook was carried out");
+                        names(hit) + " stopped responding")
+                : new Effect(fault, hit, planned, begun, done, 0, 0, "the runbook was executed");
     }
 
     Effect end(Effect effect) {
@@ -104,11 +104,12 @@ final class RunbookFaults {
         boolean up = undone.isEmpty() && journal.await(done + UP_WITHIN,
                 view -> effect.nodes().stream().allMatch(node -> view.node(node).up()));
         if (!up) {
-            return effect.healed(begun, 0, undone.orElse(names(effect.nodes()) + " did not answer again in time"));
+            return effect.healed(begun, 0, undone.orElse(names(effect.nodes()) + " did not respond in time after the"
+                    + " fault was healed"));
         }
         over(kind);
         return effect.healed(byHand(kind) ? returned(effect.nodes(), begun, done) : begun, now.getAsLong(),
-                "answers again");
+                "the nodes respond again");
     }
 
     /** By hand it begins when somebody gets to it, and is told a little later: the first answer may come before that. */

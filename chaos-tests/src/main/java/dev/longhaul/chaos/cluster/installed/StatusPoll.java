@@ -84,7 +84,7 @@ final class StatusPoll implements AutoCloseable {
         } catch (InterruptedException over) {
             // nobody wants to know any more
         } catch (RuntimeException failure) {
-            journal.fail(new ClusterFailure("node " + node + " could not be asked who leads: " + failure.getMessage(),
+            journal.fail(new ClusterFailure("the status request to node " + node + " failed: " + failure.getMessage(),
                     failure));
         }
     }

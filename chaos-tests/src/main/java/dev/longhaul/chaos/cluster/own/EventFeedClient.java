@@ -56,14 +56,14 @@ public final class EventFeedClient implements AutoCloseable {
     private void readHead() throws IOException {
         String status = rawLine();
         if (!status.startsWith("HTTP/1.1 200")) {
-            throw new IOException("event feed answers " + status);
+            throw new IOException("the event feed returned " + status);
         }
         boolean chunked = false;
         for (String header = rawLine(); !header.isEmpty(); header = rawLine()) {
             chunked |= header.toLowerCase(java.util.Locale.ROOT).matches("transfer-encoding:.*chunked");
         }
         if (!chunked) {
-            throw new IOException("event feed is not chunked");
+            throw new IOException("the event feed does not use chunked encoding");
         }
     }
 
@@ -107,7 +107,7 @@ public final class EventFeedClient implements AutoCloseable {
         try {
             return Long.parseLong(head.trim(), 16);
         } catch (NumberFormatException wrong) {
-            throw new IOException("a chunk of the event feed has no length, but " + ShortText.beginning(head), wrong);
+            throw new IOException("invalid chunk length in the event feed: " + ShortText.beginning(head), wrong);
         }
     }
 

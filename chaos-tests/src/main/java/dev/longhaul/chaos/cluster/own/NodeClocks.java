@@ -37,8 +37,9 @@ public final class NodeClocks {
             return estimate(node);
         }
         if (hello.clock() < asked - SLACK || hello.clock() > received + SLACK) {
-            throw new ClusterFailure(node + " runs on this kernel, yet its monotonic clock shows " + hello.clock()
-                    + " between " + asked + " and " + received + "; give it no time namespace of its own");
+            throw new ClusterFailure(node + " runs on this kernel, but its monotonic clock read " + hello.clock()
+                    + ", outside the expected range of " + asked + " to " + received + ". Do not run the node in a"
+                    + " separate time namespace.");
         }
         return NodeClock.SAME;
     }
@@ -58,7 +59,8 @@ public final class NodeClocks {
             }
         }
         if (best == null) {
-            throw new ClusterFailure(node + " runs on another kernel and does not tell its clock in /status");
+            throw new ClusterFailure("cannot synchronize with the clock of " + node + ": the node runs on another"
+                    + " kernel, and /status does not report its clock");
         }
         return best;
     }

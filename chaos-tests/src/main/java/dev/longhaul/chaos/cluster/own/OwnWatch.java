@@ -44,7 +44,8 @@ final class OwnWatch implements Watch {
     private void greet(FeedLine hello, long asked, Running process, Told told) {
         long received = System.nanoTime();
         if (!hello.isHello() || process.pid() >= 0 && hello.pid() != process.pid()) {
-            throw new ClusterFailure(rest + " is not answered by " + process.name() + ", but with " + hello);
+            throw new ClusterFailure("expected " + process.name() + " to answer at " + rest + ", but received "
+                    + hello);
         }
         heard = true;
         compared(clocks.of(hello, asked, received, rest), told);

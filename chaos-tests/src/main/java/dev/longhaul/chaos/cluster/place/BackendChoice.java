@@ -49,26 +49,27 @@ public record BackendChoice(Optional<Containers> containers, String reason) {
             throw new EngineException(Host.NEEDS_WSL);
         }
         if (name.equals("processes") && !Host.isLinux()) {
-            throw new EngineException("nodes run as local processes only on Linux; use containers or simulated");
+            throw new EngineException("nodes can run as local processes only on Linux. Use the 'containers' or"
+                    + " 'simulated' backend.");
         }
         return switch (name) {
             case "auto" -> best(images, engine);
-            case "containers" -> new BackendChoice(Optional.of(containers(images, engine)), "asked for");
-            case "processes" -> new BackendChoice(Optional.empty(), "asked for");
+            case "containers" -> new BackendChoice(Optional.of(containers(images, engine)), "as requested");
+            case "processes" -> new BackendChoice(Optional.empty(), "as requested");
             default -> throw new IllegalArgumentException(
-                    "no backend '" + name + "'; there are " + String.join(", ", Backend.names()));
+                    "unknown backend '" + name + "' (valid backends: " + String.join(", ", Backend.names()) + ")");
         };
     }
 
     private static BackendChoice best(ImageNames images, Supplier<Engine> engine) {
         try {
             Containers containers = containers(images, engine);
-            return new BackendChoice(Optional.of(containers), containers.engine().name() + " answers");
+            return new BackendChoice(Optional.of(containers), containers.engine().name() + " is available");
         } catch (EngineException missing) {
             if (!Host.isLinux()) {
                 throw missing;
             }
-            return new BackendChoice(Optional.empty(), "no containers: " + missing.getMessage());
+            return new BackendChoice(Optional.empty(), "containers are unavailable: " + missing.getMessage());
         }
     }
 

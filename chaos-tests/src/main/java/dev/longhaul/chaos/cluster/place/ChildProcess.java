@@ -57,7 +57,7 @@ public final class ChildProcess implements NodeProcess {
     @Override
     public Death awaitDeath() throws InterruptedException {
         if (!process.waitFor(DEATH_SECONDS, TimeUnit.SECONDS)) {
-            throw new ClusterFailure(name() + " lives " + DEATH_SECONDS + " s after SIGKILL");
+            throw new ClusterFailure(name() + " is still running " + DEATH_SECONDS + " s after SIGKILL");
         }
         return new Death(killed, killed, System.nanoTime());
     }

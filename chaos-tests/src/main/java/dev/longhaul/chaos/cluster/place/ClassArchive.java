@@ -25,7 +25,7 @@ record ClassArchive(NodeCommand command, String note) {
 
     static ClassArchive make(NodeCommand plain, Spawner spawner, NodeRest rest, Path folder) {
         if (!plain.classes().jars()) {
-            return new ClassArchive(plain, "no class archive: the node's code is a folder of classes");
+            return new ClassArchive(plain, "no class data archive (the node's classes are not in a jar)");
         }
         Path archive = folder.resolve("node.jsa");
         Optional<ClassArchive> kept = kept(plain, archive);
@@ -36,7 +36,7 @@ record ClassArchive(NodeCommand command, String note) {
         try {
             return KeptArchive.of(plain.classes()).copyTo(archive)
                     ? Optional.of(new ClassArchive(plain.with(archive),
-                            "class archive of " + Files.size(archive) / 1024 + " KiB, made by an earlier run"))
+                            "with a class data archive of " + Files.size(archive) / 1024 + " KiB from an earlier run"))
                     : Optional.empty();
         } catch (IOException unreadable) {
             return Optional.empty();
@@ -80,22 +80,24 @@ record ClassArchive(NodeCommand command, String note) {
             while (rest.status(address, Duration.ofSeconds(1)).isEmpty()) {
                 boolean late = System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
                 if (late || process.waitFor(20, TimeUnit.MILLISECONDS)) {
-                    return new ClassArchive(plain, "no class archive: the node that was to make it did not answer");
+                    return new ClassArchive(plain, "no class data archive (the node that should have created it did not"
+                            + " respond)");
                 }
             }
             process.destroy();
             if (!process.waitFor(WAIT_SECONDS, TimeUnit.SECONDS) || !Files.exists(archive)) {
-                return new ClassArchive(plain, "no class archive: this JVM wrote none");
+                return new ClassArchive(plain, "no class data archive (this JVM did not write one)");
             }
             keep(plain, archive);
             long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
             return new ClassArchive(plain.with(archive),
-                    "class archive of " + Files.size(archive) / 1024 + " KiB made in " + millis + " ms");
+                    "with a class data archive of " + Files.size(archive) / 1024 + " KiB, created in " + millis
+                            + " ms");
         } catch (IOException e) {
-            return new ClassArchive(plain, "no class archive: " + e.getMessage());
+            return new ClassArchive(plain, "no class data archive (" + e.getMessage() + ")");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while making the class archive", interrupted);
+            throw new ClusterFailure("interrupted while creating the class data archive", interrupted);
         }
     }
 }

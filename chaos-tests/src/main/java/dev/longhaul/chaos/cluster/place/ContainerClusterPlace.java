@@ -61,8 +61,8 @@ public final class ContainerClusterPlace implements ClusterPlace {
             Awaitility.await().atMost(ANSWER_WITHIN).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10))
                     .ignoreExceptions().until(() -> linkServer().version() != null);
         } catch (ConditionTimeoutException silent) {
-            throw new ClusterFailure("the proxy does not answer at " + control() + "; if the engine publishes ports on"
-                    + " another address, set TESTCONTAINERS_HOST_OVERRIDE to it", silent);
+            throw new ClusterFailure("the proxy does not respond at " + control() + ". If the container engine"
+                    + " publishes ports on another address, set TESTCONTAINERS_HOST_OVERRIDE to that address.", silent);
         }
     }
 
@@ -211,7 +211,7 @@ public final class ContainerClusterPlace implements ClusterPlace {
     @Override
     public void clear() {
         if (!endNodes()) {
-            throw new ClusterFailure("the engine does not remove containers of " + cluster);
+            throw new ClusterFailure("the container engine did not remove the containers of cluster " + cluster);
         }
     }
 

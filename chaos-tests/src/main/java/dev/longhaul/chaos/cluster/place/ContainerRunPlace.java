@@ -57,8 +57,8 @@ public final class ContainerRunPlace implements RunPlace {
         facts.put("node_image", containers.images().node().text());
         boolean real = containers.betweenOwn().equals(containers.images().toxiproxy());
         facts.put(real ? "toxiproxy_image" : "links_image", containers.betweenOwn().text());
-        facts.put("how_nodes_start", "a container each, alone in its network with the gateway"
-                + (supervised ? ", under a shell that starts them again there" : ""));
+        facts.put("how_nodes_start", "one container per node, on a private network shared only with the proxy"
+                + (supervised ? ", with a supervisor shell that restarts the node in the same container" : ""));
         if (!killMethods.isEmpty()) {
             facts.put("how_nodes_are_killed", String.join("; ", killMethods));
         }
@@ -97,7 +97,7 @@ public final class ContainerRunPlace implements RunPlace {
     @Override
     public String links(boolean own) {
         String image = (own ? containers.betweenOwn() : containers.between()).text();
-        return containers.direct() ? "none between nodes, for clients " + image : image;
+        return containers.direct() ? "direct connections between nodes; " + image + " for clients" : image;
     }
 
     @Override
@@ -115,9 +115,9 @@ public final class ContainerRunPlace implements RunPlace {
         if (process instanceof HelperKilledProcess) {
             killMethods.add("kill(2), sent and timestamped by a helper in the node's PID namespace");
         } else if (process.killsAtOnce()) {
-            killMethods.add("kill(2)" + (underSupervisor ? ", and the container stays" : ""));
+            killMethods.add("kill(2)" + (underSupervisor ? ", leaving the container running" : ""));
         } else {
-            killMethods.add("by the engine, because " + (containers.engine().onThisKernel()
+            killMethods.add("by the container engine, because " + (containers.engine().onThisKernel()
                     ? "this user may not signal the node's processes"
                     : "the node's processes run on another kernel"));
         }

@@ -108,8 +108,8 @@ public final class EngineKilledProcess implements NodeProcess {
     private Death saidByEngine() throws InterruptedException {
         while (runs()) {
             if (System.nanoTime() - killed > DEATH_MILLIS * 1_000_000) {
-                throw new ClusterFailure("the death of " + name()
-                        + " is not proven within 20 s after the engine was told to kill it" + said());
+                throw new ClusterFailure("cannot confirm that " + name() + " is dead 20 s after the container engine"
+                        + " was asked to kill it" + said());
             }
             LockSupport.parkNanos(ASK_FOR_DEATH_EVERY);
             if (Thread.interrupted()) {

@@ -63,7 +63,7 @@ public final class HostKilledProcess implements NodeProcess {
     public Death awaitDeath() throws InterruptedException {
         while (alive()) {
             if (System.nanoTime() - killed > DEATH_WITHIN) {
-                throw new ClusterFailure(name() + " lives 10 s after SIGKILL");
+                throw new ClusterFailure(name() + " is still running 10 s after SIGKILL");
             }
             LockSupport.parkNanos(LOOK);
             if (Thread.interrupted()) {

@@ -46,7 +46,7 @@ public final class Janitor implements AutoCloseable {
             janitor.tell("dir " + directory);
             return janitor;
         } catch (IOException e) {
-            throw new ClusterFailure("the janitor did not start: " + e.getMessage(), e);
+            throw new ClusterFailure("cannot start the cleanup process: " + e.getMessage(), e);
         }
     }
 
@@ -69,7 +69,7 @@ public final class Janitor implements AutoCloseable {
             pipe.write(line + "\n");
             pipe.flush();
         } catch (IOException e) {
-            throw new ClusterFailure("the janitor is gone: " + e.getMessage(), e);
+            throw new ClusterFailure("the cleanup process has exited: " + e.getMessage(), e);
         }
     }
 

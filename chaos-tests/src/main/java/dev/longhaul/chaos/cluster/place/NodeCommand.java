@@ -23,7 +23,7 @@ record NodeCommand(NodeClasses classes, Path temporary, Optional<Path> archive) 
                 .getResourceAsStream(NodeJar.FILES + NodeJar.FLAGS)) {
             Files.copy(flags, temporary.resolve(NodeJar.FLAGS));
         } catch (IOException e) {
-            throw new ClusterFailure("the flags of nodes cannot be written: " + e.getMessage(), e);
+            throw new ClusterFailure("cannot write the JVM options file for the nodes: " + e.getMessage(), e);
         }
         return new NodeCommand(classes, temporary, Optional.empty());
     }

@@ -33,7 +33,8 @@ public final class Ports {
                 return port;
             }
         }
-        throw new ClusterFailure("no free port from " + FIRST + " to " + LAST);
+        throw new ClusterFailure("no port from " + FIRST + " to " + LAST + " is free. Stop other runs on this host and"
+                + " try again.");
     }
 
     /** Takes this port, unless a harness holds it or a program listens on it. */

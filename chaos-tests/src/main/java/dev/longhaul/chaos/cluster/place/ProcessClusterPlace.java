@@ -119,7 +119,8 @@ public final class ProcessClusterPlace implements ClusterPlace {
     @Override
     public NodeProcess start(int node, Launch launch) {
         if (!launch.image().isEmpty()) {
-            throw new ClusterFailure(launch.image() + " runs in containers alone, not as a process");
+            throw new ClusterFailure("the image " + launch.image() + " needs the 'containers' backend and cannot run as"
+                    + " a local process");
         }
         Optional<SpareProcesses.Spare> spare = run.spares().await(program(launch));
         if (spare.isPresent()) {
@@ -168,7 +169,7 @@ public final class ProcessClusterPlace implements ClusterPlace {
     /** Only other systems need it, and those stand in containers. */
     @Override
     public Ran run(int process, List<String> command, Duration within) {
-        throw new UnsupportedOperationException("a process of the harness has no machine of its own");
+        throw new UnsupportedOperationException("manual steps need containers and cannot run on local processes");
     }
 
     @Override
@@ -181,7 +182,7 @@ public final class ProcessClusterPlace implements ClusterPlace {
         try {
             return OutputLimit.lastLines(output(node), LINES_SHOWN);
         } catch (IOException e) {
-            return "(its output cannot be read: " + e.getMessage() + ")";
+            return "(cannot read the output: " + e.getMessage() + ")";
         }
     }
 

@@ -28,7 +28,7 @@ public final class ProcessRunPlace implements RunPlace {
         NodeCommand plain = NodeCommand.plain(classes, folder.path());
         archive = own
                 ? ClassArchive.make(plain, spawner, rest, folder.path())
-                : new ClassArchive(plain, "by a command of the test's own");
+                : new ClassArchive(plain, "started by the command that the test specifies");
         spares = new SpareProcesses(ownNode(), spawner, folder);
     }
 
@@ -39,7 +39,7 @@ public final class ProcessRunPlace implements RunPlace {
 
     @Override
     public Map<String, String> facts() {
-        Map<String, String> facts = new TreeMap<>(Map.of("how_nodes_start", "a process each, " + archive.note(),
+        Map<String, String> facts = new TreeMap<>(Map.of("how_nodes_start", "one process per node, " + archive.note(),
                 "how_nodes_are_killed", "kill(2)"));
         overhead.ifPresent(measured -> facts.put(RunPlace.OVERHEAD, RunPlace.text(measured)));
         return facts;
@@ -52,7 +52,7 @@ public final class ProcessRunPlace implements RunPlace {
 
     @Override
     public String links(boolean own) {
-        return "Longhaul's own link server, in the harness";
+        return "Longhaul's built-in proxy, in process";
     }
 
     @Override
@@ -60,7 +60,8 @@ public final class ProcessRunPlace implements RunPlace {
         if (names.equals(List.of(ImageNames.NODE))) {
             return new Images.Image("", "", List.of());
         }
-        throw new ClusterFailure("processes are Longhaul's own nodes; other systems need containers");
+        throw new ClusterFailure("only the built-in node can run as a local process. Use the 'containers' backend for"
+                + " other systems.");
     }
 
     @Override

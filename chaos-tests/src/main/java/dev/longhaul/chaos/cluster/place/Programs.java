@@ -72,10 +72,10 @@ public final class Programs {
             if (!kill.waitFor(SENT_WITHIN_SECONDS, TimeUnit.SECONDS)) {
                 kill.destroyForcibly();
                 throw new ClusterFailure(
-                        "kill -" + signal + " " + pid + " did not end within " + SENT_WITHIN_SECONDS + " s");
+                        "kill -" + signal + " " + pid + " did not finish within " + SENT_WITHIN_SECONDS + " s");
             }
             if (kill.exitValue() != 0) {
-                throw new ClusterFailure("kill -" + signal + " " + pid + " failed: there is no such process");
+                throw new ClusterFailure("kill -" + signal + " " + pid + " failed: no such process");
             }
         } catch (IOException e) {
             throw new ClusterFailure("kill -" + signal + " " + pid + " failed: " + e.getMessage(), e);

@@ -17,7 +17,7 @@ public record RunFolder(Path path) {
         try {
             return new RunFolder(Files.createTempDirectory(PREFIX).toAbsolutePath());
         } catch (IOException e) {
-            throw new ClusterFailure("no temporary folder: " + e.getMessage(), e);
+            throw new ClusterFailure("cannot create a temporary directory: " + e.getMessage(), e);
         }
     }
 
@@ -26,7 +26,7 @@ public record RunFolder(Path path) {
         try {
             return Files.createDirectories(path.resolve(name));
         } catch (IOException e) {
-            throw new ClusterFailure("no folder " + name + " in " + path + ": " + e.getMessage(), e);
+            throw new ClusterFailure("cannot create the directory " + name + " in " + path + ": " + e.getMessage(), e);
         }
     }
 

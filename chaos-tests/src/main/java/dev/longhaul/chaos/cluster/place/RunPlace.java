@@ -17,7 +17,7 @@ public sealed interface RunPlace extends AutoCloseable permits ProcessRunPlace, 
 
     /** It, for people. */
     static String text(Overhead overhead) {
-        return String.format(Locale.ROOT, "%.2f ms a round trip, %.2f ms where both directions have a delay",
+        return String.format(Locale.ROOT, "%.2f ms per round trip, or %.2f ms when both directions are delayed",
                 overhead.bare() / 1e6, overhead.delayed() / 1e6);
     }
 

@@ -20,7 +20,7 @@ public final class Signals implements AutoCloseable {
                     .redirectError(ProcessBuilder.Redirect.DISCARD).start();
             orders = shell.outputWriter();
         } catch (IOException e) {
-            throw new ClusterFailure("no shell could be started: " + e.getMessage(), e);
+            throw new ClusterFailure("cannot start a shell to send signals: " + e.getMessage(), e);
         }
     }
 
@@ -42,7 +42,7 @@ public final class Signals implements AutoCloseable {
             orders.write("kill -" + signal + " " + pid + "\n");
             orders.flush();
         } catch (IOException gone) {
-            throw new ClusterFailure("the shell that sends signals is gone: " + gone.getMessage(), gone);
+            throw new ClusterFailure("the shell that sends signals has exited: " + gone.getMessage(), gone);
         }
     }
 

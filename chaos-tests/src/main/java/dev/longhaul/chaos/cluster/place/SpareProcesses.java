@@ -69,7 +69,8 @@ final class SpareProcesses implements AutoCloseable {
                 Files.move(output(), printed, StandardCopyOption.REPLACE_EXISTING);
                 told.write((String.join("\n", arguments) + "\n\n").getBytes(StandardCharsets.UTF_8));
             } catch (IOException gone) {
-                throw new ClusterFailure("process " + process.pid() + " could not become a node: " + gone.getMessage(),
+                throw new ClusterFailure("cannot start a node in the pre-started process " + process.pid() + ": "
+                        + gone.getMessage(),
                         gone);
             }
             return process;

@@ -37,7 +37,7 @@ public final class Spawner {
             janitor.watch(process.pid(), Programs.startTime(process.pid()));
             return process;
         } catch (IOException e) {
-            throw new ClusterFailure("no process could be started: " + e.getMessage(), e);
+            throw new ClusterFailure("cannot start a process: " + e.getMessage(), e);
         }
     }
 }

@@ -42,7 +42,7 @@ final class Calibrator {
     /** Where nodes time no echoes the links are as they were set and read back. */
     Calibration calibrate(ClusterView view) {
         if (rest.isEmpty()) {
-            return new Calibration(List.of(), true, "not measured: these nodes time no echoes");
+            return new Calibration(List.of(), true, "not measured: this system's nodes cannot measure RTT");
         }
         List<Pair> pairs = new ArrayList<>();
         for (int a = 0; a < nodes.size(); a++) {
@@ -111,7 +111,7 @@ final class Calibrator {
                 return "node " + id + " is " + (node.up() ? "paused" : "down");
             }
         }
-        return links.cutBetween(pair.a(), pair.b()) ? "a link is cut" : "";
+        return links.cutBetween(pair.a(), pair.b()) ? "a link between the nodes is blocked" : "";
     }
 
     private Calibration judge(List<Pair> pairs, List<PairProbe> probes, ClusterView view) {
@@ -129,8 +129,8 @@ final class Calibrator {
                     silent.add(name(probe));
                 }
                 remarks.add(name(probe) + (probe.measured() < 0
-                        ? " did not answer"
-                        : String.format(java.util.Locale.ROOT, " takes %.2f ms instead of %.2f ms",
+                        ? " did not answer the latency probe"
+                        : String.format(java.util.Locale.ROOT, " has an RTT of %.2f ms instead of %.2f ms",
                                 probe.measured() / 1e6, probe.configured() / 1e6)));
             }
         }
@@ -138,6 +138,6 @@ final class Calibrator {
     }
 
     private static String name(PairProbe probe) {
-        return "pair " + probe.a() + "-" + probe.b();
+        return "node pair " + probe.a() + "-" + probe.b();
     }
 }

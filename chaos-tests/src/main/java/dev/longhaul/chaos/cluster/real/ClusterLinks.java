@@ -78,7 +78,7 @@ public final class ClusterLinks implements AutoCloseable {
         try {
             openAll();
         } catch (LinkException e) {
-            throw new ClusterFailure("the links of " + cluster + " cannot be opened: " + e.getMessage(), e);
+            throw new ClusterFailure("cannot open the links of cluster " + cluster + ": " + e.getMessage(), e);
         }
     }
 
@@ -94,7 +94,7 @@ public final class ClusterLinks implements AutoCloseable {
         try {
             setAll();
         } catch (LinkException e) {
-            throw new ClusterFailure("the delays of " + cluster + " cannot be set: " + e.getMessage(), e);
+            throw new ClusterFailure("cannot set the link delays of cluster " + cluster + ": " + e.getMessage(), e);
         }
     }
 
@@ -107,7 +107,8 @@ public final class ClusterLinks implements AutoCloseable {
             long takes = set + schedule.overhead().at(set);
             if (!Calibrator.within(world.roundTrip(link), takes)) {
                 throw new LateLinks(String.format(Locale.ROOT,
-                        "world %s cannot be had here: nodes %d and %d are to be %.2f ms apart, and with what the links add themselves they are at best %.2f ms apart",
+                        "topology %s needs an RTT between nodes %d and %d of %.2f ms, but proxy overhead on this host"
+                                + " makes it at least %.2f ms",
                         world.name(), link.from().index(), link.to().index(), world.roundTrip(link) / 1e6,
                         takes / 1e6));
             }
@@ -135,7 +136,8 @@ public final class ClusterLinks implements AutoCloseable {
             }
         });
         driver = DelayDriver.start(schedule, links, begin, this::applied,
-                e -> journal.fail(new ClusterFailure("the delays of " + cluster + " ended: " + e.getMessage(), e)));
+                e -> journal.fail(new ClusterFailure("cannot update the link delays of cluster " + cluster + ": "
+                        + e.getMessage(), e)));
     }
 
     private void set(LinkId link, long delay) {
@@ -193,7 +195,7 @@ public final class ClusterLinks implements AutoCloseable {
         try {
             links.delay(link, nanos);
         } catch (LinkException e) {
-            throw new ClusterFailure("the delays of " + cluster + " cannot be set: " + e.getMessage(), e);
+            throw new ClusterFailure("cannot set the link delays of cluster " + cluster + ": " + e.getMessage(), e);
         }
     }
 
@@ -232,9 +234,9 @@ public final class ClusterLinks implements AutoCloseable {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address[0], Integer.parseInt(address[1])), DIAL_MILLIS);
         } catch (IOException refused) {
-            return "was dialled and refused";
+            return "refused a test connection";
         }
-        throw new ClusterFailure(link + " was dialled and answered, though it should refuse");
+        throw new ClusterFailure("link " + link + " accepted a test connection that it should have refused");
     }
 
     /** What nodes and those beside them have sent to each other, as the link server counts it: bytes alone. Empty where it does not tell. */

@@ -99,7 +99,7 @@ public final class ClusterNode implements Life.Listener {
         } catch (ClusterFailure e) {
             journal.fail(e);
         } catch (RuntimeException e) {
-            journal.fail(new ClusterFailure("node " + id + " of " + cluster + " did not start: "
+            journal.fail(new ClusterFailure("node " + id + " of cluster " + cluster + " did not start: "
                     + deployment.shown(String.valueOf(e.getMessage())), e));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -129,7 +129,7 @@ public final class ClusterNode implements Life.Listener {
             settle(born);
         } else if (born.body().alive() && !isTheSystems()) {
             journal.fail(new ClusterFailure(
-                    "node " + id + " of " + cluster + " did not answer within "
+                    "node " + id + " of cluster " + cluster + " did not respond within "
                             + deployment.startsWithin() / 1_000_000_000 + " s" + output()));
         }
     }
@@ -166,7 +166,8 @@ public final class ClusterNode implements Life.Listener {
             return true;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while waiting for node " + id + " of " + cluster, interrupted);
+            throw new ClusterFailure("interrupted while waiting for node " + id + " of cluster " + cluster,
+                    interrupted);
         }
     }
 
@@ -212,7 +213,7 @@ public final class ClusterNode implements Life.Listener {
 
     /** The end of a failure's message. */
     private String output() {
-        return deployment.explain(id).orElseGet(() -> "; it printed: " + printed());
+        return deployment.explain(id).orElseGet(() -> ". Last output: " + printed());
     }
 
     String printed() {
@@ -259,7 +260,7 @@ public final class ClusterNode implements Life.Listener {
         try {
             how = ended.body().end() + output();
         } catch (RuntimeException unknown) {
-            how = "nobody knows what: " + unknown.getMessage();
+            how = "an unknown status (" + unknown.getMessage() + ")";
         }
         if (isTheSystems()) {
             lastWords = how;
@@ -268,7 +269,7 @@ public final class ClusterNode implements Life.Listener {
         if (faults.mayEnd(id, ended) && how.contains(NodeFaults.NO_SPACE)) {
             return;
         }
-        journal.fail(new ClusterFailure("node " + id + " of " + cluster + " ended by itself with " + how));
+        journal.fail(new ClusterFailure("node " + id + " of cluster " + cluster + " exited unexpectedly with " + how));
     }
 
     @Override

@@ -64,10 +64,10 @@ final class Companions {
             } catch (InterruptedException nobodyDoes) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException unread) {
-                fail("cannot be followed: " + unread.getMessage());
+                fail("cannot be monitored: " + unread.getMessage());
             }
             if (!killed && !closing) {
-                fail("ended by itself" + output(number));
+                fail("exited unexpectedly" + output(number));
             }
         }
 
@@ -85,11 +85,11 @@ final class Companions {
     }
 
     private String output(int number) {
-        return deployment.explain(number).orElseGet(() -> "; it printed: " + deployment.shown(place.printed(number)));
+        return deployment.explain(number).orElseGet(() -> ". Last output: " + deployment.shown(place.printed(number)));
     }
 
     private String name(int number) {
-        return layout.companion(number).kind() + " (process " + number + ") of " + cluster;
+        return layout.companion(number).kind() + " (process " + number + ") of cluster " + cluster;
     }
 
     /**
@@ -117,8 +117,8 @@ final class Companions {
         while (!process.ready.await(100, TimeUnit.MILLISECONDS)) {
             journal.check();
             if (System.nanoTime() > deadline) {
-                throw new ClusterFailure(name(process.number) + " did not say within " + READY_WITHIN / 1_000_000_000
-                        + " s that it can be used" + output(process.number));
+                throw new ClusterFailure(name(process.number) + " did not log a line that matches its 'ready' pattern"
+                        + " within " + READY_WITHIN / 1_000_000_000 + " s" + output(process.number));
             }
         }
     }
@@ -135,7 +135,7 @@ final class Companions {
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while a region of " + cluster + " was lost", interrupted);
+            throw new ClusterFailure("interrupted while injecting a region loss into cluster " + cluster, interrupted);
         }
     }
 

@@ -68,7 +68,8 @@ final class ElectionQuiet {
             section.begin();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while waiting for quiet", interrupted);
+            throw new ClusterFailure("interrupted while waiting for other clusters to finish starting nodes",
+                    interrupted);
         }
     }
 

@@ -66,7 +66,7 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
             return OverheadGauge.measure(nodes);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while the links of " + cluster + " were measured", interrupted);
+            throw new ClusterFailure("interrupted while measuring the links of cluster " + cluster, interrupted);
         } finally {
             backend.gate().loud(cluster);
         }
@@ -92,24 +92,24 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
         long begun = System.nanoTime();
         while (!backend.rest().rehearsed(rest(node))) {
             if (!bodies.get(node).alive()) {
-                throw failed(node, "ended by itself with " + bodies.get(node).end());
+                throw failed(node, "exited unexpectedly with " + bodies.get(node).end());
             }
             if (System.nanoTime() - begun > WITHIN) {
                 if (backend.rest().status(rest(node), STATUS_WITHIN).isPresent()) {
                     return;
                 }
-                throw failed(node, "did not answer within 30 s");
+                throw failed(node, "did not respond within 30 s");
             }
             LockSupport.parkNanos(LOOK);
             if (Thread.currentThread().isInterrupted()) {
-                throw new ClusterFailure("interrupted while waiting for node " + node + " of " + cluster);
+                throw new ClusterFailure("interrupted while waiting for node " + node + " of cluster " + cluster);
             }
         }
     }
 
     private ClusterFailure failed(int node, String how) {
         return new ClusterFailure(
-                "node " + node + " of " + cluster + " " + how + "; it printed: " + place.printed(node));
+                "node " + node + " of cluster " + cluster + " " + how + ". Last output: " + place.printed(node));
     }
 
     @Override
@@ -141,7 +141,8 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while waiting for the end of nodes of " + cluster, interrupted);
+            throw new ClusterFailure("interrupted while waiting for the nodes of cluster " + cluster + " to exit",
+                    interrupted);
         } finally {
             place.clear();
         }

@@ -105,7 +105,10 @@ final class Healer {
                 view -> effect.nodes().stream().allMatch(id -> view.node(id).up()))
                 && (attended.test(effect)
                         || effect.nodes().stream().allMatch(id -> nodes.get(id).awaitSettled(begun + UP_WITHIN)));
-        return effect.healed(begun, up ? now() : 0, up ? "answers again" : "did not answer again in time");
+        return effect.healed(begun, up ? now() : 0, up
+                ? "the nodes respond again"
+                : "a node did not respond in time"
+                        + " after its restart");
     }
 
     /** A process that another fault has ended meanwhile stands still no more: whoever ended it starts it again. */
@@ -116,7 +119,7 @@ final class Healer {
         for (int id : effect.nodes()) {
             Optional<Life> life = nodes.get(id).life();
             if (injector.pausedStill(id, effect)) {
-                how.add("another pause lasts");
+                how.add("another pause is still active");
                 continue;
             }
             if (life.isPresent() && journal.view().node(id).paused()) {
@@ -128,14 +131,14 @@ final class Healer {
                 }
             }
             if (life.isEmpty()) {
-                how.add("the paused process is gone");
+                how.add("the paused process has exited");
                 continue;
             }
             boolean answers = nodeFaults.stalls(id)
                     ? nodeFaults.answers(id)
                     : nodes.get(id).answers(Duration.ofNanos(PROBE_PATIENCE));
             all &= answers;
-            how.add(answers ? "goes on and answers" : "does not answer");
+            how.add(answers ? "the node resumed and responds" : "the node does not respond");
         }
         return effect.healed(begun, all ? now() : 0, String.join(", ", how));
     }
@@ -159,7 +162,10 @@ final class Healer {
             silent = stillSilent(silent);
         }
         return effect.healed(begun, silent.isEmpty() ? now() : 0,
-                silent.isEmpty() ? how + ", each pair answers" : "pairs " + silent + " do not answer");
+                silent.isEmpty()
+                        ? how + ", every node pair answers the probe"
+                        : "node pairs " + silent
+                                + " do not answer the probe");
     }
 
     /** Pairs of running nodes that these links join and no cut holds. */

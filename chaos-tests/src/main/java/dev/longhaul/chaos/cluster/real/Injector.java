@@ -100,7 +100,7 @@ final class Injector {
             });
         }
         if (killed.isEmpty()) {
-            return Effect.none(fault, targets, planned, "no process ran");
+            return Effect.none(fault, targets, planned, "no target process was running");
         }
         List<Death> deaths = new ArrayList<>();
         List<String> proofs = new ArrayList<>();
@@ -121,9 +121,9 @@ final class Injector {
 
     private static String proof(NodeProcess body, Death death) {
         return body.killsAtOnce()
-                ? String.format(Locale.ROOT, "%s ended with %s %.2f ms after SIGKILL", body.name(), body.end(),
+                ? String.format(Locale.ROOT, "%s exited with %s %.2f ms after SIGKILL", body.name(), body.end(),
                         (death.seen() - death.dead()) / 1e6)
-                : String.format(Locale.ROOT, "%s ended with %s, within %.2f ms of the last proof of its life",
+                : String.format(Locale.ROOT, "%s exited with %s within %.2f ms after it was last seen alive",
                         body.name(),
                         body.end(), (death.dead() - death.lastAlive()) / 1e6);
     }
@@ -144,12 +144,12 @@ final class Injector {
                 hit.add(id);
                 deaths.add(death);
                 proofs.add(cut.isPresent()
-                        ? life.body().name() + " ended with " + life.body().end() + ": " + node.printed("power cut")
-                        : proof(life.body(), death) + ", for it did nothing itself");
+                        ? life.body().name() + " exited with " + life.body().end() + ": " + node.printed("power cut")
+                        : proof(life.body(), death) + " (killed because it did not execute the power cut)");
             });
         }
         return deaths.isEmpty()
-                ? Effect.none(fault, targets, planned, "no process ran")
+                ? Effect.none(fault, targets, planned, "no target process was running")
                 : ended(fault, hit, planned, deaths, proofs);
     }
 
@@ -173,11 +173,11 @@ final class Injector {
     private Effect restart(Fault fault, List<Integer> targets, long planned) {
         List<Integer> down = targets.stream().filter(id -> nodes.get(id).life().isEmpty()).toList();
         if (down.isEmpty()) {
-            return Effect.none(fault, targets, planned, "it runs");
+            return Effect.none(fault, targets, planned, "the target is already running");
         }
         long begun = now();
         down.forEach(id -> nodes.get(id).start());
-        return new Effect(fault, down, planned, begun, now(), 0, 0, "start asked for");
+        return new Effect(fault, down, planned, begun, now(), 0, 0, "start requested");
     }
 
     private Effect pause(Fault fault, List<Integer> targets, long planned) {
@@ -191,9 +191,12 @@ final class Injector {
                 inEffect = now();
                 hit.add(id);
                 pauses.begin(id, fault, begun);
-                proofs.add(life.get().body().name() + " is stopped");
+                proofs.add(life.get().body().name() + " is paused");
             } else {
-                proofs.add(life.isPresent() ? life.get().body().name() + " did not stop" : "no process ran");
+                proofs.add(life.isPresent()
+                        ? life.get().body().name() + " did not pause"
+                        : "no target process was"
+                                + " running");
             }
         }
         String proof = String.join(", ", proofs);

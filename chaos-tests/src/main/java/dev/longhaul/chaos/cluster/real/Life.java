@@ -125,7 +125,7 @@ public final class Life implements Watch.Running, Watch.Told {
             return death;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while waiting for the end of " + body.name(), interrupted);
+            throw new ClusterFailure("interrupted while waiting for " + body.name() + " to exit", interrupted);
         }
     }
 
@@ -144,7 +144,8 @@ public final class Life implements Watch.Running, Watch.Told {
         }
         long dead = System.nanoTime();
         if (!awaitOver(END_WITHIN)) {
-            throw new ClusterFailure(body.name() + " is there " + END_WITHIN.toSeconds() + " s after its end was seen");
+            throw new ClusterFailure(body.name() + " is still running " + END_WITHIN.toSeconds()
+                    + " s after it closed its connection");
         }
         seal();
         return Optional.of(new NodeProcess.Death(lastAlive, dead, System.nanoTime()));
@@ -163,7 +164,7 @@ public final class Life implements Watch.Running, Watch.Told {
             return over.await(patience.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while waiting for the end of " + body.name(), interrupted);
+            throw new ClusterFailure("interrupted while waiting for " + body.name() + " to exit", interrupted);
         }
     }
 
@@ -206,7 +207,7 @@ public final class Life implements Watch.Running, Watch.Told {
         } catch (InterruptedException nobodyDoes) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            failed(new ClusterFailure("what " + body.name() + " does cannot be followed: " + e, e));
+            failed(new ClusterFailure("cannot monitor " + body.name() + ": " + e, e));
         } finally {
             over.countDown();
             answered.countDown();

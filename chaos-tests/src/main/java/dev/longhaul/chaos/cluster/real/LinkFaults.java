@@ -59,14 +59,15 @@ final class LinkFaults {
     Effect begin(Fault fault, Aim aim, long planned) {
         List<LinkId> which = concerned(fault, aim);
         if (which.isEmpty() && !(fault instanceof Fault.RegionLoss)) {
-            return Effect.none(fault, aim.nodes(), planned, "no link is concerned");
+            return Effect.none(fault, aim.nodes(), planned, "the fault affects no link");
         }
         Trouble trouble = fault instanceof Fault.OnLinks on ? on.trouble() : new Trouble.Cut();
         boolean plain = trouble instanceof Trouble.Cut;
         Iterator<LinkMoves.Move> moves = LinkMoves.of(trouble, aim.nodes(), which, layout.whole(),
                 streams.named("fault " + ++begun).generator());
         LinkPlay play = new LinkPlay(links, moves, !plain,
-                e -> journal.fail(new ClusterFailure(fault.kind().text() + " broke off: " + e.getMessage(), e)));
+                e -> journal.fail(new ClusterFailure("the fault '" + fault.kind().text()
+                        + "' failed while it was active: " + e.getMessage(), e)));
         try {
             ClusterLinks.Moment moment = play.begin();
             String proof = plain ? cut(which, moment) : proof(trouble, which);
@@ -129,10 +130,10 @@ final class LinkFaults {
     /** Delays, jitter and rates are read back from the link server; a refusal is tried. */
     private String proof(Trouble trouble, List<LinkId> which) {
         if (trouble instanceof Trouble.Refuse) {
-            return "strained " + which + ", " + which.get(0) + " " + links.dial(which.get(0));
+            return "degraded " + which + ", and " + which.get(0) + " " + links.dial(which.get(0));
         }
         links.verify(which);
-        return "strained " + which + ", read back";
+        return "degraded " + which + ", settings verified";
     }
 
     /** Whether the effect is one of these, healed or not. */
@@ -150,8 +151,8 @@ final class LinkFaults {
         ending.play().close();
         links.verify(ending.links());
         return new Ended(ending.links(), ending.play().recorded()
-                ? ending.play().made() + " moves made, links read back"
-                : "links read back");
+                ? ending.play().made() + " link changes applied, link settings verified"
+                : "link settings verified");
     }
 
     /** Ends the threads of those that nobody healed; links stay as they are, for they go with their server. */

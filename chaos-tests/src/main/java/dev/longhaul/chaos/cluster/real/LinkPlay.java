@@ -94,7 +94,7 @@ final class LinkPlay {
             thread.join(STOP_MILLIS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while a fault's moves were ended", interrupted);
+            throw new ClusterFailure("interrupted while stopping a link fault", interrupted);
         }
     }
 

@@ -75,9 +75,9 @@ final class LinkStart {
                 return added;
             } catch (LateLinks late) {
                 if (look == PAUSES.length) {
-                    throw new ClusterFailure("the machine is too busy for emulated links: " + late.getMessage()
-                            + ". So it was at each of " + (look + 1)
-                            + " looks, before any node was started; run it again when less is going on", late);
+                    throw new ClusterFailure("the host is too busy to emulate link latency: " + late.getMessage()
+                            + ". All " + (look + 1) + " attempts failed, so no node was started. Run again when the"
+                            + " host is idle.", late);
                 }
                 pause.accept(PAUSES[look]);
                 overhead = Optional.empty();

@@ -78,7 +78,7 @@ final class NodeFaults {
                 hit.add(id);
                 inEffect = made.at;
             }
-            proofs.add("node " + id + " " + (made.ok() && made.why.isEmpty() ? "says so" : made.why));
+            proofs.add("node " + id + " " + (made.ok() && made.why.isEmpty() ? "confirmed" : made.why));
         }
         String proof = told(fault) + ": " + String.join(", ", proofs);
         return hit.isEmpty()
@@ -91,11 +91,11 @@ final class NodeFaults {
             return "clock stepped by " + step.ahead() + " ns";
         }
         if (fault instanceof Fault.ClockRate clock) {
-            return "clock goes at " + clock.rate();
+            return "clock rate set to " + clock.rate();
         }
         return ((Fault.Disk) fault).trouble() instanceof DiskTrouble.Slow slow
-                ? "syncs take " + slow.delay() + " ns longer"
-                : isFull(fault) ? "disk is full" : "no sync comes back";
+                ? "fsync delayed by " + slow.delay() + " ns"
+                : isFull(fault) ? "disk is full" : "fsync blocked";
     }
 
     private static boolean isFull(Fault fault) {
@@ -106,7 +106,7 @@ final class NodeFaults {
         NodeView view = journal.view().node(id);
         Optional<Life> life = nodes.get(id).life();
         if (life.isEmpty() || !view.up() || view.paused()) {
-            return new Made(0, view.paused() ? "stands still" : "does not run");
+            return new Made(0, view.paused() ? "is paused" : "is not running");
         }
         if (isFull(fault)) {
             filled.set(id, life.get());
@@ -115,7 +115,7 @@ final class NodeFaults {
         lasting.begin(id, fault, begun);
         Made made = make(id);
         if (!made.ok() && isFull(fault) && ends(id)) {
-            made = new Made(now(), "ended of it at once");
+            made = new Made(now(), "exited immediately because its disk was full");
         }
         if (!made.ok()) {
             lasting.end(id, fault, begun);
@@ -132,13 +132,13 @@ final class NodeFaults {
         BentNode wanted = wanted(id);
         ClusterNode node = nodes.get(id);
         if (!rest.put(node.rest(), wanted.path(), PATIENCE)) {
-            return new Made(0, "does not answer");
+            return new Made(0, "does not respond");
         }
         long at = now();
         Optional<JsonNode> told = rest.faults(node.rest(), PATIENCE);
         return told.isPresent() && wanted.isToldBy(told.get())
                 ? new Made(at, "")
-                : new Made(0, told.map(other -> "says " + other).orElse("does not answer"));
+                : new Made(0, told.map(other -> "reports " + other).orElse("does not respond"));
     }
 
     /** Takes a fault away from the nodes that have it. One that stands still is told when it goes on, one that does not run has nothing. */
@@ -148,7 +148,8 @@ final class NodeFaults {
         for (int id : effect.nodes()) {
             Made made = end(id, effect);
             all &= made.ok();
-            how.add("node " + id + " " + (made.ok() && made.why.isEmpty() ? "says that it is over" : made.why));
+            how.add("node " + id + " "
+                    + (made.ok() && made.why.isEmpty() ? "confirmed that the fault is healed" : made.why));
         }
         return new Ended(all, String.join(", ", how));
     }
@@ -157,17 +158,17 @@ final class NodeFaults {
         lasting.end(id, effect);
         Optional<Life> life = nodes.get(id).life();
         if (life.isEmpty()) {
-            return new Made(now(), "does not run");
+            return new Made(now(), "is not running");
         }
         if (journal.view().node(id).paused()) {
-            return new Made(now(), "stands still, and is told when it goes on");
+            return new Made(now(), "is paused and will be healed when it resumes");
         }
         Made made = make(id);
         if (!made.ok() && !journal.view().node(id).up()) {
-            return new Made(now(), "is about to start, without it");
+            return new Made(now(), "is restarting without the fault");
         }
         if (!made.ok() && ends(id)) {
-            return new Made(now(), "has ended");
+            return new Made(now(), "has exited");
         }
         if (made.ok() && !wanted(id).full()) {
             filled.set(id, null);
@@ -192,7 +193,8 @@ final class NodeFaults {
             filled.set(id, life);
         }
         if (!wanted(id).isSound() && !make(id).ok() && life.body().alive() && !wanted(id).full()) {
-            journal.fail(new ClusterFailure("node " + id + " started anew and could not be given " + wanted(id)));
+            journal.fail(new ClusterFailure("cannot reapply the active faults to node " + id + " after its restart: "
+                    + wanted(id)));
         }
     }
 

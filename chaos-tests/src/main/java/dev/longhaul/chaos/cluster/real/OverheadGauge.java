@@ -67,7 +67,8 @@ final class OverheadGauge {
         bench.delay(0, 0);
         if (Math.abs(toLong - toShort) > APART) {
             throw new LateLinks(String.format(Locale.ROOT,
-                    "the links add %.2f ms to a round trip of 2 ms and %.2f ms to one of %d ms, where it should be much the same",
+                    "proxy overhead should be nearly constant, but it is %.2f ms at an RTT of 2 ms and %.2f ms at an"
+                            + " RTT of %d ms",
                     toShort / 1e6, toLong / 1e6, (THERE + BACK) / MILLI));
         }
         return new Overhead(bare, Math.max(bare, (toShort + toLong) / 2));
@@ -79,17 +80,17 @@ final class OverheadGauge {
         long roundTrip = roundTrip(bench);
         long added = roundTrip - there - back;
         if (added < least - EARLY) {
-            throw new LateLinks(told(roundTrip, there, back) + ": a delay is not in effect");
+            throw new LateLinks(told(roundTrip, there, back) + ", so a delay is not being applied");
         }
         if (added > Overhead.MOST) {
             throw new LateLinks(told(roundTrip, there, back) + String.format(Locale.ROOT,
-                    ": no more than %d ms can be taken off", Overhead.MOST / MILLI));
+                    ", and Longhaul can compensate for at most %d ms of overhead", Overhead.MOST / MILLI));
         }
         return added;
     }
 
     private static String told(long roundTrip, long there, long back) {
-        return String.format(Locale.ROOT, "a round trip takes %.2f ms where delays of %d and %d ms are set",
+        return String.format(Locale.ROOT, "the RTT is %.2f ms with one-way delays of %d and %d ms",
                 roundTrip / 1e6, there / MILLI, back / MILLI);
     }
 
@@ -101,7 +102,7 @@ final class OverheadGauge {
             least = median >= 0 ? Math.min(least, median) : least;
         }
         if (least == Long.MAX_VALUE) {
-            throw new LateLinks("no echo comes back over the links");
+            throw new LateLinks("the latency probe got no reply through the proxy");
         }
         return least;
     }

@@ -183,7 +183,7 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
     @Override
     protected synchronized void opened(RealCluster cluster) {
         if (closed || late) {
-            throw new ClusterFailure("the run is ending");
+            throw new ClusterFailure("the run is shutting down");
         }
         super.opened(cluster);
         opened.incrementAndGet();

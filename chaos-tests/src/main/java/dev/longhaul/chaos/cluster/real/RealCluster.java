@@ -137,8 +137,8 @@ public final class RealCluster extends RealTimeCluster {
         }
         if (!up || !nodes.stream().allMatch(node -> node.awaitSettled(deadline))) {
             ClusterView seen = view();
-            throw new ClusterFailure("of the nodes of " + id() + " these did not answer within "
-                    + (START_WITHIN + deployment.startsWithin()) / 1_000_000_000 + " s, or did not become steady: "
+            throw new ClusterFailure("these nodes of cluster " + id() + " did not respond or did not finish starting"
+                    + " within " + (START_WITHIN + deployment.startsWithin()) / 1_000_000_000 + " s: "
                     + IntStream.range(0, nodes.size()).filter(node -> !seen.node(node).up())
                             .mapToObj(node -> "node " + node).collect(Collectors.joining(", "))
                     + IntStream.range(0, nodes.size()).filter(node -> !seen.node(node).up()).boxed().findFirst()
@@ -161,7 +161,7 @@ public final class RealCluster extends RealTimeCluster {
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while starting " + id(), interrupted);
+            throw new ClusterFailure("interrupted while starting cluster " + id(), interrupted);
         }
     }
 
@@ -189,7 +189,8 @@ public final class RealCluster extends RealTimeCluster {
         long planned = now();
         if (!supports().contains(fault.kind())) {
             return Effect.none(fault, List.of(), planned,
-                    system.name() + " in " + backend.name() + " cannot have a fault " + fault.kind().text());
+                    system.name() + " does not support the fault '" + fault.kind().text() + "' on the '"
+                            + backend.name() + "' backend");
         }
         quiet.before(fault, () -> view().recognisedTerm());
         Effect effect = injector.apply(fault, planned);
@@ -339,7 +340,7 @@ public final class RealCluster extends RealTimeCluster {
 
     /** The time of the run is over. */
     void end() {
-        journal().fail(new ClusterFailure("the time of the run is over"));
+        journal().fail(new ClusterFailure("the run's time budget is used up"));
     }
 
     @Override

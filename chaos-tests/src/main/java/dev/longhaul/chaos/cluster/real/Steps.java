@@ -30,12 +30,12 @@ public final class Steps {
                 undone = step.take();
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
-                throw new ClusterFailure("interrupted in the step '" + step.text() + "'", interrupted);
+                throw new ClusterFailure("interrupted during the manual step '" + step.text() + "'", interrupted);
             }
             journal.publish(new ManualStep(begun, cluster, journal.trial(), step.text(), purpose, step.by(),
                     now.getAsLong(), undone.isEmpty()));
             if (undone.isPresent()) {
-                return undone.map(why -> "a manual step was not done: " + step.text() + ": " + why);
+                return undone.map(why -> "the manual step '" + step.text() + "' failed: " + why);
             }
         }
         return Optional.empty();

@@ -35,7 +35,7 @@ public final class SimulatedBackend implements Backend {
 
     /** See {@link Backend#simulated(IntFunction, Map, int)}. */
     public SimulatedBackend(IntFunction<List<Invariant>> invariants, Map<String, Measured> measured, int clusters) {
-        this(invariants, measured, clusters, "asked for");
+        this(invariants, measured, clusters, "as requested");
     }
 
     /** @param reason why the run is simulated */
@@ -96,7 +96,8 @@ public final class SimulatedBackend implements Backend {
         if (names.equals(List.of(ImageNames.NODE))) {
             return new Images.Image("", "", List.of());
         }
-        throw new ClusterFailure("virtual time has Longhaul's own nodes alone; other systems need containers");
+        throw new ClusterFailure("only the built-in node can be simulated. Use the 'containers' backend for other"
+                + " systems.");
     }
 
     @Override
@@ -138,7 +139,7 @@ public final class SimulatedBackend implements Backend {
     @Override
     public Cluster cluster(World world, SystemUnderTest system, NodeOptions options, Streams random, RunSink sink) {
         Simulated nodes = system.simulated().orElseThrow(() -> new ClusterFailure(
-                system.name() + " is not simulated; take --cluster=containers"));
+                system.name() + " cannot be simulated. Use --cluster=containers."));
         return started(
                 new SimulatedCluster(this, nextName(), now(), world, new PaxosNodes(nodes), random, sink));
     }

@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
 
 /** A cluster in virtual time: waiting is running. Its world is the same as in real time, without the machine's noise. */
 final class SimulatedCluster implements Cluster {
-    /** One fdatasync of a node's hard state or log, as measured on the machine of {@code README.md}; nanoseconds. */
+    /** One fdatasync of a node's hard state or log, as measured on the machine of {@code docs/benchmarks.md}; nanoseconds. */
     private static final DiskModel DISK = DiskModel.steady(600_000);
     /** From a process's start to its first answer; nanoseconds. */
     private static final long START = 400_000_000;
@@ -106,10 +106,10 @@ final class SimulatedCluster implements Cluster {
                 .collect(Collectors.joining("; "));
         boolean links = measured.stream().anyMatch(place -> !place.links().isEmpty());
         return Map.of("sync", syncs.isEmpty() ? DISK.text() : syncs, "start",
-                START / 1_000_000 + " ms, in turn " + APART / 1_000_000 + " ms apart", "links",
-                "streams; "
-                        + (links ? "delays between nodes as measured in real trials" : "delays of the world exactly")
-                        + ", drift and episodes in whole milliseconds");
+                START / 1_000_000 + " ms per node, staggered by " + APART / 1_000_000 + " ms", "links",
+                "ordered streams, like TCP; "
+                        + (links ? "delays between nodes as measured in real trials" : "the topology's exact delays")
+                        + ", with drift and slow episodes in whole milliseconds");
     }
 
     void start() {
@@ -122,7 +122,7 @@ final class SimulatedCluster implements Cluster {
             whole = now() < deadline;
         }
         if (!whole) {
-            throw new ClusterFailure("the nodes of " + id + " did not all answer in time");
+            throw new ClusterFailure("not all nodes of the simulated cluster " + id + " started in time");
         }
     }
 

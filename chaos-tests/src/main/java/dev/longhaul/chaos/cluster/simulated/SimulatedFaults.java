@@ -63,7 +63,12 @@ final class SimulatedFaults {
         if (CutLinks.which(fault) != null) {
             return links.refusal(fault, aim);
         }
-        return hit.isEmpty() ? fault instanceof Fault.Restart ? "it runs" : "no process ran" : "";
+        return hit.isEmpty()
+                ? fault instanceof Fault.Restart
+                        ? "the target is already running"
+                        : "no target process"
+                                + " was running"
+                : "";
     }
 
     /** The nodes that a fault hits: all that it is aimed at, if it is about links; else those that are in a state for it. */
@@ -84,29 +89,29 @@ final class SimulatedFaults {
 
     private String carryOut(Fault fault, Aim aim, List<Integer> targets) {
         if (fault instanceof Fault.Kill || fault instanceof Fault.KillAll) {
-            return each(targets, id -> end(id, Host::kill), "ended in virtual time");
+            return each(targets, id -> end(id, Host::kill), "killed in the simulation");
         }
         if (fault instanceof Fault.PowerCut) {
-            return each(targets, id -> end(id, Host::powerCut), "ended in virtual time with what was synced");
+            return each(targets, id -> end(id, Host::powerCut), "lost power in the simulation, synced data kept");
         }
         if (fault instanceof Fault.Restart) {
-            return each(targets, id -> node(id).start(), "start asked for");
+            return each(targets, id -> node(id).start(), "start requested");
         }
         if (fault instanceof Fault.Pause) {
-            return each(targets, id -> pause(id, fault), "stands still");
+            return each(targets, id -> pause(id, fault), "paused");
         }
         if (fault instanceof Fault.ClockStep step) {
-            return each(targets, id -> node(id).clockStep(step.ahead()), "stepped by " + step.ahead() + " ns");
+            return each(targets, id -> node(id).clockStep(step.ahead()), "clock stepped by " + step.ahead() + " ns");
         }
         if (fault instanceof Fault.ClockRate rate) {
-            return each(targets, id -> bend(id, fault), "goes at " + rate.rate());
+            return each(targets, id -> bend(id, fault), "clock rate set to " + rate.rate());
         }
         if (fault instanceof Fault.Disk disk) {
             return each(targets, id -> bend(id, fault), told(disk.trouble()));
         }
         String cut = links.begin(fault, aim);
         return fault instanceof Fault.RegionLoss
-                ? each(targets, id -> end(id, Host::kill), cut + ", then ended in virtual time")
+                ? each(targets, id -> end(id, Host::kill), cut + ", then killed in the simulation")
                 : cut;
     }
 
@@ -147,8 +152,8 @@ final class SimulatedFaults {
 
     private static String told(DiskTrouble trouble) {
         return trouble instanceof DiskTrouble.Slow slow
-                ? "syncs take " + slow.delay() + " ns longer"
-                : trouble instanceof DiskTrouble.Stall ? "no sync comes back" : "its next write fails";
+                ? "fsync delayed by " + slow.delay() + " ns"
+                : trouble instanceof DiskTrouble.Stall ? "fsync blocked" : "disk is full";
     }
 
     private Host node(int id) {
@@ -166,7 +171,10 @@ final class SimulatedFaults {
             mend(effect, id);
         }
         boolean up = cluster.await(begun + UP_WITHIN, view -> !starts(fault) || allUp(effect.nodes(), view));
-        return effect.healed(begun, up ? cluster.now() : 0, up ? "healed" + how : "did not answer again in time");
+        return effect.healed(begun, up ? cluster.now() : 0, up
+                ? "healed" + how
+                : "a node did not respond in time after"
+                        + " its restart");
     }
 
     private static boolean allUp(List<Integer> nodes, ClusterView view) {

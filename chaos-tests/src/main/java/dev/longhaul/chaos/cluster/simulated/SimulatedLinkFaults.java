@@ -37,7 +37,7 @@ final class SimulatedLinkFaults {
     /** Why a fault cannot be had now; empty when it can. */
     String refusal(Fault fault, Aim aim) {
         boolean nothing = CutLinks.of(fault, aim, cluster.world()).isEmpty() && !(fault instanceof Fault.RegionLoss);
-        return nothing ? "no link is concerned" : "";
+        return nothing ? "the fault affects no link" : "";
     }
 
     /** Makes the first move; the others follow by themselves until {@link #end}. Returns the proof. */
@@ -48,7 +48,7 @@ final class SimulatedLinkFaults {
                 streams.named("fault " + ++begun).generator()), !(trouble instanceof Trouble.Cut));
         playing.computeIfAbsent(new Key(fault, cluster.now()), first -> new ArrayDeque<>()).add(play);
         play.move();
-        return (trouble instanceof Trouble.Cut ? "cut " : "strained ")
+        return (trouble instanceof Trouble.Cut ? "cut " : "degraded ")
                 + links.stream().filter(LinkId::betweenNodes).toList();
     }
 
@@ -88,7 +88,7 @@ final class SimulatedLinkFaults {
                 due.cancel();
             }
             cluster.links().relieve(this, recorded);
-            return made > 1 ? " after " + made + " moves" : "";
+            return made > 1 ? " after " + made + " link changes" : "";
         }
     }
 }

@@ -38,13 +38,13 @@ record ServiceDeployment(NodeService service, Ground ground) implements Deployme
     @Override
     public Launch launch(int node) {
         if (!(service instanceof NodeProgram program)) {
-            throw new IllegalStateException(service + " is no program");
+            throw new IllegalStateException(service + " is not a NodeProgram");
         }
         NodePlace place = place(node);
         List<String> command = program.command(place);
         if (command.isEmpty()) {
             throw new IllegalArgumentException("command(...) of " + service.getClass().getName()
-                    + " is empty; return the program and its arguments");
+                    + " returned an empty list. Return the program and its arguments.");
         }
         return new Launch("", command.subList(0, 1), command.subList(1, command.size()), program.environment(place),
                 Map.of());
@@ -59,12 +59,12 @@ record ServiceDeployment(NodeService service, Ground ground) implements Deployme
             AutoCloseable started = object.start(place(node));
             if (started == null) {
                 throw new IllegalStateException("start(...) of " + service.getClass().getName()
-                        + " returned null; return what close() stops");
+                        + " returned null. Return an AutoCloseable that stops the node.");
             }
             return Optional.of(started);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while node " + node + " started", interrupted);
+            throw new ClusterFailure("interrupted while starting node " + node, interrupted);
         } catch (Exception failed) {
             throw new ClusterFailure("node " + node + " did not start: " + failed, failed);
         }
@@ -98,6 +98,7 @@ record ServiceDeployment(NodeService service, Ground ground) implements Deployme
 
     @Override
     public Transport.Maker clients(Wires wires) {
-        throw new IllegalStateException("no clients but the test's own speak to " + service.getClass().getName());
+        throw new IllegalStateException("Longhaul's workloads cannot call the custom service "
+                + service.getClass().getName());
     }
 }

@@ -172,7 +172,8 @@ record Case(long seed, Setup setup, Topology topology, Workload load, long lengt
         for (int number : numbers) {
             if (number < 0 || number >= steps.size()) {
                 throw new IllegalArgumentException(
-                        "seed " + seed + " has steps 0 to " + (steps.size() - 1) + ", no step " + number);
+                        "step " + number + " does not exist. Seed " + seed + " has steps 0 to " + (steps.size() - 1)
+                                + ".");
             }
             kept.add(steps.get(number));
         }

@@ -40,7 +40,7 @@ final class DrawnLoad {
 
     /** For people. */
     static String text(Workload load) {
-        return String.format(Locale.ROOT, "each client %.0f op/s on %d keys %s, values of %d bytes", load.rate(),
+        return String.format(Locale.ROOT, "%.0f op/s per client on %d keys %s, values of %d bytes", load.rate(),
                 load.keys(), load.mix().shares(), load.valueBytes());
     }
 

@@ -21,7 +21,7 @@ public record Finding(long seed, String invariant, String text, long events, Str
 
     /** Of a seed that was played for so long, and no end. */
     static Finding endless(long seed, long nanos) {
-        return new Finding(seed, ENDLESS, "endless violated: a step of a core has not come back for "
+        return new Finding(seed, ENDLESS, "endless violated: a step of the consensus core has not returned for "
                 + nanos / 1_000_000_000 + " s", 0, "", true, Optional.empty());
     }
 

@@ -98,22 +98,24 @@ record FuzzStep(long at, Kind kind, int node, int other, long amount) {
             case KILL, POWER_CUT, START, PAUSE, RESUME, DEAF, MUTE, BIT_FLIP, DISK_STALL, DISK_GO, DISK_FULL,
                     DISK_ROOM, REPLACE_DISK ->
                 word() + " " + whom;
-            case CUT_OFF -> "isolate " + whom;
-            case SYNC_FAILS -> "the next sync of " + whom + " fails";
+            case CUT_OFF -> "partition " + whom;
+            case SYNC_FAILS -> "fail the next fsync of " + whom;
             case CUT, HEAL, REFUSE, ACCEPT -> word() + " n" + node + " -> n" + other;
             case CUT_CLIENT, HEAL_CLIENT, REFUSE_CLIENT, ACCEPT_CLIENT -> word() + " c" + other + " - n" + node;
-            case HALVES -> "halves " + Integer.toBinaryString(other);
-            case BRIDGED_HALVES -> "halves " + Integer.toBinaryString(other) + " with n" + node + " in both";
+            case HALVES -> "split the cluster into halves (node mask " + Integer.toBinaryString(other) + ")";
+            case BRIDGED_HALVES -> "split the cluster into halves (node mask " + Integer.toBinaryString(other)
+                    + "), bridged by n" + node;
             case TRANSFER -> "transfer leadership to n" + other;
             case ADD_MEMBER ->
-                "add n" + other + " to the members as " + Configuration.Kind.values()[(int) amount].text();
-            case REMOVE_MEMBER -> "remove n" + other + " from the members";
+                "add n" + other + " to the cluster as " + Configuration.Kind.values()[(int) amount].text();
+            case REMOVE_MEMBER -> "remove n" + other + " from the cluster";
             case RING, HEAL_ALL -> word();
-            case SLOW -> String.format(Locale.ROOT, "slow n%d -> n%d by %.1f ms", node, other, amount / 1e6);
-            case BANDWIDTH -> String.format(Locale.ROOT, "rate n%d -> n%d %d bytes/s", node, other, amount);
-            case CLOCK_STEP -> String.format(Locale.ROOT, "clock of %s steps %.1f ms ahead", whom, amount / 1e6);
-            case CLOCK_RATE -> String.format(Locale.ROOT, "clock of %s goes at %.3f", whom, amount / 1e3);
-            case DISK_SLOW -> String.format(Locale.ROOT, "syncs of %s take %.1f ms longer", whom, amount / 1e6);
+            case SLOW -> String.format(Locale.ROOT, "delay n%d -> n%d by %.1f ms", node, other, amount / 1e6);
+            case BANDWIDTH -> String.format(Locale.ROOT, "limit n%d -> n%d to %d bytes/s", node, other, amount);
+            case CLOCK_STEP ->
+                String.format(Locale.ROOT, "step the clock of %s forward by %.1f ms", whom, amount / 1e6);
+            case CLOCK_RATE -> String.format(Locale.ROOT, "set the clock rate of %s to %.3f", whom, amount / 1e3);
+            case DISK_SLOW -> String.format(Locale.ROOT, "delay each fsync of %s by %.1f ms", whom, amount / 1e6);
         };
         return String.format(Locale.ROOT, "%10.1f ms  %s", at / 1e6, what);
     }

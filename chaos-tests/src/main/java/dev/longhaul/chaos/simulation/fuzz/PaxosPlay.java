@@ -114,7 +114,7 @@ final class PaxosPlay implements Played, Observer {
             simulation.runUntil(simulation.now() + SECOND / 10);
             if (simulation.now() > BEGIN_WITHIN) {
                 throw new Violation("liveness", simulation.now(), 0,
-                        "the cluster has not begun, and nothing was wrong");
+                        "the cluster did not start although no fault was active");
             }
         }
     }
@@ -129,13 +129,13 @@ final class PaxosPlay implements Played, Observer {
 
     private void live() {
         links.within(LONGEST_WAY);
-        timeline.note(simulation.now(), "all is healed");
+        timeline.note(simulation.now(), "all faults are healed");
         faults.end(Math.min(LONGEST_SYNC, what.setup().disk().syncs().get(0)));
         long healed = simulation.now();
         ClientGroup gentle = clients("gentle", DrawnLoad.gentle(what.load(), GENTLE));
         if (!simulation.runUntil(healed + SERVED_WITHIN, () -> gentle.everyClientAcknowledgedSince(healed))) {
             throw new Violation("liveness", simulation.now(), 0,
-                    "a client was not served within " + SERVED_WITHIN / SECOND + " s after all was healed");
+                    "a client was not served within " + SERVED_WITHIN / SECOND + " s after all faults were healed");
         }
         gentle.stop(() -> {});
         simulation.runUntil(simulation.now() + 2 * SECOND);
@@ -146,7 +146,7 @@ final class PaxosPlay implements Played, Observer {
 
     @Override
     public void event(int node, Event event) {
-        throw new AssertionError("the core of Paxos tells of nothing");
+        throw new AssertionError("the Paxos core should emit no events");
     }
 
     @Override

@@ -129,7 +129,7 @@ final class Play implements Played, Observer {
     /** Nothing is left that would excuse a cluster without a leader: no fault, and nothing that takes long beside the timeouts. */
     private void live() {
         calm();
-        timeline.note(simulation.now(), "all is healed");
+        timeline.note(simulation.now(), "all faults are healed");
         faults.end(sync);
         long healed = simulation.now();
         // the load itself may be more than this cluster can do
@@ -142,7 +142,8 @@ final class Play implements Played, Observer {
         if (!simulation.runUntil(bound, () -> gentle.acknowledgedSince(healed))
                 && (leader() < 0 || !simulation.runUntil(bound + backlog(), () -> gentle.acknowledgedSince(healed)))) {
             throw new Violation("liveness", simulation.now(), 0,
-                    "no write was acknowledged within " + (bound - healed) / MILLI + " ms after all was healed");
+                    "no write was acknowledged within " + (bound - healed) / MILLI
+                            + " ms after all faults were healed");
         }
         gentle.stop(() -> {});
         simulation.runUntil(simulation.now() + 2 * SECOND);
@@ -180,7 +181,8 @@ final class Play implements Played, Observer {
         for (Node node : simulation.nodes()) {
             if (lags(node, applied)) {
                 throw new Violation("liveness", simulation.now(), node.id(),
-                        "has applied " + node.lastApplied() + " of " + applied + " entries long after all was healed");
+                        "the node has applied only " + node.lastApplied() + " of " + applied
+                                + " entries long after all faults were healed");
             }
         }
     }

@@ -124,7 +124,7 @@ public record Swarm(long played, long events, long nanos, long undecided, long h
             stuck.forEach(player -> ended(Finding.endless(player.seed, patience)));
             synchronized (this) {
                 if (broken != null) {
-                    throw new IllegalStateException("a seed could not be played", broken);
+                    throw new IllegalStateException("the fuzzer failed while running a seed", broken);
                 }
                 return sum();
             }

@@ -89,7 +89,7 @@ record Topology(List<Integer> nodes, List<Integer> clients, List<List<Long>> del
                 text.append(String.format(Locale.ROOT, " %.1f", delay / 1e6));
             }
         }
-        return text + String.format(Locale.ROOT, " ms, jitter %.0f %%", 100 * jitter);
+        return text + String.format(Locale.ROOT, " ms, jitter %.0f%%", 100 * jitter);
     }
 
     private static void append(StringBuilder text, char letter, List<Integer> sites, int place) {

@@ -67,8 +67,8 @@ final class AcknowledgedIsCommitted extends Invariant {
 
     private void reads(Node node, long before, ReadKind kind) {
         if (applied[node.id()] < before) {
-            throw violated(node, "answers a read by " + kind + " after " + applied[node.id()] + " entries; " + before
-                    + " were acknowledged before it was asked");
+            throw violated(node, "the node served a " + kind + " read with only " + applied[node.id()]
+                    + " entries applied, but " + before + " were acknowledged before the read began");
         }
     }
 
@@ -78,10 +78,12 @@ final class AcknowledgedIsCommitted extends Invariant {
             reads(node, before, ReadKind.LOG);
         }
         if (done.index() > commits.last()) {
-            throw violated(node, "acknowledges entry " + done.index() + ", committed are " + commits.last());
+            throw violated(node, "the node acknowledged entry " + done.index() + ", but only " + commits.last()
+                    + " entries are committed");
         }
         if (done.index() > applied[node.id()]) {
-            throw violated(node, "acknowledges entry " + done.index() + ", applied here are " + applied[node.id()]);
+            throw violated(node, "the node acknowledged entry " + done.index() + ", but has applied only "
+                    + applied[node.id()] + " entries");
         }
         if (before == null) {
             acknowledged = Math.max(acknowledged, done.index());

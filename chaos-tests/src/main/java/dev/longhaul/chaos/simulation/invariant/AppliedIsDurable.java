@@ -26,7 +26,8 @@ final class AppliedIsDurable extends Invariant {
         for (int i = 0; i < output.apply().size(); i++) {
             Entry entry = output.apply().get(i);
             if (entry.index() > durable.size() || !durable.get((int) entry.index() - 1).equals(entry)) {
-                throw violated(node, "applies " + entry + ", durable are " + durable.size() + " entries");
+                throw violated(node, "the node applied " + entry + ", which is not in its durable log of "
+                        + durable.size() + " entries");
             }
         }
     }

@@ -36,7 +36,7 @@ final class AppliedOnce extends Invariant {
         List<Long> own = again.get(node.id());
         for (long index : own) {
             hold(!node.isChangedBy(index), node,
-                    () -> "applies the command at " + index + " though it was applied before");
+                    () -> "the node applied the command at index " + index + " a second time");
         }
         own.clear();
         for (int i = 0; i < output.apply().size(); i++) {

@@ -42,7 +42,7 @@ final class AskedFirst extends Invariant {
             for (int i = 0; i < output.events().size(); i++) {
                 hold(!(output.events().get(i) instanceof Event.RoleChanged changed)
                         || changed.role() != RoleName.PRE_CANDIDATE, node,
-                        () -> "asks for promises, though PreVote is off");
+                        () -> "the node requested pre-votes although PreVote is off");
             }
             return;
         }
@@ -61,8 +61,8 @@ final class AskedFirst extends Invariant {
                 boolean told = input instanceof Input.Received order
                         && order.envelope().message() instanceof Message.TimeoutNow;
                 hold(told || willing[id].cardinality() > node.members() / 2, node,
-                        () -> "stands for term " + changed.term()
-                                + " with the promises of " + willing[id] + " alone");
+                        () -> "the node started an election for term " + changed.term() + " with pre-votes only from "
+                                + willing[id]);
             }
         }
     }

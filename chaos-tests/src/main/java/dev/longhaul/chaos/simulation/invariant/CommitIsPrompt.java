@@ -70,8 +70,8 @@ final class CommitIsPrompt extends Invariant {
             applied[id] = output.apply().get(output.apply().size() - 1).index();
         }
         if (applied[id] < committed[id] && !truncates(output) && applied[id] < durable(node)) {
-            throw violated(node, "has applied " + applied[id] + " of " + committed[id] + " committed entries, of which "
-                    + durable(node) + " are durable here");
+            throw violated(node, "the node has applied only " + applied[id] + " of " + committed[id]
+                    + " committed entries, although " + durable(node) + " are durable on its disk");
         }
     }
 
@@ -115,8 +115,8 @@ final class CommitIsPrompt extends Invariant {
         for (int i = 0; i < envelopes.size(); i++) {
             if (envelopes.get(i).message() instanceof Message.AppendEntries append
                     && append.leaderCommit() < committed[node.id()]) {
-                throw violated(node, "tells of " + append.leaderCommit() + " committed entries; a majority has "
-                        + committed[node.id()]);
+                throw violated(node, "the leader sent commit index " + append.leaderCommit()
+                        + ", but a quorum has stored " + committed[node.id()] + " entries");
             }
         }
     }

@@ -39,15 +39,16 @@ final class Commits extends Invariant {
         for (int i = 0; i < output.apply().size(); i++) {
             Entry entry = output.apply().get(i);
             if (entry.index() > commits.size() + 1) {
-                throw violated(node, "applies entry " + entry.index() + ", but only " + commits.size()
-                        + " are committed");
+                throw violated(node, "the node applied entry " + entry.index() + ", but only " + commits.size()
+                        + " entries are committed");
             }
             if (entry.index() == commits.size() + 1) {
                 commits.add(new Commit(entry, terms[node.id()]));
             } else {
                 Entry committed = commits.get((int) entry.index() - 1).entry();
                 if (!committed.equals(entry)) {
-                    throw violated(node, "applies " + entry + " where " + committed + " is committed");
+                    throw violated(node, "the node applied " + entry + ", but the committed entry at that index is "
+                            + committed);
                 }
             }
         }

@@ -42,7 +42,8 @@ final class CommittedOnQuorum extends Invariant {
             }
         }
         if (holders <= node.members() / 2) {
-            throw violated(node, "applies " + entry + ", durable on " + holders + " of " + node.members() + " nodes");
+            throw violated(node, "the node applied " + entry + ", which is durable on only " + holders + " of "
+                    + node.members() + " nodes");
         }
     }
 }

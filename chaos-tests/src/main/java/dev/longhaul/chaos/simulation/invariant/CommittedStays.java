@@ -42,7 +42,7 @@ final class CommittedStays extends Invariant {
         for (long index = from; index <= end; index++) {
             if (commits.at(index).term() <= term
                     && log.get((int) index - 1).equals(commits.at(index).entry())) {
-                throw violated(node, "removes " + log.get((int) index - 1) + ", which is committed");
+                throw violated(node, "the node truncated the committed entry " + log.get((int) index - 1));
             }
         }
     }

@@ -93,7 +93,8 @@ final class ConflictIsSkipped extends Invariant {
             int from = received.from().value();
             // what was refused may have been sent, or have arrived, again and fitted then
             if (refusal.sentAt() == triedAt[id][from] && match[id][from] < end[id][from]) {
-                throw violated(node, "tries nothing else at node " + from + " after " + refusal);
+                throw violated(node, "the leader did not retry node " + from + " at another index after the rejection "
+                        + refusal);
             }
         }
     }
@@ -114,8 +115,8 @@ final class ConflictIsSkipped extends Invariant {
         boolean fits = index == Math.max(matched, Math.min(named, tried[id][to]))
                 || index == Math.max(matched, Math.min(named, end[id][to] + 1));
         hold(fits, node,
-                () -> "tries " + index + " after " + refusal + "; " + match[id][to] + " match, the last try was "
-                        + (tried[id][to] + 1));
+                () -> "the leader retried at index " + index + " after the rejection " + refusal + " (match index "
+                        + match[id][to] + ", previous attempt at index " + (tried[id][to] + 1) + ")");
     }
 
     private void refuses(Node node, Message.AppendEntries append, Output output) {
@@ -123,8 +124,8 @@ final class ConflictIsSkipped extends Invariant {
             if (output.sendAfterWrite().get(i).message() instanceof Message.AppendEntriesReply reply
                     && !reply.success() && reply.term() == append.term()
                     && !fits(node.disk().log(), append.prevLogIndex(), reply)) {
-                throw violated(node, "refuses " + append + " by " + reply + "; its log has " + node.disk().log().size()
-                        + " entries");
+                throw violated(node, "the node rejected " + append + " with " + reply
+                        + ", which is inconsistent with its log of " + node.disk().log().size() + " entries");
             }
         }
     }

@@ -21,8 +21,8 @@ final class DeadlineLiesAhead extends Invariant {
     @Override
     public void stepped(Node node, Input input, Output output) {
         if (input instanceof Input.DeadlineReached && output.deadline() <= node.localTime()) {
-            throw violated(node, "asks to be woken at " + output.deadline() + " when it was woken at "
-                    + node.localTime());
+            throw violated(node, "the node woke at " + node.localTime() + " and set its next deadline to "
+                    + output.deadline() + ", which is not in the future");
         }
     }
 }

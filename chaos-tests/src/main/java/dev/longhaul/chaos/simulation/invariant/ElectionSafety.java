@@ -29,7 +29,8 @@ final class ElectionSafety extends Invariant {
         for (int i = 0; i < output.events().size(); i++) {
             if (output.events().get(i) instanceof Event.RoleChanged changed && changed.role() == RoleName.LEADER) {
                 Integer before = leaders.putIfAbsent(changed.term(), node.id());
-                hold(before == null, node, () -> "leads term " + changed.term() + ", in which node " + before + " led");
+                hold(before == null, node, () -> "the node became leader in term " + changed.term()
+                        + ", which already had node " + before + " as its leader");
             }
         }
     }

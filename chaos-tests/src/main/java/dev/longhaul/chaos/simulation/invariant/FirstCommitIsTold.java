@@ -43,14 +43,16 @@ final class FirstCommitIsTold extends Invariant {
             if (output.events().get(i) instanceof Event.FirstCommit first) {
                 hold(first.term() == commits.term(node, output) && first.term() > told[id]
                         && isFirst(node, output, first), node,
-                        () -> "tells " + first + "; its last was of term " + told[id]);
+                        () -> "the node emitted an unexpected " + first + "; its previous FirstCommit was for term "
+                                + told[id]);
                 told[id] = first.term();
             }
         }
         if (!output.apply().isEmpty()) {
             long last = output.apply().get(output.apply().size() - 1).term();
             if (last > told[id] && last >= commits.term(node, output)) {
-                throw violated(node, "applies entries of term " + last + " and has not told its first commit");
+                throw violated(node, "the node applied entries of term " + last
+                        + " without emitting FirstCommit for that term");
             }
         }
     }

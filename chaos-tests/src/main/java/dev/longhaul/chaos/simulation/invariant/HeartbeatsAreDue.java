@@ -45,8 +45,8 @@ final class HeartbeatsAreDue extends Invariant {
         if (now || !output.send().isEmpty()) {
             count(node, output.send());
             if (sent.cardinality() != (now ? node.members() - 1 : 0)) {
-                throw violated(node, "sends heartbeats to " + sent + " at " + node.localTime()
-                        + "; those to all are due at " + due[id]);
+                throw violated(node, "the leader sent heartbeats to " + sent + " at " + node.localTime()
+                        + ", but heartbeats to all followers are due at " + due[id]);
             }
         }
         if (now) {
@@ -54,8 +54,8 @@ final class HeartbeatsAreDue extends Invariant {
             due[id] = next > node.localTime() ? next : node.localTime() + interval;
         }
         if (output.deadline() > due[id]) {
-            throw violated(node, "wants to be woken at " + output.deadline() + "; its heartbeats are due at "
-                    + due[id]);
+            throw violated(node, "the leader set its next deadline to " + output.deadline()
+                    + ", but its heartbeats are due at " + due[id]);
         }
     }
 
@@ -71,7 +71,7 @@ final class HeartbeatsAreDue extends Invariant {
                     && !isForReads(node, append)) {
                 int to = envelopes.get(i).to().value();
                 if (sent.get(to)) {
-                    throw violated(node, "sends node " + to + " two heartbeats at once");
+                    throw violated(node, "the leader sent node " + to + " two heartbeats at once");
                 }
                 sent.set(to);
             }

@@ -40,7 +40,7 @@ public abstract class Invariant {
         try {
             return getClass().getMethod("left", Node.class, Envelope.class).getDeclaringClass() != Invariant.class;
         } catch (NoSuchMethodException e) {
-            throw new AssertionError("it is a method of this class", e);
+            throw new AssertionError("Invariant.left(...) was not found", e);
         }
     }
 

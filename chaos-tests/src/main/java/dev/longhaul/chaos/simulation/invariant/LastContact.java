@@ -46,10 +46,10 @@ final class LastContact extends Invariant {
         boolean inTouch = now - contact[id] < node.options().electionTimeoutMin();
         boolean stands = learn(id, output);
         if (followed) {
-            hold(!due || inTouch || !follows[id], node, () -> "holds to its leader, whom it has not heard for "
-                    + (now - contact[id]) + " ns");
-            hold(!due || !inTouch || !stands, node, () -> "stands for election " + (now - contact[id])
-                    + " ns after its last contact");
+            hold(!due || inTouch || !follows[id], node, () -> "the node still follows a leader that it has not heard"
+                    + " from for " + (now - contact[id]) + " ns");
+            hold(!due || !inTouch || !stands, node, () -> "the node started an election only " + (now - contact[id])
+                    + " ns after its last contact with the leader");
         }
         if (role[id] == RoleName.FOLLOWER) {
             judge(node, followed && !due && !stands, output.deadline());
@@ -81,10 +81,10 @@ final class LastContact extends Invariant {
     private void judge(Node node, boolean runsOn, long next) {
         long left = next - node.localTime();
         if (runsOn) {
-            hold(next == deadline[node.id()], node, () -> "sets its election timer anew, though it has not ended");
+            hold(next == deadline[node.id()], node, () -> "the node reset its election timer before the timer expired");
         } else {
             hold(left >= node.options().electionTimeoutMin() && left <= node.options().electionTimeoutMax(), node,
-                    () -> "sets its election timer to " + left + " ns, not to T_min to T_max");
+                    () -> "the node set its election timer to " + left + " ns, outside the election timeout range");
         }
     }
 

@@ -52,7 +52,8 @@ final class LaterTermIsAdopted extends Invariant {
                     || message instanceof Message.PreVoteReply reply && !reply.voteGranted()
                     || message instanceof Message.RequestVote && !kept.mayHoldAgainst(node, received.envelope());
             if (binds && message.term() > term[id]) {
-                throw violated(node, "stays in term " + term[id] + " after " + message);
+                throw violated(node, "the node stayed in term " + term[id] + " after receiving " + message
+                        + ", which has a later term");
             }
         }
     }

@@ -43,8 +43,8 @@ final class LeaderCompleteness extends Invariant {
             Commits.Commit commit = commits.at(index);
             if (commit.term() < term
                     && (log.size() < index || !log.get((int) index - 1).equals(commit.entry()))) {
-                throw violated(node, "leads term " + term + " without " + commit.entry() + ", committed in term "
-                        + commit.term());
+                throw violated(node, "the node became leader in term " + term + " without " + commit.entry()
+                        + ", which was committed in term " + commit.term());
             }
         }
     }

@@ -124,8 +124,8 @@ final class LeaderIsKept extends Invariant {
         Message message = envelope.message();
         boolean asks = message instanceof Message.PreVote || message instanceof Message.RequestVote;
         if (asks && (grants(output.send()) || grants(output.sendAfterWrite()) || raises(output))) {
-            throw violated(node, "helps node " + envelope.from() + " to depose leader " + leader[node.id()]
-                    + ", who is heard: " + message);
+            throw violated(node, "the node voted for node " + envelope.from() + " or raised its term while still in"
+                    + " contact with leader " + leader[node.id()] + ": " + message);
         }
     }
 

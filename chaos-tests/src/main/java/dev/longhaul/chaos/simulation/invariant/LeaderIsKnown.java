@@ -64,7 +64,8 @@ final class LeaderIsKnown extends Invariant {
                 && received.envelope().message() instanceof Message.AppendEntries append && append.term() >= term[id]
                 && hears(id, received.envelope().from(), append.term());
         if ((hears || votes(output.sendAfterWrite())) && role[id] != RoleName.FOLLOWER) {
-            throw violated(node, "stays a " + role[id] + " after " + input);
+            throw violated(node, "the node remained a " + role[id] + " after " + input
+                    + " instead of becoming a follower");
         }
         if (told || hears) {
             judge(node, hears);
@@ -116,9 +117,9 @@ final class LeaderIsKnown extends Invariant {
             right = leader[id] == NOBODY && !hears;
         }
         if (!right) {
-            throw violated(node, "is a " + role[id] + " in term " + term[id] + " and takes node " + leader[id]
-                    + " for the leader of term " + leaderTerm[id] + "; it heard node " + heard[id] + " lead term "
-                    + heardTerm[id]);
+            throw violated(node, "the node is a " + role[id] + " in term " + term[id] + " and considers node "
+                    + leader[id] + " the leader of term " + leaderTerm[id] + ", but it last heard from node "
+                    + heard[id] + " as the leader of term " + heardTerm[id]);
         }
     }
 
@@ -133,8 +134,8 @@ final class LeaderIsKnown extends Invariant {
         // a leader that hands its leadership on takes nothing and names nobody
         boolean makesWay = hint == NOBODY && role[node.id()] == RoleName.LEADER;
         if (hint != leader[node.id()] && !makesWay) {
-            throw violated(node, "sends a client to node " + hint + " and takes node " + leader[node.id()]
-                    + " for the leader");
+            throw violated(node, "the node redirected a client to node " + hint + ", but considers node "
+                    + leader[node.id()] + " the leader");
         }
     }
 

@@ -53,10 +53,11 @@ final class LeaseIsPromised extends Invariant {
     }
 
     private void judge(Node node) {
-        hold(!ordered[node.id()], node, () -> "reads by its lease after it told another to stand in its place");
+        hold(!ordered[node.id()], node, () -> "the leader served a lease read after starting a leadership transfer");
         long promised = node.all().stream().filter(one -> one == node || kept.isPromised(one, node.id())).count();
         hold(promised > node.members() / 2, node,
-                () -> "reads by its lease though " + promised + " of " + node.members() + " alone hold to it");
+                () -> "the leader served a lease read although only " + promised + " of " + node.members()
+                        + " nodes honor its lease");
     }
 
     @Override

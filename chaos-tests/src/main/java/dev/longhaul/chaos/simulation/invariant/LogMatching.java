@@ -52,12 +52,13 @@ final class LogMatching extends Invariant {
             return;
         }
         if (!log.get(at).equals(entry)) {
-            throw violated(node, "writes " + entry + " where node " + other.id() + " has " + log.get(at));
+            throw violated(node, "the node wrote " + entry + ", but node " + other.id() + " has " + log.get(at)
+                    + " at the same index and term");
         }
         long theirs = at == 0 ? 0 : log.get(at - 1).term();
         if (theirs != termBefore) {
-            throw violated(node, "writes " + entry + " after an entry of term " + termBefore + ", node " + other.id()
-                    + " has it after one of term " + theirs);
+            throw violated(node, "the node wrote " + entry + " after an entry of term " + termBefore + ", but node "
+                    + other.id() + " has the same entry after one of term " + theirs);
         }
     }
 }

@@ -57,7 +57,8 @@ final class MajorityElects extends Invariant {
         for (int i = 0; i < output.events().size(); i++) {
             if (output.events().get(i) instanceof Event.RoleChanged changed) {
                 hold(changed.role() != RoleName.LEADER || granted[id].cardinality() > node.members() / 2, node,
-                        () -> "leads term " + changed.term() + " with the votes of " + granted[id] + " alone");
+                        () -> "the node became leader in term " + changed.term() + " with votes only from "
+                                + granted[id]);
                 if (changed.role() == RoleName.CANDIDATE) {
                     asksAll(node, output.sendAfterWrite(), Message.RequestVote.class);
                 }
@@ -73,7 +74,8 @@ final class MajorityElects extends Invariant {
         }
         boolean stands = role[id] == RoleName.PRE_CANDIDATE || role[id] == RoleName.CANDIDATE;
         if (stands && granted[id].cardinality() > node.members() / 2) {
-            throw violated(node, "stays a " + role[id] + " for term " + term[id] + " with the votes of " + granted[id]);
+            throw violated(node, "the node remained a " + role[id] + " for term " + term[id]
+                    + " although it has a quorum of votes from " + granted[id]);
         }
     }
 
@@ -86,7 +88,8 @@ final class MajorityElects extends Invariant {
         BitSet asked = new BitSet();
         envelopes.stream().filter(envelope -> question.isInstance(envelope.message()))
                 .forEach(envelope -> asked.set(envelope.to().value()));
-        hold(asked.cardinality() == node.members() - 1, node, () -> "asks " + asked + " alone for their votes");
+        hold(asked.cardinality() == node.members() - 1, node, () -> "the node requested votes only from " + asked
+                + ", not from all other nodes");
     }
 
     private void count(int id, Envelope envelope) {

@@ -84,8 +84,8 @@ final class MatchIsMonotonic extends Invariant {
             boolean compacted = node.disk().snapshot().lastIncludedIndex() > match[id][to];
             if (envelope.message() instanceof Message.AppendEntries append && append.entries().isEmpty()
                     && append.prevLogIndex() != match[id][to] && (append.prevLogIndex() != 0 || !compacted)) {
-                throw violated(node, "takes node " + to + " to match up to " + append.prevLogIndex()
-                        + "; it has acknowledged " + match[id][to] + " in this term");
+                throw violated(node, "the leader assumed match index " + append.prevLogIndex() + " for node " + to
+                        + ", which has acknowledged " + match[id][to] + " entries in this term");
             }
         }
     }
@@ -99,8 +99,8 @@ final class MatchIsMonotonic extends Invariant {
                 verified[id] = verifiedTerm[id] == append.term() ? Math.max(verified[id], index) : index;
                 verifiedTerm[id] = append.term();
                 if (reply.matchIndex() != verified[id]) {
-                    throw violated(node, "acknowledges " + reply.matchIndex() + " entries in term " + append.term()
-                            + ", of which it has verified " + verified[id]);
+                    throw violated(node, "the node acknowledged " + reply.matchIndex() + " entries in term "
+                            + append.term() + ", but has verified " + verified[id]);
                 }
             }
         }

@@ -34,18 +34,20 @@ final class MembersLead extends Invariant {
             if (output.events().get(i) instanceof Event.RoleChanged changed) {
                 leads = changed.role() == RoleName.LEADER;
                 hold(changed.role() == RoleName.FOLLOWER || mayStand(node) || isWitness(node), node,
-                        () -> "becomes " + changed.role().text() + ", which it is not to in " + node.configuration());
+                        () -> "the node became " + changed.role().text() + ", which the membership "
+                                + node.configuration() + " does not allow");
             }
         }
         hold(!leads || !isWitness(node) || !(input instanceof Input.Propose) || output.write().isEmpty(), node,
-                () -> "takes a command as a witness");
+                () -> "the node accepted a command although it is a witness");
         for (int i = 0; leads && i < output.apply().size(); i++) {
             Entry entry = output.apply().get(i);
             if (entry.kind() == Entry.Kind.CONFIGURATION) {
                 Configuration committed = Configuration.of(entry.command());
                 hold(mayLead(node, committed) || isWitness(node, committed) || !committed.equals(node.configuration()),
                         node,
-                        () -> "leads on, though it is committed that it is not to: " + committed);
+                        () -> "the node remained leader after committing a membership in which it may not lead: "
+                                + committed);
             }
         }
     }

@@ -54,8 +54,8 @@ final class MessagesAreTrue extends Invariant {
             }
             if (!holds) {
                 throw violated(node,
-                        "says " + message + " in term " + term + "; its log has " + node.disk().log().size()
-                                + " entries");
+                        "the node sent " + message + ", which is inconsistent with its term " + term + " or its log of "
+                                + node.disk().log().size() + " entries");
             }
         }
     }

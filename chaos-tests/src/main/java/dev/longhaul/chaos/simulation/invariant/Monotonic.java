@@ -39,21 +39,22 @@ final class Monotonic extends Invariant {
         for (int i = 0; i < output.events().size(); i++) {
             if (output.events().get(i) instanceof Event.TermChanged changed) {
                 hold(changed.term() > term[id], node,
-                        () -> "goes from term " + term[id] + " to term " + changed.term());
+                        () -> "the node's term changed from " + term[id] + " to " + changed.term()
+                                + " instead of increasing");
                 term[id] = changed.term();
             }
         }
         Snapshot restored = restored(node, input, output);
         if (restored != null) {
             hold(restored.lastIncludedIndex() >= applied[id], node,
-                    () -> "goes back to a snapshot that ends with entry "
-                            + restored.lastIncludedIndex() + " after it applied entry " + applied[id]);
+                    () -> "the node restored a snapshot that ends at entry " + restored.lastIncludedIndex()
+                            + " after it had applied entry " + applied[id]);
             applied[id] = restored.lastIncludedIndex();
         }
         for (int i = 0; i < output.apply().size(); i++) {
             Entry entry = output.apply().get(i);
             if (entry.index() != applied[id] + 1) {
-                throw violated(node, "applies " + entry + " after entry " + applied[id]);
+                throw violated(node, "the node applied " + entry + " out of order, after entry " + applied[id]);
             }
             applied[id] = entry.index();
         }
@@ -63,8 +64,8 @@ final class Monotonic extends Invariant {
     public void left(Node node, Envelope envelope) {
         if (envelope.message() instanceof Message.AppendEntries append) {
             if (append.leaderCommit() < commit[node.id()]) {
-                throw violated(node, "tells of " + append.leaderCommit() + " committed entries after it told of "
-                        + commit[node.id()]);
+                throw violated(node, "the leader sent commit index " + append.leaderCommit()
+                        + " after it had sent commit index " + commit[node.id()]);
             }
             commit[node.id()] = append.leaderCommit();
         }

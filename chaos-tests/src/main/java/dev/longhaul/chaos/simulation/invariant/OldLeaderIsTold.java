@@ -40,8 +40,8 @@ final class OldLeaderIsTold extends Invariant {
         if (input instanceof Input.Received received
                 && received.envelope().message() instanceof Message.AppendEntries append && append.term() < term[id]
                 && !told(output, term[id])) {
-            throw violated(node, "does not tell the leader of term " + append.term() + " that it is in term "
-                    + term[id]);
+            throw violated(node, "the node did not report its term " + term[id] + " to the stale leader of term "
+                    + append.term());
         }
     }
 

@@ -38,7 +38,7 @@ final class OneAnswerEach extends Invariant {
                 && (!(request.message() instanceof Message.RequestVote vote)
                         || vote.term() <= commits.term(node, output));
         if (answers > 1 || due && answers == 0) {
-            throw violated(node, "gives " + answers + " answers to " + request);
+            throw violated(node, "the node sent " + answers + " responses to " + request + " instead of one");
         }
     }
 
@@ -50,7 +50,8 @@ final class OneAnswerEach extends Invariant {
                 answers++;
                 if (request == null || !envelope.to().equals(request.from())
                         || !fits(request.message(), envelope.message())) {
-                    throw violated(node, "answers " + request + " by " + envelope);
+                    throw violated(node, "the node sent the response " + envelope
+                            + ", which does not match the request " + request);
                 }
             }
         }

@@ -28,7 +28,8 @@ final class OneChangeAtATime extends Invariant {
                 && output.write().get().snapshot().isEmpty();
         if (same && added.isEmpty() && node.disk().snapshot().lastIncludedIndex() <= log.size()) {
             hold(node.configuration().equals(Voters.latest(node, log, log.size())), node,
-                    () -> "goes by " + node.configuration() + ", which is not the latest in its log");
+                    () -> "the node uses the membership " + node.configuration()
+                            + ", which is not the latest one in its log");
         }
         for (Entry entry : added) {
             if (entry.kind() == Entry.Kind.CONFIGURATION && node.leads()) {
@@ -43,19 +44,21 @@ final class OneChangeAtATime extends Invariant {
         Set<ServerId> after = voters(Configuration.of(entry.command()));
         differ.removeAll(after);
         after.removeAll(voters(before));
-        hold(differ.size() + after.size() <= 1, node, () -> "adds " + after + " and removes " + differ + " at once");
+        hold(differ.size() + after.size() <= 1, node, () -> "the leader added " + after + " and removed " + differ
+                + " in a single membership change");
         boolean ownTerm = false;
         for (int i = log.size() - 1; i >= 0; i--) {
             Entry one = log.get(i);
             ownTerm |= one.term() == entry.term() && Voters.hold(before, node, one);
             if (one.kind() == Entry.Kind.CONFIGURATION) {
                 hold(Voters.hold(before, node, one), node,
-                        () -> "changes the members while its last change, at " + one.index() + ", is not committed");
+                        () -> "the leader changed the membership before the previous change, at index " + one.index()
+                                + ", was committed");
                 break;
             }
         }
         hold(ownTerm || hasOwnTerm(before, node, log, entry.term()), node,
-                () -> "changes the members before it has committed an entry of its term");
+                () -> "the leader changed the membership before committing an entry of its own term");
     }
 
     private static boolean hasOwnTerm(Configuration before, Node node, List<Entry> log, long term) {

@@ -39,11 +39,12 @@ final class OneVote extends Invariant {
     private void vote(Node node, long in, int whom) {
         int id = node.id();
         if (in < term[id]) {
-            throw violated(node, "votes in term " + in + " after a vote in term " + term[id]);
+            throw violated(node, "the node voted in term " + in + " after voting in the later term " + term[id]);
         }
         if (in == term[id] && whom != candidate[id]) {
             throw violated(node,
-                    "votes for node " + whom + " in term " + in + ", in which it voted for node " + candidate[id]);
+                    "the node voted for node " + whom + " in term " + in + ", in which it had already voted for node "
+                            + candidate[id]);
         }
         term[id] = in;
         candidate[id] = whom;

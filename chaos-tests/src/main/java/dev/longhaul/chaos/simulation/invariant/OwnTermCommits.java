@@ -70,8 +70,8 @@ final class OwnTermCommits extends Invariant {
         List<Entry> log = node.disk().log();
         long commit = request.leaderCommit();
         if (commit <= log.size() && log.get((int) commit - 1).term() != request.term()) {
-            throw violated(node, "leads term " + request.term() + " and has committed " + log.get((int) commit - 1)
-                    + " by counting");
+            throw violated(node, "the leader of term " + request.term() + " committed " + log.get((int) commit - 1)
+                    + ", an entry of an earlier term, by counting replicas");
         }
         knows(node, commit);
     }

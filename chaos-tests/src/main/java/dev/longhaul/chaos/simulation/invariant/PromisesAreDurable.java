@@ -58,11 +58,11 @@ final class PromisesAreDurable extends Invariant {
         SimDisk disk = node.disk();
         long term = disk.durableState().currentTerm();
         if (term < reply.term()) {
-            throw violated(node, "answers in term " + reply.term() + ", durable is term " + term);
+            throw violated(node, "the node responded in term " + reply.term() + ", but its durable term is " + term);
         }
         if (reply.success() && term == reply.term() && disk.durableLog().size() < reply.matchIndex()) {
-            throw violated(node, "acknowledges " + reply.matchIndex() + " entries, durable are "
-                    + disk.durableLog().size());
+            throw violated(node, "the node acknowledged " + reply.matchIndex() + " entries, but only "
+                    + disk.durableLog().size() + " are durable");
         }
     }
 
@@ -70,7 +70,8 @@ final class PromisesAreDurable extends Invariant {
     private void installed(Node node, Message.InstallSnapshotReply reply) {
         boolean whole = reply.nextOffset() == sizes.getOrDefault(reply.lastIncludedIndex(), -1L);
         if (whole && node.disk().durableLog().size() < reply.lastIncludedIndex()) {
-            throw violated(node, "answers " + reply + "; durable are " + node.disk().durableLog().size() + " entries");
+            throw violated(node, "the node sent " + reply + ", but only " + node.disk().durableLog().size()
+                    + " entries are durable");
         }
     }
 
@@ -79,10 +80,11 @@ final class PromisesAreDurable extends Invariant {
         boolean kept = durable.currentTerm() > term
                 || durable.currentTerm() == term && durable.votedFor().equals(Optional.of(whom));
         if (!kept) {
-            throw violated(node, "votes for node " + whom + " in term " + term + ", durable is " + durable);
+            throw violated(node, "the node voted for node " + whom + " in term " + term + ", but its durable state is "
+                    + durable);
         }
         int entries = node.disk().durableLog().size();
-        hold(entries >= node.disk().lost(), node, () -> "votes for node " + whom + " with " + entries
-                + " entries, and may have acknowledged " + node.disk().lost() + " before it lost them");
+        hold(entries >= node.disk().lost(), node, () -> "the node voted for node " + whom + " with a log of " + entries
+                + " entries, but may have acknowledged " + node.disk().lost() + " before it lost its data");
     }
 }

@@ -56,8 +56,8 @@ final class QuorumKeepsLeader extends Invariant {
         }
         if (node.options().checkQuorum() && node.members() > 1
                 && !isAnswered(node, output.deadline() - 1, node.options().mostElectionTimeoutMin())) {
-            throw violated(node, "wants to be woken at " + output.deadline()
-                    + ", when no majority will have answered within T_min");
+            throw violated(node, "the leader set its next deadline to " + output.deadline()
+                    + ", by which time no quorum will have responded within the minimum election timeout");
         }
     }
 
@@ -80,11 +80,12 @@ final class QuorumKeepsLeader extends Invariant {
     private void judge(Node node, long ledTerm, boolean answered, boolean mayLead) {
         int id = node.id();
         if (leads[id] && term[id] == ledTerm && node.options().checkQuorum() && !mayLead) {
-            throw violated(node, "leads on though no majority of " + node.members() + " servers answered within T_min");
+            throw violated(node, "the node remained leader although no quorum of the " + node.members()
+                    + " nodes responded within the minimum election timeout");
         }
         if (!leads[id] && term[id] == ledTerm && (answered || !node.options().checkQuorum())) {
-            throw violated(node, "gives up term " + ledTerm + " though "
-                    + (answered ? "a majority answered within T_min" : "CheckQuorum is off"));
+            throw violated(node, "the leader of term " + ledTerm + " stepped down although "
+                    + (answered ? "a quorum responded within the minimum election timeout" : "CheckQuorum is off"));
         }
     }
 

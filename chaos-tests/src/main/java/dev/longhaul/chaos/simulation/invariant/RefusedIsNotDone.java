@@ -41,8 +41,8 @@ final class RefusedIsNotDone extends Invariant {
             Reply reply = output.replies().get(i);
             boolean was = own.remove(reply.request().value());
             if (was && reply instanceof Reply.NotLeader) {
-                throw violated(node, "tells that request " + reply.request().value()
-                        + " was not done, which it had appended");
+                throw violated(node, "the node rejected request " + reply.request().value()
+                        + " although it had appended the request to its log");
             }
         }
     }

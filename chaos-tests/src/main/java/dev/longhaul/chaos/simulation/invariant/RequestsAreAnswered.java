@@ -69,8 +69,8 @@ final class RequestsAreAnswered extends Invariant {
             answered(node, output.replies().get(i));
         }
         if (input instanceof Input.Applied applied && !own.isEmpty() && own.firstKey() <= applied.index()) {
-            throw violated(node, "does not answer the requests of " + own + " though it has applied "
-                    + applied.index());
+            throw violated(node, "the node has applied entry " + applied.index() + " but has not answered the requests "
+                    + own);
         }
         boolean led = leads[id];
         for (int i = 0; i < output.events().size(); i++) {
@@ -80,7 +80,7 @@ final class RequestsAreAnswered extends Invariant {
         }
         if (led && !leads[id] && !own.isEmpty()) {
             hold(mayBeCommitted(node, own.lastKey()), node,
-                    () -> "leads no more and does not answer the requests of " + own
+                    () -> "the node lost leadership without answering the requests " + own
                             + ", which cannot all be committed");
         }
     }
@@ -101,13 +101,14 @@ final class RequestsAreAnswered extends Invariant {
         if (appended.isEmpty()) {
             boolean answered = output.replies().stream().anyMatch(reply -> reply.request().equals(request)
                     && (reply instanceof Reply.NotLeader || kind == Entry.Kind.NO_OP));
-            hold(answered, node, () -> "neither takes nor refuses request " + request.value());
+            hold(answered, node, () -> "the node neither accepted nor rejected request " + request.value());
             waiting.get(node.id()).put(0L, request.value());
             return;
         }
         Entry entry = appended.get(0);
         if (appended.size() > 1 || entry.kind() != kind || !entry.command().equals(command)) {
-            throw violated(node, "makes of request " + request.value() + " with " + command + " " + appended);
+            throw violated(node, "the node appended " + appended + " for request " + request.value()
+                    + ", whose command is " + command);
         }
         waiting.get(node.id()).put(entry.index(), request.value());
     }
@@ -120,7 +121,7 @@ final class RequestsAreAnswered extends Invariant {
         }
         if (reads.get(node.id()).remove(request)) {
             hold(reply instanceof Reply.MayRead || reply instanceof Reply.NotLeader, node,
-                    () -> "answers a read by " + reply);
+                    () -> "the node answered a read with the invalid reply " + reply);
             return;
         }
         boolean waited;
@@ -132,7 +133,8 @@ final class RequestsAreAnswered extends Invariant {
             waited = own.values().remove(request);
         }
         if (!waited) {
-            throw violated(node, "answers " + reply + "; waiting were, by entry, " + own);
+            throw violated(node, "the node sent " + reply + ", which matches no pending request (pending requests by"
+                    + " log index: " + own + ")");
         }
     }
 

@@ -24,11 +24,11 @@ final class SnapshotEqualsLog extends Invariant {
         if (restored[id]) {
             restored[id] = false;
             hold(node.holdsWhatItsLogSays(), node,
-                    () -> "begins with a snapshot that says something else than the log");
+                    () -> "the node restored a snapshot whose state differs from the log");
         }
         if (input instanceof Input.SnapshotTaken) {
             hold(node.snapshotSaysWhatItsLogSays(), node,
-                    () -> "takes a snapshot that says something else than the log");
+                    () -> "the node took a snapshot whose state differs from the log");
         }
         restored[id] = restored(node, input, output) != null;
     }

@@ -32,14 +32,15 @@ final class TermBeginsWithEntry extends Invariant {
                 boolean begins = output.write().isPresent()
                         && output.write().get().append().stream().mapToLong(Entry::term).anyMatch(
                                 term -> term == changed.term());
-                hold(begins, node, () -> "leads term " + changed.term() + " and writes no entry of it");
+                hold(begins, node, () -> "the node became leader in term " + changed.term()
+                        + " without appending an entry of that term");
                 long last = node.disk().log().size();
                 long sent = output.send().stream().filter(envelope -> envelope
                         .message() instanceof Message.AppendEntries append && append.prevLogIndex() == last
                         && !append.entries().isEmpty()).count();
                 hold(sent == node.members() - 1, node,
-                        () -> "begins term " + changed.term() + " with entry " + (last + 1)
-                                + " and sends it to " + sent + " of " + (node.members() - 1));
+                        () -> "the leader began term " + changed.term() + " with entry " + (last + 1)
+                                + ", but sent that entry to " + sent + " of " + (node.members() - 1) + " followers");
             }
         }
     }

@@ -33,8 +33,8 @@ final class TermHasCandidate extends Invariant {
             if (output.events().get(i) instanceof Event.TermChanged changed) {
                 boolean again = node.disk().hardState().currentTerm() == changed.term();
                 hold(changed.term() <= highest || stands(output, changed.term()) || again, node,
-                        () -> "goes to term " + changed.term() + ", for which nobody has stood; the last was "
-                                + highest);
+                        () -> "the node moved to term " + changed.term() + ", which never had a candidate; the highest"
+                                + " term with a candidate is " + highest);
             }
         }
     }

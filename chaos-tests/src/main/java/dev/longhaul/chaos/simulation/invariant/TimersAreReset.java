@@ -69,15 +69,17 @@ final class TimersAreReset extends Invariant {
 
     private void judge(Node node, Input input, long next, boolean set) {
         if (!set && next != deadline[node.id()]) {
-            throw violated(node, "sets its election timer anew after " + input);
+            throw violated(node, "the node reset its election timer without cause after " + input);
         }
         long now = node.localTime();
         if (set && next < now + node.options().leastElectionTimeout()) {
             throw violated(node,
-                    "leaves its election timer as it was after " + input + ", or sets it to less than T_min");
+                    "after " + input + ", the node did not reset its election timer, or set it below the minimum"
+                            + " election timeout");
         }
         if (set && next > now + node.options().mostElectionTimeout()) {
-            throw violated(node, "sets its election timer to " + (next - now) + " ns, more than T_max");
+            throw violated(node, "the node set its election timer to " + (next - now)
+                    + " ns, above the maximum election timeout");
         }
         if (set && !node.options().adaptive()) {
             count(node, next - now);
@@ -91,8 +93,8 @@ final class TimersAreReset extends Invariant {
         low[id] += timeout <= node.options().electionTimeoutMin() + quarter ? 1 : 0;
         high[id] += timeout >= node.options().electionTimeoutMax() - quarter ? 1 : 0;
         if (settings[id] >= MANY && (low[id] == 0 || high[id] == 0)) {
-            throw violated(node, "has set its election timer " + settings[id] + " times, " + low[id]
-                    + " times to the lowest quarter of T_min to T_max and " + high[id] + " times to the highest");
+            throw violated(node, "the node's election timeouts are not uniform: of " + settings[id] + " draws, "
+                    + low[id] + " were in the lowest quarter of the range and " + high[id] + " in the highest");
         }
     }
 

@@ -44,7 +44,8 @@ final class TransferIsOrdered extends Invariant {
                 hold(input instanceof Input.Received received
                         && received.envelope().message() instanceof Message.TimeoutNow order
                         && order.term() == request.term() - 1, node,
-                        () -> "says that it was told to stand for term " + request.term() + " after " + input);
+                        () -> "the node requested votes for term " + request.term() + " as a leadership transfer after "
+                                + input + ", without a matching TimeoutNow");
             }
         }
         for (int i = 0; i < output.send().size(); i++) {
@@ -58,7 +59,7 @@ final class TransferIsOrdered extends Invariant {
             until[node.id()] = begun ? node.localTime() + node.options().electionTimeoutMax() : until[node.id()];
         } else if (input instanceof Input.Propose && output.write().isPresent()) {
             hold(output.write().get().append().isEmpty() || node.localTime() >= until[node.id()], node,
-                    () -> "takes a command while it hands its leadership on");
+                    () -> "the leader accepted a command during a leadership transfer");
         } else if (!node.leads()) {
             until[node.id()] = NEVER;
         }
@@ -70,8 +71,8 @@ final class TransferIsOrdered extends Invariant {
         boolean behind = target.disk().hardState().currentTerm() == order.message().term()
                 && target.disk().log().size() < own.size();
         hold(!behind && (output.write().isEmpty() || output.write().get().append().isEmpty()), node,
-                () -> "tells node " + target.id() + " to stand, which has " + target.disk().log().size() + " of "
-                        + own.size() + " entries");
+                () -> "the leader sent TimeoutNow to node " + target.id() + ", which has only "
+                        + target.disk().log().size() + " of " + own.size() + " entries");
     }
 
     @Override

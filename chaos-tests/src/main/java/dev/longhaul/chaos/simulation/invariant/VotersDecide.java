@@ -46,7 +46,7 @@ final class VotersDecide extends Invariant {
                 told[node.id()] = 0;
                 hold(Voters.majority(node.configuration(),
                         voter -> voter.equals(own) || votes.contains(new Vote(voter, own, changed.term()))), node,
-                        () -> "leads term " + changed.term() + " without the votes of a majority of "
+                        () -> "the node became leader in term " + changed.term() + " without votes from a quorum of "
                                 + node.configuration());
             }
         }
@@ -63,8 +63,8 @@ final class VotersDecide extends Invariant {
             Entry entry = node.disk().log().get((int) append.leaderCommit() - 1);
             hold(entry.term() != append.term() || Voters.hold(node.configuration(), node, entry)
                     || Voters.hold(Voters.latest(node, node.disk().log(), (int) append.leaderCommit()), node, entry),
-                    node, () -> "says that " + entry + " is committed, which no majority of " + node.configuration()
-                            + " has");
+                    node, () -> "the leader reported " + entry + " as committed, but no quorum of "
+                            + node.configuration() + " has stored it");
         }
     }
 

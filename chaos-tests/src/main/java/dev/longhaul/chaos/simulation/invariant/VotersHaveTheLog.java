@@ -43,7 +43,8 @@ final class VotersHaveTheLog extends Invariant {
             int has = node.all().get(server.value()).disk().durableLog().size();
             long wanted = due;
             hold(!next.votes(server) || before.votes(server) || before.members().containsKey(server) && has >= wanted,
-                    node, () -> "lets n" + server + " vote, which has " + has + " entries of " + wanted);
+                    node, () -> "the leader made n" + server + " a voter when that node had " + has + " of the "
+                            + wanted + " required entries");
         }
     }
 }

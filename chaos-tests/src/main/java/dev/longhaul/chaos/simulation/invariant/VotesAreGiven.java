@@ -46,15 +46,16 @@ final class VotesAreGiven extends Invariant {
             boolean may = mayHave(node, envelope.from(), ask.term(), ask.lastLogTerm(), ask.lastLogIndex());
             boolean promised = grants(output.send());
             hold(promised ? may : !may || kept.mayHoldAgainst(node, envelope), node,
-                    () -> (promised ? "gives" : "withholds from") + " node " + envelope.from() + " its promise after "
-                            + ask);
+                    () -> "the node wrongly " + (promised ? "granted" : "denied") + " a pre-vote to node "
+                            + envelope.from() + " after " + ask);
             boolean told = output.events().contains(new Event.PreVoteRefused(envelope.from(), ask.term()));
-            hold(told != promised, node, () -> (told ? "tells" : "does not tell") + " that it refused " + ask);
+            hold(told != promised, node, () -> "the node " + (told ? "granted" : "denied") + " " + ask + ", but "
+                    + (told ? "emitted" : "did not emit") + " PreVoteRefused");
         } else if (envelope.message() instanceof Message.RequestVote request) {
             boolean due = mayHave(node, envelope.from(), request.term(), request.lastLogTerm(), request.lastLogIndex())
                     && !kept.mayHoldAgainst(node, envelope);
             hold(!due || grants(output.sendAfterWrite()), node,
-                    () -> "withholds its vote from node " + envelope.from() + " after " + request);
+                    () -> "the node wrongly denied its vote to node " + envelope.from() + " after " + request);
         }
     }
 

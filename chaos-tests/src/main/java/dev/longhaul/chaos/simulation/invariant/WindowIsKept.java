@@ -122,8 +122,8 @@ final class WindowIsKept extends Invariant {
         if (!window.last.isEmpty() && append.prevLogIndex() < window.last.peekLast()) {
             boolean answers = input instanceof Input.Received received && received.envelope().from().value() == to;
             if (!answers || !window.lost && !window.refused) {
-                throw violated(node, "sends node " + to + " entries again from " + (append.prevLogIndex() + 1)
-                        + " on after " + input);
+                throw violated(node, "the leader needlessly resent entries from index " + (append.prevLogIndex() + 1)
+                        + " to node " + to + " after " + input);
             }
             window.clear();
             window.probing = true;
@@ -135,12 +135,12 @@ final class WindowIsKept extends Invariant {
         window.end = Math.max(window.end, window.last.peekLast());
         int most = window.probing ? 1 : node.options().maxInFlight();
         if (window.last.size() > most) {
-            throw violated(node, "has " + window.last.size() + " messages under way to node " + to + "; " + most
-                    + " it may");
+            throw violated(node, "the leader has " + window.last.size() + " messages in flight to node " + to
+                    + ", but the limit is " + most);
         }
         if (append.entries().size() > 1 && bytes(append.entries()) > node.options().maxAppendBytes()) {
-            throw violated(node, "sends " + bytes(append.entries()) + " bytes of commands at once; "
-                    + node.options().maxAppendBytes() + " it may");
+            throw violated(node, "the leader sent " + bytes(append.entries()) + " bytes of commands in one message, but"
+                    + " the limit is " + node.options().maxAppendBytes());
         }
     }
 
@@ -149,12 +149,13 @@ final class WindowIsKept extends Invariant {
         for (int to = 0; to < windows.length; to++) {
             Window window = windows[node.id()][to];
             if (window.lost) {
-                throw violated(node, "does not send node " + to + " again what is lost: " + window.last.size()
-                        + " messages from that up to " + window.last.peekFirst() + " on");
+                throw violated(node, "the leader did not resend " + window.last.size() + " lost messages to node " + to
+                        + "; the first of them ends at index " + window.last.peekFirst());
             }
             if (window.sure && window.end < end && window.last.size() < node.options().maxInFlight()) {
-                throw violated(node, "has sent node " + to + " entries up to " + window.end + " of " + end + " with "
-                        + window.last.size() + " messages under way; " + node.options().maxInFlight() + " it may");
+                throw violated(node, "the leader has sent node " + to + " entries only up to " + window.end + " of "
+                        + end + ", with " + window.last.size() + " of " + node.options().maxInFlight()
+                        + " allowed messages in flight");
             }
         }
     }
@@ -171,8 +172,9 @@ final class WindowIsKept extends Invariant {
         long with = bytes(append.entries()) + left.command().length() + (append.entries().size() + 1L) * OVERHEAD;
         if (with <= node.options().maxAppendBytes()) {
             throw violated(node,
-                    "sends " + append.entries().size() + " entries and leaves out the next, with which they weigh "
-                            + with + " of " + node.options().maxAppendBytes() + " bytes");
+                    "the leader sent " + append.entries().size() + " entries and omitted the next one, although the"
+                            + " message would then have only " + with + " of " + node.options().maxAppendBytes()
+                            + " allowed bytes");
         }
     }
 

@@ -32,7 +32,8 @@ final class WritesFollow extends Invariant {
         for (var entry : write.append()) {
             if (entry.index() != ++last || entry.term() < term) {
                 throw violated(node,
-                        "writes " + entry + " where entry " + last + " of term " + term + " or later belongs");
+                        "the node wrote " + entry + ", but the next entry must have index " + last + " and term " + term
+                                + " or later");
             }
             term = entry.term();
         }

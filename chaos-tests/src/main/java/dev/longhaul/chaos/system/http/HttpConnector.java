@@ -56,7 +56,7 @@ final class HttpConnector implements Connector {
         try (InputStream body = response.body()) {
             byte[] bytes = body.readNBytes(MOST_ANSWER + 1);
             if (bytes.length > MOST_ANSWER) {
-                throw new IOException("its answer is longer than " + MOST_ANSWER + " bytes");
+                throw new IOException("the response is longer than " + MOST_ANSWER + " bytes");
             }
             return HttpAnswer.of(response.statusCode(), new String(bytes, StandardCharsets.UTF_8));
         }
@@ -85,8 +85,9 @@ final class HttpConnector implements Connector {
                 socket.startHandshake();
             }
         } catch (SSLException refused) {
-            return Optional.of("no TLS with " + name + ":" + node.getPort() + ": " + refused.getMessage()
-                    + "; name the file of who signed its certificate (certificate: ca.pem), and the node as the certificate does");
+            return Optional.of("the TLS handshake with " + name + ":" + node.getPort() + " failed: "
+                    + refused.getMessage() + ". Specify the CA certificate (certificate: ca.pem), and use the host name"
+                    + " that is in the node's certificate.");
         } catch (IOException silent) {
             // told of with all others that do not answer
         }

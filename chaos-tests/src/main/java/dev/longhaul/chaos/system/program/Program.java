@@ -86,12 +86,12 @@ public final class Program implements Protocol {
         Optional<Path> found = find(program, Optional.ofNullable(System.getenv("PATH")).orElse(""));
         return found.isPresent()
                 ? JavaSource.needsJdk(program, found.get(), JavaSource.hasCompiler())
-                        .map(problem -> "cannot be asked: " + program.place() + ": " + problem)
-                : Optional.of("cannot be asked: " + program.place() + ": there is no program '"
-                        + program.command().get(0) + "' " + (program.command().get(0).contains("/")
-                                ? "seen from " + program.folder().orElse(Path.of("")).toAbsolutePath()
+                        .map(problem -> "cannot be tested: " + program.place() + ": " + problem)
+                : Optional.of("cannot be tested: " + program.place() + ": the client program '"
+                        + program.command().get(0) + "' was not found " + (program.command().get(0).contains("/")
+                                ? "relative to " + program.folder().orElse(Path.of("")).toAbsolutePath()
                                 : "in PATH")
-                        + "; install it, or write its path");
+                        + ". Install it, or specify its full path.");
     }
 
     @Override

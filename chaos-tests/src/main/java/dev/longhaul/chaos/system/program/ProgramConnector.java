@@ -66,7 +66,7 @@ final class ProgramConnector implements Connector {
 
     private static DescriptorFailure interrupted() {
         Thread.currentThread().interrupt();
-        return new DescriptorFailure("interrupted while starting the program that asks the nodes");
+        return new DescriptorFailure("interrupted while starting the client program");
     }
 
     private StandingProgram own() {
@@ -113,7 +113,8 @@ final class ProgramConnector implements Connector {
             throws IOException, InterruptedException {
         ProgramRequest request = own().ask(asked, cluster.nodes().indexOf(node), within.toNanos());
         return StandingProgram.await(request, within.toNanos()).answer()
-                .orElseThrow(() -> new IOException("'" + program.command().get(0) + "' did not answer"));
+                .orElseThrow(() -> new IOException("the client program '" + program.command().get(0)
+                        + "' did not respond"));
     }
 
     @Override
@@ -129,7 +130,7 @@ final class ProgramConnector implements Connector {
             for (int client = 0; client < all.size(); client++) {
                 Added added = all.get(client).measure();
                 notes.tell("added_by_client_programs", name(wires.regions().get(client)), String.format(Locale.ROOT,
-                        "%.2f ms to a request (median; 99 %% within %.2f ms)", added.median() / 1e6,
+                        "%.2f ms per request (median; p99 %.2f ms)", added.median() / 1e6,
                         added.most() / 1e6));
             }
         } catch (InterruptedException interrupted) {

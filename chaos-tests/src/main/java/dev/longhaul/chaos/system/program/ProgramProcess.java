@@ -68,7 +68,7 @@ final class ProgramProcess implements AutoCloseable {
         long id = asked.incrementAndGet();
         underWay.put(id, request);
         if (underWay.size() > MOST_UNANSWERED) {
-            end("left " + MOST_UNANSWERED + " requests without an answer");
+            end("left " + MOST_UNANSWERED + " requests unanswered");
             return;
         }
         try {
@@ -93,7 +93,8 @@ final class ProgramProcess implements AutoCloseable {
                 }
                 ProgramReply reply = ProgramReply.read(line);
                 if (reply.id() < 1 || reply.id() > asked.get() || ++answers > asked.get()) {
-                    throw new NoReply("printed " + ProgramReply.quoted(line) + ", which is more than it was asked");
+                    throw new NoReply("printed " + ProgramReply.quoted(line)
+                            + ", which does not answer any pending request");
                 }
                 Optional.ofNullable(underWay.remove(reply.id())).ifPresent(request -> {
                     if (reply.saysNothing()) {
@@ -124,11 +125,11 @@ final class ProgramProcess implements AutoCloseable {
     private String ended() {
         try {
             return process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)
-                    ? "ended with exit status " + process.exitValue()
+                    ? "exited with status " + process.exitValue()
                     : "closed its standard output";
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            return "was ended";
+            return "was stopped";
         }
     }
 

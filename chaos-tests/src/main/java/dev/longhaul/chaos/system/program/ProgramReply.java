@@ -31,15 +31,16 @@ record ProgramReply(long id, HttpAnswer answer) {
         try {
             said = JSON.readTree(line);
         } catch (JsonProcessingException other) {
-            throw new NoReply("printed " + quoted(line) + ", where only answers belong; let it print all else to its"
-                    + " standard error", other);
+            throw new NoReply("printed " + quoted(line) + ", which is not JSON. Print only responses to standard"
+                    + " output, and everything else to standard error", other);
         }
         if (!said.isObject() || !said.path("id").canConvertToLong() || !said.path("id").isIntegralNumber()) {
-            throw new NoReply("printed " + quoted(line) + ", which is no answer: it has no 'id' of a request");
+            throw new NoReply("printed " + quoted(line) + ", which is not a valid response: the request 'id' is"
+                    + " missing");
         }
         if (!OUTCOMES.contains(said.path("is").asText())) {
-            throw new NoReply("printed " + quoted(line) + ", which does not say what became of the request: 'is' has to"
-                    + " be one of " + String.join(", ", OUTCOMES));
+            throw new NoReply("printed " + quoted(line) + ", which has no valid outcome: 'is' must be one of "
+                    + String.join(", ", OUTCOMES));
         }
         return new ProgramReply(said.get("id").asLong(),
                 HttpAnswer.of(said.get("is").asText().equals(DONE) ? 200 : 500, named(line, (ObjectNode) said)));

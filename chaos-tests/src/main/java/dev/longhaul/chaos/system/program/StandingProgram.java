@@ -78,7 +78,7 @@ final class StandingProgram implements AutoCloseable {
             throw never;
         }
         if (closed) {
-            throw failure("was ended before it was ready");
+            throw failure("was stopped before it was ready");
         }
     }
 
@@ -108,7 +108,7 @@ final class StandingProgram implements AutoCloseable {
             Outcome outcome = await(ask(echo, NO_NODE, ECHO_WITHIN), ECHO_WITHIN);
             took[i] = System.nanoTime() - begun;
             if (outcome.answer().filter(answer -> answer.status() == 200).isEmpty()) {
-                throw failure("did not answer {\"do\":\"" + ECHO + "\"} at once with {\"is\":\"done\"}: it "
+                throw failure("must answer {\"do\":\"" + ECHO + "\"} immediately with {\"is\":\"done\"}, but it "
                         + (outcome.answer().isPresent()
                                 ? "answered " + ProgramReply.quoted(outcome.answer().get().body())
                                 : lastEnd()));
@@ -150,8 +150,8 @@ final class StandingProgram implements AutoCloseable {
                     refuse(failure(why));
                     return;
                 }
-                log.add("--- Longhaul starts it again: it " + what.shown().apply(why));
-                notes.count("client_programs_started_again", what.name(), "it " + what.shown().apply(why));
+                log.add("--- Longhaul is restarting the client program, which " + what.shown().apply(why));
+                notes.count("client_programs_started_again", what.name(), "the program " + what.shown().apply(why));
                 pause = System.nanoTime() - begun > LONGEST_PAUSE ? FIRST_PAUSE : Math.min(2 * pause, LONGEST_PAUSE);
                 rest(pause);
             }
@@ -175,18 +175,18 @@ final class StandingProgram implements AutoCloseable {
             Outcome said = await(start, START_WITHIN);
             if (now.end().isPresent() || said.answer().isEmpty()) {
                 return now.end().orElse("did not answer {\"do\":\"" + START + "\"} within "
-                        + TimeUnit.NANOSECONDS.toSeconds(START_WITHIN)
-                        + " s; it has to print {\"id\":1,\"is\":\"done\"} as"
-                        + " soon as it takes operations, whether nodes answer or not") + printed(now);
+                        + TimeUnit.NANOSECONDS.toSeconds(START_WITHIN) + " s. The program must print"
+                        + " {\"id\":1,\"is\":\"done\"} as soon as it accepts operations, even if no node is reachable")
+                        + printed(now);
             }
             if (said.answer().get().status() != 200) {
-                return "cannot begin: it answered " + ProgramReply.quoted(said.answer().get().body()) + printed(now);
+                return "failed to start: it answered " + ProgramReply.quoted(said.answer().get().body()) + printed(now);
             }
             begun();
             for (ProgramRequest next = next(now); next != null; next = next(now)) {
                 now.ask(next);
             }
-            return now.end().orElse("was ended") + printed(now);
+            return now.end().orElse("was stopped") + printed(now);
         } catch (IOException none) {
             return "cannot be started: " + none.getMessage();
         }
@@ -194,7 +194,7 @@ final class StandingProgram implements AutoCloseable {
 
     private static String printed(ProgramProcess life) throws InterruptedException {
         String words = life.lastWords();
-        return words.isEmpty() ? "" : "; it had printed: " + words;
+        return words.isEmpty() ? "" : ". Last output: " + words;
     }
 
     private Process process() throws IOException {
@@ -230,7 +230,7 @@ final class StandingProgram implements AutoCloseable {
         for (long left = TELLS_WITHIN; left > 0 && lastEnd.isEmpty(); left = until - System.nanoTime()) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
-        return lastEnd.orElse("was silent");
+        return lastEnd.orElse("did not respond");
     }
 
     private synchronized boolean isReady() {

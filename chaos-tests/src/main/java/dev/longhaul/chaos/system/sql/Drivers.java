@@ -44,7 +44,7 @@ final class Drivers {
         try {
             return Path.of(file).toUri().toURL();
         } catch (MalformedURLException impossible) {
-            throw new IllegalArgumentException("CLASSPATH has " + file + ", which is no file", impossible);
+            throw new IllegalArgumentException("the CLASSPATH entry " + file + " is not a valid file path", impossible);
         }
     }
 
@@ -62,9 +62,9 @@ final class Drivers {
         String url = connect.text().replace("${address}", "127.0.0.1:1").replaceAll("\\$\\{[^}]*}", "x");
         return takes(url)
                 ? Optional.empty()
-                : Optional.of("is asked by " + url.replaceFirst("^(jdbc:[^:]*).*", "$1")
-                        + ", and there is no driver for that; name its file or its Maven coordinates as 'libraries' under"
-                        + " 'clients' of the descriptor, or its file when you start: CLASSPATH=driver.jar longhaul ...");
+                : Optional.of("needs a JDBC driver for " + url.replaceFirst("^(jdbc:[^:]*).*", "$1")
+                        + ", but none was found. Add the driver's jar or Maven coordinates to 'clients.libraries' in the"
+                        + " descriptor, or start Longhaul with CLASSPATH=driver.jar longhaul ...");
     }
 
     boolean takes(String url) {

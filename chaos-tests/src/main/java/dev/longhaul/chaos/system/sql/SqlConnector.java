@@ -71,9 +71,9 @@ final class SqlConnector implements Connector {
             return Optional.empty();
         } catch (SQLException refused) {
             return SHUT.stream().anyMatch(Statements.state(refused)::startsWith)
-                    ? Optional.of(node.getHostString() + ":" + node.getPort() + " lets nobody in: " + said(refused)
-                            + "; put right the variable under 'secrets' of the installation, or user and database in"
-                            + " 'connect' of the descriptor that it is 'like'")
+                    ? Optional.of(node.getHostString() + ":" + node.getPort() + " rejected the login: " + said(refused)
+                            + ". Check the variable under 'secrets' in the cluster's file, and the user and database under"
+                            + " 'connect' in the descriptor that 'like' refers to.")
                     : Optional.empty();
         }
     }

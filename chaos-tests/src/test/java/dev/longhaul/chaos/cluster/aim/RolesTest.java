@@ -103,7 +103,7 @@ class RolesTest {
     @Test
     void aRingNeedsFiveNodes() {
         Aim aim = roles.aim(new Fault.OnLinks(Which.RING, Target.ALL, new Trouble.Cut()), after());
-        assertEquals("ring needs 5 nodes, there are 3", aim.missing());
+        assertEquals("the fault 'ring' needs at least 5 nodes, but the cluster has 3", aim.missing());
     }
 
     @Test

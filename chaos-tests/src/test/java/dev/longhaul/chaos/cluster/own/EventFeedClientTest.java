@@ -96,7 +96,7 @@ class EventFeedClientTest {
         InetSocketAddress node = serve(HEAD + "hello\r\n");
         try (EventFeedClient feed = EventFeedClient.open(node, 0)) {
             IOException seen = assertThrows(IOException.class, feed::next);
-            assertTrue(seen.getMessage().contains("no length, but hello"), seen.getMessage());
+            assertTrue(seen.getMessage().contains("invalid chunk length in the event feed: hello"), seen.getMessage());
         }
     }
 

@@ -44,7 +44,7 @@ class BackendChoiceIT {
         }
         EngineException node = assertThrows(EngineException.class, () -> BackendChoice.of("containers",
                 new ImageNames(Optional.of("localhost:1/no/node"), Optional.empty(), Optional.empty())));
-        for (String part : List.of("localhost:1/no/node:latest", "leave -Dimage.node= out", "-Dimage.node=")) {
+        for (String part : List.of("localhost:1/no/node:latest", "remove -Dimage.node=", "-Dimage.node=")) {
             assertTrue(node.getMessage().contains(part), node.getMessage());
         }
         BackendChoice auto = BackendChoice.of("auto", NO_SUCH);
@@ -58,14 +58,14 @@ class BackendChoiceIT {
             throw new IllegalStateException(
                     "Could not find a valid Docker environment. Please see logs and check configuration");
         });
-        String cure = "no container engine answers (Could not find a valid Docker environment); start Docker, or point"
-                + " DOCKER_HOST at one";
+        String cure = "no container engine was found (Could not find a valid Docker environment). Start Docker or set"
+                + " DOCKER_HOST";
         EngineException seen = assertThrows(EngineException.class,
                 () -> BackendChoice.of("containers", ImageNames.DEFAULTS, none));
         assertEquals(cure, seen.getMessage());
         BackendChoice auto = BackendChoice.of("auto", ImageNames.DEFAULTS, none);
         assertTrue(auto.containers().isEmpty());
-        assertEquals("no containers: " + cure, auto.reason());
+        assertEquals("containers are unavailable: " + cure, auto.reason());
     }
 
     @Test
@@ -79,7 +79,8 @@ class BackendChoiceIT {
                         ? real.infoCmd()
                         : lost.inspectImageCmd(""));
         BackendChoice auto = BackendChoice.of("auto", ImageNames.DEFAULTS, () -> Engine.find(() -> half));
-        assertTrue(auto.containers().isEmpty() && auto.reason().startsWith("no containers: looking for image"),
+        assertTrue(auto.containers().isEmpty() && auto.reason().startsWith("containers are unavailable: looking"
+                + " for image"),
                 auto.reason());
     }
 
@@ -88,7 +89,7 @@ class BackendChoiceIT {
     void aHelperContainerThatNobodyNeedsIsNotPulled() throws Exception {
         String cure = "set TESTCONTAINERS_RYUK_DISABLED=true";
         String auto = chosen("auto");
-        assertTrue(auto.startsWith("processes: no containers: " + cure), auto);
+        assertTrue(auto.startsWith("processes: containers are unavailable: " + cure), auto);
         String refused = chosen("containers");
         assertTrue(refused.startsWith("refused: " + cure), refused);
     }

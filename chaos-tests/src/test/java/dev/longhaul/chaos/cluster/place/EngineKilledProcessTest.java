@@ -28,6 +28,6 @@ class EngineKilledProcessTest {
 
     @Test
     void whatALostNodePrintedIsNotKnown() {
-        assertEquals("(its output cannot be read: java.net.SocketException: Broken pipe)", container.printed());
+        assertEquals("(cannot read the output: java.net.SocketException: Broken pipe)", container.printed());
     }
 }

@@ -19,7 +19,7 @@ class ClusterLinksTest {
     void aWorldIsRefusedWhereTheLinksAloneAreLongerThanItsDistances() {
         String said = assertThrows(ClusterFailure.class,
                 () -> ClusterLinks.refuseWhatIsTooFar(schedule("single-zone", 4_000_000, 5_000_000))).getMessage();
-        assertTrue(said.contains("nodes 0 and 1 are to be 0.") && said.contains("at best 4.00 ms apart"), said);
+        assertTrue(said.contains("between nodes 0 and 1 of 0.") && said.contains("at least 4.00 ms"), said);
         assertThrows(ClusterFailure.class,
                 () -> ClusterLinks.refuseWhatIsTooFar(schedule("three-az", 4_000_000, 5_000_000)));
     }

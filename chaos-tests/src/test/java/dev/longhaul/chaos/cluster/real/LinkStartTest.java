@@ -68,7 +68,7 @@ class LinkStartTest {
 
         String message = assertThrows(ClusterFailure.class, () -> begin(Optional.empty())).getMessage();
 
-        assertTrue(message.startsWith("the machine is too busy for emulated links: world near"), message);
+        assertTrue(message.startsWith("the host is too busy to emulate link latency: world near"), message);
         assertTrue(pauses.get(0) < pauses.get(2), pauses::toString);
     }
 

@@ -71,46 +71,46 @@ class OverheadGaugeTest {
     @Test
     void aDelayThatIsLostIsFoundInEitherDirection() {
         for (long bare : new long[]{BARE, 5 * MILLI, Overhead.MOST}) {
-            assertRefused("not in effect", (there, back) -> bare + back);
-            assertRefused("not in effect", (there, back) -> bare + there);
-            assertRefused("not in effect", (there, back) -> bare);
+            assertRefused("not being applied", (there, back) -> bare + back);
+            assertRefused("not being applied", (there, back) -> bare + there);
+            assertRefused("not being applied", (there, back) -> bare);
         }
     }
 
     @Test
     void aLongDelayThatIsLostIsFoundThoughTheShortOneIsThere() {
-        assertRefused("not in effect", (there, back) -> BARE + Math.min(there, MILLI) + back);
-        assertRefused("not in effect", (there, back) -> BARE + there + Math.min(back, MILLI));
+        assertRefused("not being applied", (there, back) -> BARE + Math.min(there, MILLI) + back);
+        assertRefused("not being applied", (there, back) -> BARE + there + Math.min(back, MILLI));
     }
 
     @Test
     void aDelayThatIsDoubledIsFoundInEitherDirection() {
         for (long bare : new long[]{0, BARE, 5 * MILLI}) {
-            assertRefused("can be taken off", (there, back) -> bare + 2 * there + back);
-            assertRefused("can be taken off", (there, back) -> bare + there + 2 * back);
+            assertRefused("can compensate for at most", (there, back) -> bare + 2 * there + back);
+            assertRefused("can compensate for at most", (there, back) -> bare + there + 2 * back);
         }
     }
 
     @Test
     void oneDelayDoubledDoesNotHideThatTheOtherIsLost() {
-        assertRefused("not in effect", (there, back) -> BARE + 2 * there);
-        assertRefused("can be taken off", (there, back) -> BARE + 2 * back);
+        assertRefused("not being applied", (there, back) -> BARE + 2 * there);
+        assertRefused("can compensate for at most", (there, back) -> BARE + 2 * back);
     }
 
     @Test
     void whatIsAddedToLongDelaysAloneIsNoOverhead() {
-        assertRefused("much the same", (there, back) -> BARE + (there + back) * 21 / 20);
+        assertRefused("nearly constant", (there, back) -> BARE + (there + back) * 21 / 20);
     }
 
     @Test
     void moreThanCanBeTakenOffIsRefused() {
-        assertRefused("can be taken off", (there, back) -> Overhead.MOST + 1 + there + back);
+        assertRefused("can compensate for at most", (there, back) -> Overhead.MOST + 1 + there + back);
     }
 
     @Test
     void linksOverWhichNothingComesBackAreRefused() {
-        assertRefused("no echo", (there, back) -> -1);
-        assertRefused("no echo", (there, back) -> back > 0 ? -1 : BARE);
+        assertRefused("no reply", (there, back) -> -1);
+        assertRefused("no reply", (there, back) -> back > 0 ? -1 : BARE);
     }
 
     @Test

@@ -137,7 +137,7 @@ class SimulatedClusterTest {
             }
         }
         assertEquals(6, seen.stream().filter(DelayChange.class::isInstance).count());
-        assertTrue(backend.facts().get("links").contains("of the world exactly"), backend.facts()::toString);
+        assertTrue(backend.facts().get("links").contains("exact delays"), backend.facts()::toString);
     }
 
     @Test

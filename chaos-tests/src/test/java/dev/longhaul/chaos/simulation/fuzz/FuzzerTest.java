@@ -91,7 +91,7 @@ class FuzzerTest {
         Finding again = Fuzzer.replay(5, Optional.empty(), lines::add);
         assertEquals(Fuzzer.play(5).hash(), again.hash());
         assertTrue(lines.stream().anyMatch(line -> line.contains("RoleChanged[role=LEADER")), "nobody led");
-        assertTrue(lines.stream().anyMatch(line -> line.contains("all is healed")), "nothing was healed");
+        assertTrue(lines.stream().anyMatch(line -> line.contains("all faults are healed")), "nothing was healed");
     }
 
     @Test

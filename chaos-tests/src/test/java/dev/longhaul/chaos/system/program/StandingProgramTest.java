@@ -93,24 +93,25 @@ class StandingProgramTest {
             assertEquals(new Outcome(Optional.empty(), true), underWay.outcome().get());
 
             assertEquals(200, outcome(program, "get").answer().orElseThrow().status());
-            assertEquals("made-up: 1 time, the last one as it ended with exit status 3",
+            assertEquals("made-up: 1 time, most recently because the program exited with status 3",
                     notes.facts().get("client_programs_started_again"));
-            assertTrue(log().contains("starts it again: it ended with exit status 3"), log());
+            assertTrue(log().contains("restarting the client program, which exited with status 3"), log());
         }
         try (StandingProgram ofTheNextCluster = start(ANSWERS.formatted("*die*) exit 4;;"))) {
             outcome(ofTheNextCluster, "die");
             outcome(ofTheNextCluster, "get");
-            assertEquals("made-up: 2 times, the last one as it ended with exit status 4",
+            assertEquals("made-up: 2 times, most recently because the program exited with status 4",
                     notes.facts().get("client_programs_started_again"));
         }
     }
 
     static Stream<Arguments> wrongAnswers() {
-        return Stream.of(Arguments.of("echo hello", "printed 'hello', where only answers belong"),
-                Arguments.of("echo '{\"id\":99,\"is\":\"done\"}'", "which is more than it was asked"),
-                Arguments.of("echo '{\"id\":2,\"is\":\"ok\"}'", "'is' has to be one of done, absent, conflict"),
+        return Stream.of(Arguments.of("echo hello", "printed 'hello', which is not JSON"),
+                Arguments.of("echo '{\"id\":99,\"is\":\"done\"}'", "which does not answer any pending request"),
+                Arguments.of("echo '{\"id\":2,\"is\":\"ok\"}'", "'is' must be one of done, absent, conflict"),
                 Arguments.of("head -c 2000000 /dev/zero | tr '\\0' x", "printed a line of more than 1048576 bytes"),
-                Arguments.of("while echo '{\"id\":1,\"is\":\"done\"}'; do :; done", "which is more than it was asked"));
+                Arguments.of("while echo '{\"id\":1,\"is\":\"done\"}'; do :; done", "which does not answer any pending"
+                        + " request"));
     }
 
     @ParameterizedTest
@@ -128,10 +129,10 @@ class StandingProgramTest {
     static Stream<Arguments> wrongStarts() {
         return Stream.of(
                 Arguments.of("echo no module s3cret >&2; exit 1",
-                        "ended with exit status 1; it had printed: no module (secret)"),
-                Arguments.of("echo Welcome; cat", "printed 'Welcome', where only answers belong; let it print"),
+                        "exited with status 1. Last output: no module (secret)"),
+                Arguments.of("echo Welcome; cat", "printed 'Welcome', which is not JSON. Print only responses"),
                 Arguments.of("read -r l; echo '{\"id\":1,\"is\":\"refused\",\"text\":\"no region\"}'; cat",
-                        "cannot begin: it answered '{\"id\":1,\"is\":\"refused\",\"text\":\"no region\"}'"));
+                        "failed to start: it answered '{\"id\":1,\"is\":\"refused\",\"text\":\"no region\"}'"));
     }
 
     @ParameterizedTest
@@ -148,7 +149,7 @@ class StandingProgramTest {
         try (StandingProgram program = start(ANSWERS.formatted("*echo*) echo KeyError >&2; exit 1;;"))) {
             program.awaitReady();
             String told = assertThrows(DescriptorFailure.class, program::measure).getMessage();
-            assertTrue(told.endsWith(": it ended with exit status 1; it had printed: KeyError"), told);
+            assertTrue(told.endsWith(", but it exited with status 1. Last output: KeyError"), told);
         }
     }
 

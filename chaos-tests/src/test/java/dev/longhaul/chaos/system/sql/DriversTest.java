@@ -73,7 +73,7 @@ class DriversTest {
                 List.of("address", "secret.p"));
 
         String missing = new Drivers("").missing(address).orElseThrow();
-        assertTrue(missing.startsWith("is asked by jdbc:theirs, and there is no driver for that; name its file"),
+        assertTrue(missing.startsWith("needs a JDBC driver for jdbc:theirs, but none was found. Add the driver's jar"),
                 missing);
         assertTrue(missing.endsWith("CLASSPATH=driver.jar longhaul ..."), missing);
     }

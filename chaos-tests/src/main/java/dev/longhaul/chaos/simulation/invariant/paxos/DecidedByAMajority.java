@@ -31,8 +31,8 @@ final class DecidedByAMajority extends PaxosInvariant {
             boolean isByMajority = node.majority() == 1 || known.getOrDefault(last, Map.of()).entrySet().stream()
                     .anyMatch(one -> one.getKey().value().equals(held.value())
                             && one.getValue().size() + (one.getValue().contains(node.id()) ? 0 : 1) >= node.majority());
-            hold(isByMajority, node, () -> "instance " + last + " of " + key.utf8() + " has decided " + held.value()
-                    + ", and accepted were " + known.get(last));
+            hold(isByMajority, node, () -> "instance " + last + " of key " + key.utf8() + " decided " + held.value()
+                    + " without a quorum; the accepted proposals were " + known.get(last));
             known.headMap(held.instance()).clear();
         }
         if (!held.accepted().isNone()) {

@@ -42,6 +42,6 @@ final class OneValuePerBallot extends PaxosInvariant {
         Value other = proposed.computeIfAbsent(key, first -> new TreeMap<>())
                 .computeIfAbsent(held.instance(), first -> new HashMap<>()).putIfAbsent(ballot, value);
         hold(other == null || other.equals(value), node, () -> "ballot " + ballot + " of instance " + held.instance()
-                + " of " + key.utf8() + " has " + other + " and " + value);
+                + " of key " + key.utf8() + " has two values: " + other + " and " + value);
     }
 }

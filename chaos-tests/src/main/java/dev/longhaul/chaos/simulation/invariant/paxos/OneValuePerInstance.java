@@ -25,8 +25,8 @@ final class OneValuePerInstance extends PaxosInvariant {
         }
         TreeMap<Long, Value> known = decided.computeIfAbsent(key, first -> new TreeMap<>());
         Value other = known.putIfAbsent(instance, held.value());
-        hold(other == null || other.equals(held.value()), node, () -> "instance " + instance + " of " + key.utf8()
-                + " decided " + other + " and " + held.value());
+        hold(other == null || other.equals(held.value()), node, () -> "instance " + instance + " of key " + key.utf8()
+                + " decided two values: " + other + " and " + held.value());
         // what all have left behind comes no more
         known.headMap(node.leastInstance(key) - 1).clear();
     }

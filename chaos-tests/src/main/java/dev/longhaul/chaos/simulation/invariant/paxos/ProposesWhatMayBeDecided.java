@@ -40,7 +40,8 @@ final class ProposesWhatMayBeDecided extends PaxosInvariant {
             Collection<Proposal> those = known.getOrDefault(held.instance(), Map.of())
                     .getOrDefault(accepted, Map.of()).values();
             hold(isFree(those, node.majority()) || isLast(held.accepted(), those, node.majority()), node,
-                    () -> "proposes " + held.accepted() + " where " + those + " was accepted");
+                    () -> "the node proposed " + held.accepted() + " although the promises reported these accepted"
+                            + " proposals: " + those);
         }
         if (held.instance() > before.instance()) {
             // what all have left behind comes no more

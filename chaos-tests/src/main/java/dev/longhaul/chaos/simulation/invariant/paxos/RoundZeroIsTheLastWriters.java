@@ -27,6 +27,7 @@ final class RoundZeroIsTheLastWriters extends PaxosInvariant {
     private void check(PaxosNode node, Held held) {
         Ballot ballot = held.accepted().ballot();
         hold(ballot.round() != 0 || held.value().origin().equals(Optional.of(ballot.node())), node,
-                () -> "ballot " + ballot + " after " + held.value());
+                () -> "the round-0 ballot " + ballot + " does not belong to the node that wrote the previous value "
+                        + held.value());
     }
 }

@@ -13,6 +13,7 @@ final class StateOnlyGrows extends PaxosInvariant {
 
     @Override
     public void stored(PaxosNode node, Bytes key, Held before, Held held) {
-        hold(Growth.covers(held, before), node, () -> key.utf8() + " was " + before + " and is " + held);
+        hold(Growth.covers(held, before), node, () -> "the state of key " + key.utf8() + " went backward from " + before
+                + " to " + held);
     }
 }

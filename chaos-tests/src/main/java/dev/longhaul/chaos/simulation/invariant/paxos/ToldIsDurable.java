@@ -14,6 +14,7 @@ final class ToldIsDurable extends PaxosInvariant {
     @Override
     public void told(PaxosNode node, Message.State message) {
         Held durable = node.disk().durable(message.key());
-        hold(Growth.covers(durable, message.held()), node, () -> "has " + durable + " and tells " + message.held());
+        hold(Growth.covers(durable, message.held()), node, () -> "the node sent the state " + message.held()
+                + ", but its durable state is only " + durable);
     }
 }
