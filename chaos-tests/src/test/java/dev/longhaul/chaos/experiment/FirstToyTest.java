@@ -38,10 +38,9 @@ class FirstToyTest {
         assertEquals(Verdict.Kind.UNFIT, toy.verdict().kind());
         assertEquals("leader deaf", toy.verdict().deciding().about());
         String report = report(finished);
-        says(report, "# Longhaul: us-eu-ap: no setting that was tried works");
-        says(report, "800-1200 ms found no new leader in 1 of 1 trial, leader deaf.");
-        says(report, "With protection none an isolated leader went on believing in itself for up to **"
-                + Numbers.duration(longestWithTwoLeaders(toy)) + "**");
+        says(report, "# Longhaul: No tested setting works in us-eu-ap");
+        says(report, "leader was elected in 0 of 1 trial (inbound partition)");
+        says(report, "| " + Numbers.duration(longestWithTwoLeaders(toy)) + " (stale leader");
     }
 
     @Test
@@ -53,9 +52,9 @@ class FirstToyTest {
         assertTrue(longestWithTwoLeaders(cured) < LONGEST_TIMEOUT, () -> "two leaders for "
                 + longestWithTwoLeaders(cured));
         String report = report(finished);
-        says(report, "# Longhaul: us-eu-ap: 800-1200 ms works");
-        says(report, "With all protections no two nodes were leader at once in **");
-        assertFalse(report.contains("unfit"), report);
+        says(report, "# Longhaul: 800-1200 ms election timeouts work in us-eu-ap");
+        says(report, "| None |");
+        assertFalse(report.contains("✕ Fail"), report);
     }
 
     private static String report(Finished finished) throws IOException {

@@ -84,7 +84,7 @@ class ForgottenVoteIT {
         String told = recheck(1);
         assertTrue(told.contains("at most one leader per term ILLEGAL"), told);
         String report = Files.readString(Report.write(directory()).resolveSibling("report.md"));
-        assertTrue(report.contains("‼ ") && report.contains(" of safety"), report);
+        assertTrue(report.contains("‼ ") && report.contains("Two leaders in one term"), report);
     }
 
     /** Whoever asks in the term of the vote is refused: until that was seen, nothing is proven. */

@@ -76,7 +76,7 @@ class SimulatedExperimentTest {
         Finished finished = run(Map.of("regions", world.toString(), "timeouts", "150-300", "trials", "3"));
         assertEquals(ExitCode.AS_WANTED, finished.exit());
         String told = Files.readString(finished.directory().resolve("report.md"));
-        assertTrue(told.contains("150-300 ms has no majority when one of its two nodes is lost"), told);
+        assertTrue(told.contains("No quorum when one of two nodes fails"), told);
     }
 
     @Tag("long")

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 /** A run beside other programs, which made links between its nodes late. */
 class BusyTest {
     private static final long LATE = 2_000_000_000;
-    private static final Set<String> CONDEMNING = Set.of("unusable", "Not usable", "works in",
-            "No setting that was tried",
-            "✕ unfit");
+    private static final Set<String> CONDEMNING = Set.of("✕ Fail", "o tested setting works", "setting tested");
 
     private static Run busy(Run run) {
         List<TrialRecord> trials = run.trials().stream().map(t -> new TrialRecord(t.t(), t.cluster(), t.trial(),
@@ -39,10 +37,10 @@ class BusyTest {
     @Test
     void aRunOnABusyMachineSaysThatNothingCouldBeMeasuredAndWhatToDo() {
         Map<String, String> files = Report.files(Analysis.of(busy(Runs.WHOLE)));
-        String title = "Longhaul: No setting could be measured, for this machine was busy: run it again when it is idle";
+        String title = "Longhaul: The host was too busy to measure any setting";
         assertEquals("# " + title, files.get("report.md").lines().findFirst().orElseThrow());
         assertTrue(files.get("report.html").contains("<title>" + title + "</title>"));
-        assertTrue(files.get("report.md").contains("by up to 2 s"));
+        assertTrue(files.get("report.md").contains("up to 2 s above target"));
     }
 
     @Tag("long")
@@ -50,7 +48,7 @@ class BusyTest {
     void whatWasNotMeasuredIsCalledUnusableNowhere() {
         Map<String, String> files = Report.files(Analysis.of(busy(Runs.WHOLE)));
         files.forEach((name, text) -> CONDEMNING.forEach(word -> assertFalse(
-                text.replaceAll("(?s)id=\"verdict-meanings\".*?</table>", "").contains(word), name + " says " + word)));
+                text.replaceAll("(?s)id=\"verdicts\".*?</table>", "").contains(word), name + " says " + word)));
         assertTrue(files.get("junit.xml").contains("this machine was busy"));
     }
 
@@ -60,7 +58,7 @@ class BusyTest {
         String report = Report.files(Analysis.of(busy(Runs.WHOLE).withTwins(SyntheticTwins.with(Runs.WHOLE).twins())))
                 .get("report.md");
         String title = report.lines().findFirst().orElseThrow();
-        assertTrue(title.contains("when it is idle. By simulation alone"), title);
+        assertTrue(title.contains("too busy to measure any setting. Use") && title.contains("simulation only"), title);
         assertFalse(report.contains("disagrees"), "a busy machine is no yardstick for a twin");
     }
 

@@ -35,10 +35,10 @@ public record ViolationGroup(Violation.Kind kind, String key, List<Violation> vi
         return violation.evidence().stream().reduce((earlier, later) -> later);
     }
 
-    /** Returns the first operation that exposed one of the violations. For a lost write, that is a later read. */
+    /** Returns the first read that exposed one of the violations, or the first write if no read did. */
     public Optional<Operation> witness() {
         return violations.stream().flatMap(one -> witness(one).stream())
-                .min(Comparator.comparingLong(Operation::invoked));
+                .min(Comparator.comparing(Operation::writes).thenComparingLong(Operation::invoked));
     }
 
     /** Returns when the group became visible, in nanoseconds since the run began. */

@@ -88,7 +88,7 @@ public final class Document {
     /** Returns the whole page as Markdown. */
     public String markdown() {
         StringBuilder text = new StringBuilder(
-                "# " + Markdown.escape(title) + "\n\n" + Markdown.escape(context) + "\n\n" + top.markdown());
+                "# Longhaul: " + Markdown.escape(title) + "\n\n" + Markdown.escape(context) + "\n\n" + top.markdown());
         shown().forEach(section -> text.append("\n## ").append(Markdown.escape(section.heading())).append("\n\n")
                 .append(section.body().markdown()));
         return text.toString();

@@ -102,10 +102,10 @@ public final class Value {
     /** Writes the content of the cell. A bar of length {@code full} fills the cell; NaN draws no bar. */
     void html(Html html, double full) {
         html.link(link, () -> html.add("b", text(), "data-figure", figure));
+        notes.forEach(note -> html.raw(" ").add("small", note));
         if (full > 0 && magnitude >= 0) {
             html.add("span", "", "class", "bar", "style", "width:" + Math.round(100 * magnitude / full) + "%");
         }
-        notes.forEach(note -> html.raw(" ").add("small", note));
     }
 
     String markdown() {

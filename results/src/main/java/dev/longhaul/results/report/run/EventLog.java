@@ -10,7 +10,6 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +39,7 @@ final class EventLog {
         ViolationGroup.of(facts.analysis.safety().violations()).stream()
                 .filter(group -> included.test(group.violations().get(0).cluster(), group.exposedAt()))
                 .forEach(group -> entries.add(
-                        new Entry(group.exposedAt(), Status.UNSAFE.symbol() + " " + SafetySummary.describe(group))));
+                        new Entry(group.exposedAt(), SafetySummary.describe(group, false))));
         entries.sort(Comparator.comparingLong(Entry::t));
     }
 
@@ -86,22 +85,22 @@ final class EventLog {
         return "node " + node + (node >= 0 && node < regions.size() ? " (" + regions.get(node) + ")" : "");
     }
 
-    /** Adds the first events as a table, and collapses the rest. Times count from {@code origin}. */
-    void addTo(Section section, String heading, long origin) {
+    /** Adds the first events and collapses the rest. The column {@code clock} counts from {@code origin}. */
+    void addTo(Section section, String clock, long origin) {
         if (entries.isEmpty()) {
             return;
         }
         int visible = Math.min(entries.size(), VISIBLE);
-        section.heading(heading).table(heading, table(0, visible, origin));
-        section.details("Later events", table(visible, Math.min(entries.size(), LISTED), origin));
+        section.heading("What happened").table("Events", table(clock, 0, visible, origin));
+        section.details("Later events", table(clock, visible, Math.min(entries.size(), LISTED), origin));
         if (entries.size() > LISTED) {
             section.note("The tables list the first " + LISTED + " of " + Numbers.count(entries.size())
                     + " events. The files events.ndjson and faults.ndjson have the rest.");
         }
     }
 
-    private Table table(int from, int to, long origin) {
-        Table table = new Table("Time, s", "Event");
+    private Table table(String clock, int from, int to, long origin) {
+        Table table = new Table(clock, "Event");
         entries.subList(from, to).forEach(
                 entry -> table.row(Table.Cell.of(SafetySummary.seconds(entry.t() - origin), entry.t()), entry.text()));
         return table;

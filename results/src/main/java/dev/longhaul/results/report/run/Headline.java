@@ -3,6 +3,7 @@ package dev.longhaul.results.report.run;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.report.decision.DecisionTitle;
+import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.Setting;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,13 +30,13 @@ public final class Headline {
 
     /** Returns the title of the report, such as "Use 800-1200 ms election timeouts". */
     public static String of(Facts facts) {
-        int violations = facts.analysis.safety().violations().size();
+        Optional<String> violation = SafetySummary.worst(facts);
         Optional<String> failure = HarnessNotes.title(facts.header());
         if (facts.analysis.trials().isEmpty()) {
             return failure.orElse(tooBusy(facts) ? BUSY : "The run recorded no trials");
         }
-        if (violations > 0) {
-            return "Unsafe: " + Words.count(violations, "safety violation", "safety violations")
+        if (violation.isPresent()) {
+            return "Unsafe" + unsafeProducts(facts) + ": " + violation.get().toLowerCase(Locale.ROOT)
                     + failure.map(cause -> ". " + cause).orElse("");
         }
         if (failure.isPresent()) {
@@ -44,6 +46,13 @@ public final class Headline {
             return new ScenarioSummary(facts).title();
         }
         return facts.products() ? DecisionTitle.of(facts) : settings(facts);
+    }
+
+    private static String unsafeProducts(Facts facts) {
+        List<String> names = facts.analysis.cells().stream()
+                .filter(result -> facts.products() && Status.of(result) == Status.UNSAFE)
+                .map(result -> new ChoiceNames(facts.header()).of(result.cell())).distinct().toList();
+        return names.isEmpty() ? "" : " (" + Words.list(names) + ")";
     }
 
     /** Returns whether no configuration got a verdict from real trials, because of other programs. */

@@ -1,7 +1,6 @@
 package dev.longhaul.results.report.run;
 
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.summary.ViolationGroup;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.report.Report;
@@ -89,18 +88,17 @@ public final class RunReport {
     }
 
     private Document failedTest(FailedTest failed) {
-        List<ViolationGroup> violations = ViolationGroup.of(facts.analysis.safety().violations());
-        Document page = new Document("Longhaul test report · " + String.join(", ", facts.worlds()) + " · "
-                + RunNotes.date(facts.header()),
-                violations.isEmpty()
-                        ? failed.test() + " failed"
-                        : SafetySummary.name(violations.get(0).kind()) + " in " + failed.test());
+        Optional<String> violation = SafetySummary.worst(facts);
+        Document page = new Document(
+                "Longhaul test report · " + String.join(", ", facts.worlds()) + " · " + RunNotes.date(facts.header()),
+                violation.map(name -> name + " in " + failed.test()).orElse(failed.test() + " failed"));
         SafetySummary.addViolations(page.top(), facts);
         RunNotes.addWarnings(page.top(), facts);
-        (violations.isEmpty() ? page.top() : page.top().details("test", "Failure message of the test"))
+        (violation.isEmpty() ? page.top() : page.top().details("test", "Failure message of the test"))
                 .code(failed.failure());
         facts.header().worlds().stream().findFirst().ifPresent(
-                topology -> new EventLog(facts, topology, (cluster, t) -> true).addTo(page.top(), "What happened", 0));
+                topology -> new EventLog(facts, topology, (cluster, t) -> true).addTo(page.top(),
+                        "Seconds into the run", 0));
         return page;
     }
 }

@@ -14,13 +14,14 @@ import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** The safety results on the first screen: the main checks, and each violation with the operation that exposed it. */
 final class SafetySummary {
-    private static final int LISTED = 3;
+    private static final int LISTED = 2;
     private static final int LONGEST_VALUE = 28;
 
     private SafetySummary() {
@@ -49,19 +50,30 @@ final class SafetySummary {
             case OK -> Value.of(name).status(Status.PASS).note(check.name().equals(CheckResult.LINEARIZABLE)
                     ? Words.count(check.examined(), "operation", "operations")
                     : "");
-            case ILLEGAL -> Value.of("Check failed: " + check.name()).status(Status.UNSAFE);
+            case ILLEGAL -> Value.of(name(check.violations().get(0).kind())).status(Status.UNSAFE);
             case UNKNOWN -> Value.of("Check undecided: " + check.name()).status(Status.UNKNOWN);
         };
     }
 
-    /** Adds a banner for each of the first violations. */
+    /** Returns the violations, the most serious kind first. */
+    private static List<ViolationGroup> bySeverity(Facts facts) {
+        return ViolationGroup.of(facts.analysis.safety().violations()).stream()
+                .sorted(Comparator.comparing(ViolationGroup::kind)).toList();
+    }
+
+    /** Returns the most serious kind of violation in a few words, for a title. */
+    static Optional<String> worst(Facts facts) {
+        return bySeverity(facts).stream().findFirst().map(group -> name(group.kind()));
+    }
+
+    /** Adds a banner for the first violation of each of the most serious kinds. */
     static void addViolations(Section top, Facts facts) {
-        List<ViolationGroup> groups = ViolationGroup.of(facts.analysis.safety().violations());
-        groups.stream().limit(LISTED)
-                .forEach(group -> top
-                        .error(Prose.of(Status.UNSAFE.symbol() + " " + describe(group) + where(facts, group))));
-        if (groups.size() > LISTED) {
-            top.note(Prose.of("See ").figure("Safety", "safety").text(" for the other violations."));
+        List<ViolationGroup> groups = bySeverity(facts);
+        List<ViolationGroup> shown = groups.stream().map(ViolationGroup::kind).distinct().limit(LISTED)
+                .map(kind -> groups.stream().filter(group -> group.kind() == kind).findFirst().orElseThrow()).toList();
+        shown.forEach(group -> top.error(Prose.of(describe(group, true) + where(facts, group))));
+        if (groups.size() > shown.size()) {
+            top.note(Prose.of("The ").figure("Safety", "safety").text(" section lists the other violations."));
         }
     }
 
@@ -73,24 +85,23 @@ final class SafetySummary {
                 .orElse("");
     }
 
-    /** Returns "26 acknowledged writes to key stock (v21 to v46) were lost: a read at 17.3 s returned v20." */
-    static String describe(ViolationGroup group) {
+    /** Returns "‼ 26 acknowledged writes to key stock (v21 to v46) were lost: a read at 17.3 s returned v20." */
+    static String describe(ViolationGroup group, boolean withTime) {
         List<Violation> all = group.violations();
+        String when = withTime ? " at " + seconds(group.exposedAt()) + " s" : "";
         Optional<Operation> read = group.witness().filter(operation -> !operation.writes());
-        String exposed = read.map(operation -> "a read from " + operation.client() + " at "
-                + seconds(operation.invoked()) + " s returned " + quoted(operation.value())).orElse("");
         if (group.kind() == Violation.Kind.LOST_WRITE && read.isPresent()) {
             String values = written(all.get(0)) + (all.size() == 1 ? "" : " to " + written(all.get(all.size() - 1)));
-            return Words.count(all.size(), "acknowledged write", "acknowledged writes") + " to key " + group.key()
-                    + " (" + values + ") " + (all.size() == 1 ? "was" : "were") + " lost: " + exposed + ".";
+            return Status.UNSAFE.symbol() + " " + Words.count(all.size(), "acknowledged write", "acknowledged writes")
+                    + " to key " + group.key() + " (" + values + ") " + (all.size() == 1 ? "was" : "were")
+                    + " lost: a read from " + read.get().client() + when + " returned " + quoted(read.get().value())
+                    + ".";
         }
-        return name(group.kind()) + ": " + all.get(0).detail() + "."
-                + (exposed.isEmpty() ? "" : " " + Words.sentence(exposed) + ".")
-                + (all.size() == 1 ? "" : " The check found " + Numbers.count(all.size()) + " such violations.");
+        return Status.UNSAFE.symbol() + " " + name(group.kind()) + when + ": " + all.get(0).detail()
+                + (all.size() == 1 ? "." : " (and " + Numbers.count(all.size() - 1) + " more).");
     }
 
-    /** Returns a violation in a few words, for a title. */
-    static String name(Violation.Kind kind) {
+    private static String name(Violation.Kind kind) {
         return switch (kind) {
             case SAME_TERM_LEADERS -> "Two leaders in one term";
             case BROKEN_INVARIANT -> "Invariant violated in simulation";

@@ -86,8 +86,8 @@ final class ScenarioSummary {
         long end = Math.max(trial.phases().to(), trial.phases().end());
         facts.world(trial.cell().world())
                 .ifPresent(topology -> new EventLog(facts, topology,
-                        (cluster, t) -> cluster.equals(trial.cluster()) && t >= trial.t() && t <= end)
-                        .addTo(top, "What happened", 0));
+                        (cluster, t) -> cluster.equals(trial.cluster()) && t >= trial.phases().from() && t <= end)
+                        .addTo(top, "Seconds into the schedule", trial.phases().from()));
     }
 
     private static Grid clients(ScenarioFigures trial) {

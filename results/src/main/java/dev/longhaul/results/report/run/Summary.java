@@ -56,7 +56,8 @@ final class Summary {
         });
         if (!grid.isEmpty()) {
             String roundTrips = roundTrips(only);
-            top.heading("Systems compared" + (roundTrips.isEmpty() ? "" : " in " + only + " (" + roundTrips + ")"));
+            top.heading((rows.size() == 1 ? "Results" : "Systems compared")
+                    + (roundTrips.isEmpty() ? "" : " in " + only + " (" + roundTrips + ")"));
             top.grid(grid);
         }
         top.text(Prose.of("The ").link("decision page", Report.DECISION)
