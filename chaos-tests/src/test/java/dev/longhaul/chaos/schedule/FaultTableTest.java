@@ -16,13 +16,13 @@ class FaultTableTest {
 
     @Test
     void thePageHasTheTableOfAllFaultsAndWhereTheyCanBeHad() throws IOException {
-        String page = Files.readString(Path.of("FAULTS.md"));
+        String page = Files.readString(Path.of("../docs/reference/faults.md"));
         String table = table();
-        assertTrue(page.contains(table), () -> "FAULTS.md should have this table:\n" + table);
+        assertTrue(page.contains(table), () -> "docs/reference/faults.md should have this table:\n" + table);
     }
 
     private static String table() {
-        return "| `fault:` | what happens to its target | other keys | simulated | processes | containers |\n"
+        return "| `fault:` | Effect | Other keys | Simulation | Processes | Containers |\n"
                 + "| --- | --- | --- | --- | --- | --- |\n"
                 + FaultForm.ALL.values().stream().map(FaultTableTest::row).collect(Collectors.joining());
     }
