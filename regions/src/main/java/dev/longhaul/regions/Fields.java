@@ -1,5 +1,6 @@
 package dev.longhaul.regions;
 
+import dev.longhaul.text.Aliases;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.NumberText;
@@ -23,11 +24,13 @@ public final class Fields {
     private final String file;
     private final String path;
     private final Yaml.Mapping mapping;
+    private final AliasedKeys keys;
 
-    private Fields(String file, String path, Yaml.Mapping mapping) {
+    private Fields(String file, String path, AliasedKeys keys) {
         this.file = file;
         this.path = path;
-        this.mapping = mapping;
+        this.mapping = keys.mapping();
+        this.keys = keys;
     }
 
     /**
@@ -42,14 +45,15 @@ public final class Fields {
                     + ": expected keys and values"
                     + (known.isEmpty() ? ", such as {name: 12.5}" : ". Valid keys: " + String.join(", ", known)));
         }
-        for (String key : mapping.fields().keySet()) {
+        AliasedKeys keys = AliasedKeys.resolve(file, prefix(path), mapping, known);
+        for (String key : keys.mapping().fields().keySet()) {
             if (!known.isEmpty() && !known.contains(key)) {
                 throw new ProfileException(file, mapping.keyPlaces().get(key), prefix(path) + key + ": unknown key"
                         + comma(key)
                         + Nearest.hint(key, known) + " (valid keys: " + String.join(", ", known) + ")");
             }
         }
-        return new Fields(file, path, mapping);
+        return new Fields(file, path, keys);
     }
 
     /** Between braces a decimal comma parts a number into a value and a key. */
@@ -108,7 +112,7 @@ public final class Fields {
 
     /** The same of an entry of the key's list. */
     public String word(String key, Yaml value, List<String> right) {
-        String text = text(key, value);
+        String text = Aliases.WORDS.resolve(text(key, value), right);
         return right.stream().filter(choice -> letters(choice).equals(letters(text))).findFirst()
                 .orElseThrow(() -> error(key, value.place(), "unknown value '" + text + "'"
                         + Nearest.hint(text, right) + " (valid values: " + String.join(", ", right) + ")"));
@@ -311,6 +315,6 @@ public final class Fields {
 
     /** An error at a place that belongs to the key. */
     public ProfileException error(String key, Yaml.Place place, String message) {
-        return new ProfileException(file, place, prefix(path) + key + ": " + message);
+        return new ProfileException(file, place, prefix(path) + keys.written(key) + ": " + message);
     }
 }
