@@ -233,7 +233,7 @@ public final class ScheduleReader {
         Target target = parsed.get();
         Optional<Which> links = form.which(links(step, form));
         if (target instanceof Target.Client && !links.equals(Optional.of(Which.AROUND))) {
-            throw step.error(TARGET, "this fault cannot target clients. Use the fault 'cut_off', or a link fault with"
+            throw step.error(TARGET, "this fault cannot target clients. Use 'partition', or a link fault with"
                     + " 'links: around'.");
         }
         if (target instanceof Target.All && links.filter(Which::leadsOut).isPresent()) {
