@@ -58,7 +58,7 @@ class LostDataTest {
             await(() -> nodes.remarks.stream().anyMatch(said -> said.startsWith("1: this node cannot vote yet."
                     + " It is waiting for a leader, because --data-dir " + temporary.resolve("node-1")
                     + " was empty and there is data on node 2")
-                    && said.contains("start node 0")));
+                    && said.contains("Start node 0")));
             assertEquals("null", nodes.status(2, "leader"));
             nodes.start(0);
             assertEquals("v", nodes.read(1, "/kv/precious").body());
