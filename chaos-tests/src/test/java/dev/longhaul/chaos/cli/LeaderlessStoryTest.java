@@ -24,7 +24,7 @@ class LeaderlessStoryTest {
     private static final Path KEPT = Path.of("../results/example");
     private static final String FILE = "without-leader";
     private static final Pattern MOMENT = Pattern.compile("<li data-t=\"(\\d+)\" data-s=\"([\\d.]+)\"><button>"
-            + "[^<]* s</button><p>([^<]*)</p>(?:<details><summary>recorded</summary><pre>([^<]*)</pre>)?");
+            + "[^<]* s</button><p>([^<]*)</p>(?:<details><summary>Raw records</summary><pre>([^<]*)</pre>)?");
     private static final Pattern TIME = Pattern.compile("([\\d.]+) ms");
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -83,7 +83,7 @@ class LeaderlessStoryTest {
         }
         for (String file : List.of(FILE + ".html", FILE + ".svg")) {
             assertTrue(Files.readString(folder.resolve("stories/" + file)).equals(page(file)),
-                    file + " is not what the nodes do today: make it anew, as results/example/README.md says");
+                    file + " is out of date. Regenerate it as described in results/example/README.md.");
         }
     }
 

@@ -49,7 +49,7 @@ class StoriesTest {
             for (String file : List.of(story + ".html", story + ".svg")) {
                 assertTrue(Files.readString(folder.resolve("stories/" + file))
                         .equals(Files.readString(KEPT.resolve(file))),
-                        file + " is not what the node does today: make it anew, as results/example/README.md says");
+                        file + " is out of date. Regenerate it as described in results/example/README.md.");
             }
         }
     }
@@ -91,7 +91,8 @@ class StoriesTest {
     void whatIsNotTrueOfTheTrialIsFound() throws IOException {
         StorySentences told = new StorySentences(new RecordedTrial(run, "t5"));
         double kill = new RecordedTrial(run, "t5").struck();
-        String votes = "Ireland has Tokyo’s vote and its own: 2 of 3, a majority. It leads, in term 5, 1.5 s after the kill.";
+        String votes = "Ireland becomes leader in term 5, 1.5 s after the kill. Its own vote and Tokyo’s make a "
+                + "quorum (2 of 3 nodes).";
         assertEquals("", told.wrong(votes, kill + 1503));
         for (String lie : List.of(votes.replace("Tokyo", "Virginia"), votes.replace("Ireland", "Virginia"),
                 votes.replace("term 5", "term 6"), votes.replace("1.5 s", "1.4 s"))) {
@@ -105,7 +106,7 @@ class StoriesTest {
     void aTrialThatIsNotThereIsToldInOneLine() {
         StringWriter err = new StringWriter();
         assertEquals(2, Main.line().setErr(new PrintWriter(err, true)).execute("play", run.toString(), "t99"));
-        assertEquals("longhaul: " + run + " has no trial t99, but t1 to t15\n", err.toString());
+        assertEquals("longhaul: " + run + " has no trial t99. Choose a trial from t1 to t15.\n", err.toString());
     }
 
     /** What the page counts from, in ms: the fault; the first moment; the far client's write. */

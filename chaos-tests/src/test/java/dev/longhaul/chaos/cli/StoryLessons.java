@@ -12,22 +12,23 @@ import java.util.stream.IntStream;
 /** What stands above each of the four stories, and the question to the run's own lines by which it is true of this trial. */
 final class StoryLessons {
     private static final Map<String, Lesson> LESSONS = Map.of(
-            "election", new Lesson("Three nodes choose a leader",
-                    "A cluster keeps several copies of the same data. One node, the leader, says in which order writes are "
-                            + "done, so that all copies agree. Nobody appoints it: the nodes vote.",
+            "election", new Lesson("Three nodes elect a leader",
+                    "A cluster keeps several replicas of the same data. One node, the leader, puts all writes in "
+                            + "order, so that the replicas agree. The nodes elect the leader by majority vote.",
                     StoryLessons::electedByTheNodes),
-            "failover", new Lesson("The leader dies, and another takes over",
-                    "The leader says in which order writes are done, so that all copies of the data agree. While nobody "
-                            + "leads, nobody can write: users wait until there is a new leader.",
+            "failover", new Lesson("Failover: the leader fails and another node takes over",
+                    "Every write goes through the leader. When the leader fails, clients cannot write until the "
+                            + "remaining nodes have elected a new leader.",
                     StoryLessons::nobodyWritesWithoutALeader),
-            "two-leaders", new Lesson("A cut, and two leaders",
-                    "A leader that is cut off cannot know that the others have chosen a new one. What protects the data is "
-                            + "the majority: only one side of a cut can have it. Longhaul’s nodes have a rule by which the "
-                            + "old leader soon gives up, CheckQuorum. It is off here.",
+            "two-leaders", new Lesson("A network partition leaves a stale leader",
+                    "A partitioned leader cannot know that the other nodes have replaced it. The data stays safe "
+                            + "because every write needs a quorum (a majority of the nodes), and only one side of a "
+                            + "partition can have a quorum. CheckQuorum, which makes a partitioned leader step "
+                            + "down, is disabled in this trial.",
                     StoryLessons::theOldLeaderStaysAndConfirmsNothing),
             "distance", new Lesson("Why a write from Tokyo takes 220 ms",
-                    "A write makes two round trips: to the leader, and from there to other nodes until a majority has it. The "
-                            + "farther apart they are, the longer it takes.",
+                    "A write makes two round trips: one from the client to the leader, and one from the leader to a "
+                            + "quorum (a majority of the nodes). Write latency grows with both distances.",
                     StoryLessons::fartherIsLonger));
 
     private record Lesson(String title, String text, Predicate<RecordedTrial> holds) {}

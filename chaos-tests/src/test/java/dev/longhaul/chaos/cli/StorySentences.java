@@ -82,15 +82,15 @@ final class StorySentences {
     }
 
     private void standing() {
-        add("No node runs yet\\.", (s, t) -> IntStream.range(0, 3).allMatch(n -> trial.role(t, n).isEmpty()));
-        add(N + " leads: it alone puts writes in order, so that all copies agree\\.",
+        add("No node is running yet\\.", (s, t) -> IntStream.range(0, 3).allMatch(n -> trial.role(t, n).isEmpty()));
+        add(N + " is the leader and puts all writes in order\\.",
                 (s, t) -> trial.role(t, node(s.group(1))).equals("Leader") && IntStream.range(0, 3)
                         .filter(n -> trial.role(t, n).equals("Leader")).count() == 1);
-        add(N + " and " + N + " follow it, and a write counts once 2 of 3 have it\\.",
+        add(N + " and " + N + " are followers\\. A write commits once 2 of 3 nodes have stored it\\.",
                 (s, t) -> IntStream.range(0, 3).anyMatch(l -> trial.role(t, l).equals("Leader")
                         && trial.follows(t, node(s.group(1))) == l && trial.follows(t, node(s.group(2))) == l));
-        add(N + " comes up\\.", (s, t) -> trial.reported(t, node(s.group(1)), "up"));
-        add(N + " is up again, and knows nothing of term (\\d+)\\.", (s, t) -> {
+        add(N + " starts\\.", (s, t) -> trial.reported(t, node(s.group(1)), "up"));
+        add(N + " restarts and does not yet know about term (\\d+)\\.", (s, t) -> {
             long term = Long.parseLong(s.group(2));
             return trial.reported(t, node(s.group(1)), "up") && trial.term(t, node(s.group(1))) < term
                     && IntStream.range(0, 3).anyMatch(n -> trial.term(t, n) == term);
@@ -98,12 +98,12 @@ final class StorySentences {
     }
 
     private void faults() {
-        add(N + ", the leader, is killed\\. It says goodbye to nobody: the others can only notice its silence\\.",
+        add(N + ", the leader, is killed\\. The other nodes get no warning: its messages simply stop\\.",
                 (s, t) -> struck("kill", s, t) && trial.reported(t, node(s.group(1)), "down"));
-        add(N + ", the leader, is cut off from the other nodes, and clients in " + N + " with it\\. It runs on\\.",
+        add(N + ", the leader, is partitioned from the other nodes, along with the clients in " + N + "\\.",
                 (s, t) -> struck("cut_off", s, t) && s.group(1).equals(s.group(2))
                         && trial.role(t + 100, node(s.group(1))).equals("Leader"));
-        add("The cut is healed: messages pass again\\.",
+        add("The partition heals and messages flow again\\.",
                 (s, t) -> Math.abs(time(trial.fault(), "heal_begun") - t) < 1);
     }
 
@@ -114,7 +114,7 @@ final class StorySentences {
     }
 
     private void elections() {
-        add(N + " has heard nothing from " + N + " for at least " + TIME + "(\\.|: it|, and asks the same\\.)",
+        add(N + " has not heard from " + N + " for at least " + TIME + "( and also starts a pre-vote)?\\.",
                 (s, t) -> {
                     int other = node(s.group(2));
                     return trial.follows(t - 2, node(s.group(1))) == other
@@ -122,23 +122,23 @@ final class StorySentences {
                             && (trial.role(t, other).isEmpty() || trial.cut(other, t))
                             && !trial.role(t, node(s.group(1))).equals("Follower");
                 });
-        add(N + " has heard nothing of a leader since it came up, " + TIME + " ago\\.",
+        add(N + " has not heard from a leader since it started " + TIME + " ago\\.",
                 (s, t) -> same(s.group(2), t - time(trial.last(t, node(s.group(1)), "up"), "t"))
                         && trial.last(t, node(s.group(1)), "leader_changed").isEmpty());
-        add("First it asks who would vote for it, and needs one to say yes\\.",
-                (s, t) -> !standing(t, "PreCandidate").isEmpty());
-        add("(?:" + N + " has said yes: )?(?:" + N
-                + " )?stands for election, in term (\\d+)(?: \\(terms number the elections\\))?\\. "
+        add(N + " starts a pre-vote, asking whether the other nodes would vote for it\\.",
+                (s, t) -> standing(t, "PreCandidate").contains(node(s.group(1))));
+        add("(?:" + N + " grants the pre-vote\\. )?" + N + " becomes a candidate in term (\\d+)(?: \\(terms are "
+                + "numbered elections\\))?\\. "
                 + "It votes for itself and needs one more vote\\.", (s, t) -> {
                     List<Integer> stand = standing(t, "Candidate");
-                    int who = s.group(2) == null ? stand.get(0) : node(s.group(2));
+                    int who = node(s.group(2));
                     return stand.contains(who) && trial.term(t, who) == Long.parseLong(s.group(3))
                             && (s.group(1) == null
                                     || trial.without(who, node(s.group(1)), asked(t, who, "PreCandidate"), t));
                 });
-        add(N + "’s call for votes reaches " + N + ", which (gives way and )?votes for it\\.", (s, t) -> {
-            int who = node(s.group(1));
-            int voter = node(s.group(2));
+        add(N + " receives " + N + "’s vote request(, abandons its own campaign)? and grants its vote\\.", (s, t) -> {
+            int who = node(s.group(2));
+            int voter = node(s.group(1));
             long term = trial.term(t, who);
             double won = wins(t, who);
             return trial.role(t, who).equals("Candidate") && trial.reported(t, voter, "term_changed", "term", "" + term)
@@ -172,34 +172,34 @@ final class StorySentences {
     }
 
     private void leaders() {
-        add(N + " has " + N + "’s vote and its own: 2 of 3, a majority\\. It leads, in term (\\d+)(?:, " + TIME
-                + " after the (?:kill|cut))?\\.", (s, t) -> {
+        add(N + " becomes leader in term (\\d+)(?:, " + TIME + " after the (?:kill|partition))?\\. Its own vote and "
+                + N
+                + "’s make a quorum \\(2 of 3 nodes\\)\\.", (s, t) -> {
                     int who = node(s.group(1));
-                    return trial.reported(t, who, "role_changed", "role", "Leader", "term", s.group(3))
-                            && trial.without(who, node(s.group(2)), asked(t, who, "Candidate"), t)
-                            && (s.group(4) == null || same(s.group(4), t - trial.struck()));
+                    return trial.reported(t, who, "role_changed", "role", "Leader", "term", s.group(2))
+                            && trial.without(who, node(s.group(4)), asked(t, who, "Candidate"), t)
+                            && (s.group(3) == null || same(s.group(3), t - trial.struck()));
                 });
-        add(N + " does not know: now two take themselves for the leader\\.",
+        add(N + " still acts as leader too\\.",
                 (s, t) -> trial.role(t, node(s.group(1))).equals("Leader") && IntStream.range(0, 3)
                         .filter(n -> trial.role(t, n).equals("Leader")).count() == 2);
-        add(N + " hears from " + N + " and follows it\\.",
+        add(N + " hears from " + N + " and accepts it as leader\\.",
                 (s, t) -> trial.reported(t, node(s.group(1)), "leader_changed", "leader", "" + node(s.group(2))));
-        add("Now it follows " + N + "\\.",
-                (s, t) -> IntStream.range(0, 3).anyMatch(
-                        n -> trial.reported(t + 0.6, n, "leader_changed", "leader", "" + node(s.group(1)))));
-        add("Now all 3 do\\.", (s, t) -> IntStream.range(0, 3).anyMatch(l -> trial.followers(t, l) == 3));
-        add("Now 2 of 3 know who leads(?:, " + TIME + " after the (?:kill|cut))?\\.",
-                (s, t) -> IntStream.range(0, 3).anyMatch(l -> trial.followers(t, l) == 2)
-                        && (s.group(1) == null || same(s.group(1), t - trial.struck())));
-        add("A majority has stored " + N + "’s first word as leader: now it can confirm writes\\.",
+        add(N + " now follows " + N + "\\.",
+                (s, t) -> trial.reported(t + 0.6, node(s.group(1)), "leader_changed", "leader", "" + node(s.group(2))));
+        add("All 3 nodes now agree on the leader\\.",
+                (s, t) -> IntStream.range(0, 3).anyMatch(l -> trial.followers(t, l) == 3));
+        add("A quorum now follows " + N + "(?:, " + TIME + " after the (?:kill|partition))?\\.",
+                (s, t) -> trial.followers(t, node(s.group(1))) == 2
+                        && (s.group(2) == null || same(s.group(2), t - trial.struck())));
+        add(N + " commits its first log entry and can now acknowledge writes\\.",
                 (s, t) -> trial.reported(t, node(s.group(1)), "first_commit")
                         && trial.role(t, node(s.group(1))).equals("Leader"));
-        add(N + " hears that term (\\d+) has begun, and leads no more\\.",
+        add(N + " learns of term (\\d+) and steps down\\.",
                 (s, t) -> trial.role(t - 2, node(s.group(1))).equals("Leader")
                         && trial.reported(t, node(s.group(1)), "term_changed", "term", s.group(2)));
-        add("For " + TIME + " both it and " + N + " had taken themselves for the leader\\.",
-                (s, t) -> same(s.group(1), t - asked(t, node(s.group(2)), "Leader")));
-        add("Of (\\d+) writes that clients gave it meanwhile it confirmed none\\.", (s, t) -> {
+        add(N + " was a stale leader for " + TIME + "\\.", (s, t) -> same(s.group(2), t - newer(t, node(s.group(1)))));
+        add("It acknowledged none of the (\\d+) writes that it received in that time\\.", (s, t) -> {
             int old = trial.fault().path("nodes").get(0).asInt();
             double since = newer(t, old);
             List<JsonNode> there = trial.writes.stream().filter(w -> w.path("node").asInt() == old
@@ -216,14 +216,14 @@ final class StorySentences {
     }
 
     private void clients() {
-        add("Clients have writes confirmed again: (.+) after the (?:kill|cut)\\.", (s, t) -> {
-            Matcher each = Pattern.compile("in " + N + " " + TIME).matcher(s.group(1));
-            boolean all = true;
-            while (each.find()) {
-                JsonNode first = confirmed(region(each.group(1))).stream()
+        add("Writes resume after a downtime of (.+)\\.", (s, t) -> {
+            Matcher each = Pattern.compile(TIME + " in " + N).matcher(s.group(1));
+            boolean all = each.find();
+            for (each.reset(); each.find();) {
+                JsonNode first = confirmed(region(each.group(2))).stream()
                         .filter(w -> time(w, "sent") >= trial.struck())
                         .min(Comparator.comparingDouble(w -> time(w, "end"))).orElseThrow();
-                all &= same(each.group(2), time(first, "end") - trial.struck());
+                all &= same(each.group(1), time(first, "end") - trial.struck());
             }
             return all;
         });
@@ -244,31 +244,34 @@ final class StorySentences {
     }
 
     private void writes() {
-        add("(?:A|Now a) client in " + N + " sends a write(?: to|\\. It has to go to) " + N
-                + ", (?:the leader|for only the leader puts writes in order)\\.",
+        add("(?:A|Next, a) client in " + N + " sends a write to " + N
+                + ", (?:the leader|because only the leader puts writes in order)\\.",
                 (s, t) -> Math.abs(time(write(t, "sent"), "sent") - t) < 1
                         && trial.role(t, node(s.group(2))).equals("Leader")
                         && confirmed(region(s.group(1))).stream().anyMatch(w -> Math.abs(time(w, "sent") - t) < 1));
-        add("It is confirmed after " + TIME + "\\. The leader had to wait until " + N
-                + " had stored it, too: 2 of 3 must have a write, so that it is not lost with one of them\\.",
+        add("The write is acknowledged after " + TIME + "\\. The leader waited until " + N
+                + " had also stored the write\\. A quorum \\(2 of 3 nodes\\) must store each write, so that it "
+                + "survives a node failure\\.",
                 (s, t) -> same(s.group(1), took(write(t, "end")))
                         && trial.without(write(t, "end").path("node").asInt(), node(s.group(2)), 0,
                                 took(write(t, "end"))));
-        add("The way there took " + TIME + "\\. " + N + " stores the write, sends it on, and has to wait again\\.",
-                (s, t) -> same(s.group(1), trial.clientsWay("ap-northeast-1", node(s.group(2))) / 2));
-        add(N + " has stored it, and word of that is back " + TIME
-                + " later\\. That is a majority: the answer sets out for Tokyo\\.",
+        add("The write reaches " + N + " after " + TIME + "\\. \\1 stores the write, replicates it and waits for a "
+                + "quorum\\.",
+                (s, t) -> same(s.group(2), trial.clientsWay("ap-northeast-1", node(s.group(1))) / 2));
+        add(N + " confirms the write " + TIME
+                + " after the leader received it\\. A quorum has now stored the write, so the leader replies to the "
+                + "client in Tokyo\\.",
                 (s, t) -> trial.without(0, node(s.group(1)), 0, ms(s.group(2)))
                         && ms(s.group(2)) >= 2 * trial.way(0, node(s.group(1))));
-        add("The client in " + N + " has its answer after " + TIME + ": " + TIME + " on the way to " + N
-                + " and back, " + TIME + " waiting there\\.", (s, t) -> {
+        add("The client in " + N + " gets its acknowledgment after " + TIME + ": " + TIME + " to " + N
+                + " and back, plus " + TIME + " for the cluster to commit the write\\.", (s, t) -> {
                     JsonNode write = write(t, "end");
                     double way = trial.clientsWay(region(s.group(1)), node(s.group(4)));
                     return write.path("client").asText().equals(region(s.group(1))) && same(s.group(2), took(write))
                             && same(s.group(3), way) && same(s.group(5), took(write) - way);
                 });
-        add("It was no accident\\. The medians of this trial are (.+)\\.", (s, t) -> {
-            Matcher each = Pattern.compile(TIME + " from " + N + " \\((\\d+) writes\\)").matcher(s.group(1));
+        add("The median write latency in this trial is (.+)\\.", (s, t) -> {
+            Matcher each = Pattern.compile(TIME + " from " + N + " \\(n = (\\d+)\\)").matcher(s.group(1));
             int regions = 0;
             boolean all = true;
             for (; each.find(); regions++) {

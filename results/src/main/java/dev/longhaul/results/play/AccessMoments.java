@@ -23,11 +23,11 @@ final class AccessMoments {
         List<FilmMoment> told = new ArrayList<>();
         for (Access withdrawn : accesses) {
             if (withdrawn.answer() == Answer.WITHDRAWN) {
-                told.add(moment(withdrawn, "In " + Names.place(withdrawn.client()) + " " + (isToken(withdrawn)
-                        ? "a token is revoked."
+                told.add(moment(withdrawn, "A client in " + Names.place(withdrawn.client()) + (isToken(withdrawn)
+                        ? " revokes a token."
                         : isLocal(withdrawn)
-                                ? "a secret gets a new value. Nodes are asked what their own copy has."
-                                : "a secret gets a new value.")));
+                                ? " rotates a secret. Longhaul then checks each node with local reads."
+                                : " rotates a secret.")));
                 scene.world.clients().forEach(client -> after(withdrawn, client).ifPresent(told::add));
             }
         }
@@ -41,15 +41,15 @@ final class AccessMoments {
                 .max(Comparator.comparingLong(Access::t));
         if (honoured.isPresent()) {
             return honoured.map(use -> moment(use, scene.names.first(use.node()) + (isToken(use)
-                    ? " is seen to take the revoked token"
-                    : isLocal(use) ? "’s own copy is seen to have the old value" : " is seen to give out the old value")
-                    + " for the last time, " + TimeWords.text(use.t() - withdrawn.end()) + " after it was "
-                    + (isToken(use) ? "revoked." : "replaced.")));
+                    ? " accepts the revoked token"
+                    : isLocal(use) ? " returns the old secret to a local read" : " returns the old secret")
+                    + " for the last observed time, " + TimeWords.text(use.t() - withdrawn.end()) + " after the "
+                    + (isToken(use) ? "revocation." : "rotation.")));
         }
         return uses.stream().filter(use -> use.answer() == Answer.REFUSED).min(Comparator.comparingLong(Access::end))
                 .map(use -> moment(use, scene.names.first(use.node()) + (isToken(use)
-                        ? " refuses the revoked token."
-                        : isLocal(use) ? "’s own copy has the new value." : " gives out the new value.")));
+                        ? " rejects the revoked token."
+                        : isLocal(use) ? " returns the new secret to a local read." : " returns the new secret.")));
     }
 
     private static FilmMoment moment(Access access, String text) {

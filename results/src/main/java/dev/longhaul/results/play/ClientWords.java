@@ -39,10 +39,11 @@ final class ClientWords {
     }
 
     private FilmMoment moment(FaultRecord fault, List<Operation> all) {
-        List<String> after = all.stream().map(again -> "in " + Names.place(again.client()) + " "
-                + TimeWords.text(again.end() - fault.inEffect())).toList();
-        return new FilmMoment(all.get(all.size() - 1).end(), "Clients have writes confirmed again: "
-                + Names.list(after) + " after " + TimeWords.event(fault) + ".",
+        List<String> after = all.stream()
+                .map(again -> TimeWords.text(again.end() - fault.inEffect()) + " in " + Names.place(again.client()))
+                .toList();
+        return new FilmMoment(all.get(all.size() - 1).end(),
+                "Writes resume after a downtime of " + Names.list(after) + ".",
                 all.stream().map(again -> LineText.text(again)).toList(), true);
     }
 
@@ -70,7 +71,7 @@ final class ClientWords {
         long confirmed = there.stream().filter(o -> o.outcome() == Outcome.OK && o.end() <= to).count();
         return there.isEmpty()
                 ? ""
-                : " Of " + TimeWords.count(there.size(), "write") + " that clients gave it meanwhile it confirmed "
-                        + (confirmed == 0 ? "none." : confirmed + ".");
+                : " It acknowledged " + (confirmed == 0 ? "none" : confirmed) + " of the "
+                        + TimeWords.count(there.size(), "write") + " that it received in that time.";
     }
 }

@@ -195,12 +195,12 @@ final class Drawing {
             return "up";
         }
         String role = switch (node.role()) {
-            case Leader -> "leads";
-            case Candidate -> "stands for election";
-            case PreCandidate -> "asks for votes";
-            case Follower -> node.leader() >= 0 ? "follows" : "has no leader";
+            case Leader -> "leader";
+            case Candidate -> "candidate";
+            case PreCandidate -> "pre-candidate";
+            case Follower -> node.leader() >= 0 ? "follower" : "no known leader";
         };
-        return role + (node.term() > 0 ? ", term " + node.term() : "") + (node.paused() ? ", stands still" : "");
+        return role + (node.term() > 0 ? ", term " + node.term() : "") + (node.paused() ? ", paused" : "");
     }
 
     /** @param number its own among all clients of the map */

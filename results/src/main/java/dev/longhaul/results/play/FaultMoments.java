@@ -37,14 +37,14 @@ final class FaultMoments {
         for (RunEvent.Stall stall : scene.stalls) {
             if (stall.length() >= LONG_STALL) {
                 told.add(new FilmMoment(stall.t(), (stall.node() < 0
-                        ? "The harness itself"
-                        : scene.names.first(stall.node())) + " was late by " + TimeWords.text(stall.length())
-                        + " here: that is the machine’s doing, not the protocol’s.", List.of(LineText.text(stall)),
+                        ? "Longhaul itself"
+                        : scene.names.first(stall.node())) + " stalled for " + TimeWords.text(stall.length())
+                        + ". The host caused this delay, not the protocol.", List.of(LineText.text(stall)),
                         false));
             }
         }
         for (ManualStep step : scene.steps) {
-            told.add(new FilmMoment(step.t(), (step.by() == ManualStep.By.HAND ? "By hand: " : "By command: ")
+            told.add(new FilmMoment(step.t(), (step.by() == ManualStep.By.HAND ? "Manual step: " : "Scripted step: ")
                     + step.step(), List.of(LineText.text(step)), true));
         }
         told.addAll(links());
@@ -60,12 +60,14 @@ final class FaultMoments {
             String link = "the link from " + scene.names.node(change.from()) + " to " + scene.names.node(change.to());
             String text = switch (change.cause()) {
                 case "episode_begin" ->
-                    "For a while " + link + " takes " + TimeWords.text(change.delay()) + " instead of "
-                            + TimeWords.text(scene.ways.delay(change.from(), change.to(), change.t() - 1)) + ".";
-                case "episode_end" -> Names.capital(link).replaceFirst("^the", "The") + " takes "
-                        + TimeWords.text(change.delay()) + " again.";
-                case "held", "refused" -> Names.capital(link).replaceFirst("^the", "The") + " carries nothing.";
-                case "released" -> Names.capital(link).replaceFirst("^the", "The") + " carries messages again.";
+                    "One-way latency on " + link + " temporarily changes from "
+                            + TimeWords.text(scene.ways.delay(change.from(), change.to(), change.t() - 1)) + " to "
+                            + TimeWords.text(change.delay()) + ".";
+                case "episode_end" ->
+                    "One-way latency on " + link + " returns to " + TimeWords.text(change.delay()) + ".";
+                case "held", "refused" ->
+                    Names.capital(link).replaceFirst("^the", "The") + " stops delivering messages.";
+                case "released" -> Names.capital(link).replaceFirst("^the", "The") + " delivers messages again.";
                 default -> "";
             };
             if (!text.isEmpty()) {
@@ -87,23 +89,23 @@ final class FaultMoments {
         if (step.one(RunEvent.Down.class).isPresent()) {
             boolean told = scene.faults.stream().anyMatch(f -> f.nodes().contains(step.node())
                     && f.nature().hits() != FaultNature.Hits.LINKS && Math.abs(f.inEffect() - step.t()) < LONG_STALL);
-            return told ? "" : node + "’s process ends.";
+            return told ? "" : node + "’s process exits.";
         } else if (step.before().up() && step.one(RunEvent.Up.class).isPresent()) {
-            return scene.own ? "" : node + " answers requests.";
+            return scene.own ? "" : node + " starts answering requests.";
         } else if (!step.before().up() && step.after().up()) {
             long newest = scene.nodes.which(step.t(), Standing::up).stream()
                     .mapToLong(other -> scene.nodes.at(other, step.t()).term()).max().orElse(0);
             boolean first = scene.nodes.of(step.node()).stream()
                     .noneMatch(s -> (s.up() || s.term() > 0) && s.t() < step.t());
-            return node + (first ? " comes up" : " is up again")
+            return node + (first ? " starts" : " restarts")
                     + (scene.own && newest > step.after().term() && !first
-                            ? ", and knows nothing of term " + newest + "."
+                            ? " and does not yet know about term " + newest + "."
                             : ".");
         } else if (step.one(RunEvent.Resumed.class).isPresent()) {
-            return node + " goes on" + (step.after().leads() ? ", and still takes itself for the leader." : ".");
+            return node + " resumes" + (step.after().leads() ? " and still acts as leader." : ".");
         }
         return step.one(RunEvent.InvariantBroken.class)
-                .map(broken -> "The simulator finds a promise broken at " + scene.names.node(step.node()) + ": "
+                .map(broken -> "The simulator detects an invariant violation at " + scene.names.node(step.node()) + ": "
                         + broken.invariant() + ", " + broken.detail())
                 .orElse("");
     }

@@ -22,8 +22,8 @@ final class FaultWords {
         if (hit.isEmpty()) {
             return fault.nature() == FaultNature.CUT_OFF && fault.target().startsWith(CLIENT)
                     ? "Clients in " + Names.place(fault.target().substring(CLIENT.length()))
-                            + " are cut off from all nodes."
-                    : "Now begins a fault: " + kind(fault) + ".";
+                            + " are partitioned from all nodes."
+                    : "A fault begins: " + kind(fault) + ".";
         }
         List<Integer> led = new ArrayList<>(scene.leaders(fault.t() - 1));
         led.retainAll(hit);
@@ -34,19 +34,17 @@ final class FaultWords {
         boolean all = hit.size() == scene.nodes.members();
         return switch (fault.nature()) {
             case KILL, KILL_ALL -> who + is + "killed. " + (all
-                    ? "Nobody is left to serve anybody."
-                    : (one ? "It says" : "They say") + " goodbye to nobody: the others can only notice "
-                            + (one ? "its" : "their") + " silence.");
-            case POWER_CUT -> who + is + "without power: what was not on disk may be gone.";
-            case PAUSE -> who + (one ? " stands" : " stand") + " still: the process lives and does nothing.";
-            case CUT_OFF -> who + is + "cut off from the other nodes" + clients(fault) + ". "
-                    + (one ? "It runs" : "They run") + " on.";
-            case REGION_LOSS -> who + is + "lost with the whole region: cut off, and killed.";
-            case DEAF -> who + (one ? " hears" : " hear") + " nobody any more. The others still hear "
-                    + (one ? "it." : "them.");
-            case MUTE -> who + is + "heard by nobody any more. " + (one ? "It still hears" : "They still hear")
-                    + " the others.";
-            case BRIDGE -> Names.capital(nodes) + " no longer reach each other." + between(fault);
+                    ? "No node is left to serve clients."
+                    : "The other nodes get no warning: " + (one ? "its" : "their") + " messages simply stop.");
+            case POWER_CUT -> who + (one ? " loses" : " lose") + " power. Data that was not yet synced to disk may "
+                    + "be lost.";
+            case PAUSE -> who + is + "paused. A paused process stays alive but does no work.";
+            case CUT_OFF -> who + is + "partitioned from the other nodes" + clients(fault) + ".";
+            case REGION_LOSS -> who + is + "partitioned and killed, because the whole region is lost.";
+            case DEAF -> who + " can still send messages but no longer " + (one ? "receives" : "receive")
+                    + " any (inbound partition).";
+            case MUTE -> who + " can still receive messages but can no longer send any (outbound partition).";
+            case BRIDGE -> Names.capital(nodes) + " can no longer reach each other." + between(fault);
             default -> elsewhere(fault, nodes);
         };
     }
@@ -57,28 +55,29 @@ final class FaultWords {
         String s = fault.nodes().size() == 1 ? "s" : "";
         return switch (fault.nature()) {
             case ONE_LINK -> fault.nodes().size() == 2
-                    ? "What " + first + " sends to " + scene.names.node(fault.nodes().get(1))
-                            + " does not arrive any more. All else does."
-                    : "Some of what " + nodes + " send" + s + " does not arrive any more.";
+                    ? "Messages from " + first + " to " + scene.names.node(fault.nodes().get(1))
+                            + " no longer arrive. All other links still work."
+                    : "Some links from " + nodes + " no longer deliver messages.";
             case BRIDGED_HALVES ->
-                "The other nodes fall in two halves that do not reach each other. Only " + first + " reaches both.";
-            case RING -> "Each node still reaches a majority, but no two the same one.";
-            case SWIZZLE -> "Nodes are cut off one by one and let in again in another order, over and over.";
-            case FLAPPING -> "Links of " + nodes + " carry nothing for a moment, again and again.";
-            case SLOW -> "Links of " + nodes + " take longer now.";
-            case GROWING -> "Links of " + nodes + " take longer and longer.";
-            case JITTER -> "Links of " + nodes + " take longer, now more and now less.";
-            case ROUTE_FLAP -> "Links of " + nodes + " jump between their usual time and a longer one.";
-            case LOSS -> "Links of " + nodes + " lose packets: what comes behind a lost one has to wait.";
-            case BANDWIDTH -> "Links of " + nodes + " carry only little at a time.";
-            case RESET -> "Connections of " + nodes + " are closed again and again. What was under way is lost.";
-            case REFUSE -> "Connections of " + nodes + " are closed, and new ones refused.";
+                "The cluster is partitioned into two halves. Only " + first + " can reach both halves.";
+            case RING -> "Each node can still reach a quorum, but no two nodes reach the same quorum.";
+            case SWIZZLE -> "Nodes are repeatedly partitioned one by one and then reconnected in a different order.";
+            case FLAPPING -> "The links of " + nodes + " go down and come back repeatedly.";
+            case SLOW -> "Latency increases on the links of " + nodes + ".";
+            case GROWING -> "Latency keeps growing on the links of " + nodes + ".";
+            case JITTER -> "The links of " + nodes + " delay each message by a random extra time (jitter).";
+            case ROUTE_FLAP -> "The links of " + nodes + " alternate between normal and higher latency.";
+            case LOSS -> "The links of " + nodes + " lose packets. Data behind a lost packet waits for the "
+                    + "retransmission.";
+            case BANDWIDTH -> "Bandwidth is limited on the links of " + nodes + ".";
+            case RESET -> "The connections of " + nodes + " are reset repeatedly. Messages in flight are lost.";
+            case REFUSE -> "The connections of " + nodes + " are closed, and new connections are refused.";
             case CLOCK_STEP -> part("clock", fault) + " jump" + s + " ahead.";
-            case CLOCK_RATE -> part("clock", fault) + " run" + s + " at a wrong speed.";
-            case DISK_SLOW -> part("disk", fault) + " take" + s + " longer to store anything.";
-            case DISK_STALL -> part("disk", fault) + " answer" + s + " no more: what is to be stored waits.";
+            case CLOCK_RATE -> part("clock", fault) + " run" + s + " at the wrong speed.";
+            case DISK_SLOW -> part("disk", fault) + " become" + s + " slow.";
+            case DISK_STALL -> part("disk", fault) + " stall" + s + ", which blocks all disk writes.";
             case DISK_FULL -> part("disk", fault) + (s.isEmpty() ? " are" : " is")
-                    + " full: the next write ends the process.";
+                    + " full. The next disk write stops the process.";
             default -> Names.capital(nodes) + (s.isEmpty() ? " are" : " is") + " hit by a fault: " + kind(fault) + ".";
         };
     }
@@ -92,11 +91,13 @@ final class FaultWords {
     String ends(FaultRecord fault) {
         FaultNature nature = fault.nature();
         if (nature.onLinks()) {
-            return nature.cuts() ? "The cut is healed: messages pass again." : "The links are as before.";
+            return nature.cuts() ? "The partition heals and messages flow again." : "The links return to normal.";
         }
         return switch (nature) {
-            case DISK_SLOW, DISK_STALL, DISK_FULL -> part("disk", fault) + " can store again as before.";
-            case CLOCK_RATE -> part("clock", fault) + " can be relied on again.";
+            case DISK_SLOW, DISK_STALL, DISK_FULL ->
+                part("disk", fault) + (fault.nodes().size() == 1 ? " returns" : " return") + " to normal.";
+            case CLOCK_RATE ->
+                part("clock", fault) + (fault.nodes().size() == 1 ? " runs" : " run") + " at normal speed again.";
             default -> "";
         };
     }
@@ -106,7 +107,7 @@ final class FaultWords {
                 .map(Names::place).toList();
         return inside.isEmpty()
                 ? ""
-                : ", and clients in " + Names.list(inside) + " with " + (fault.nodes().size() == 1 ? "it" : "them");
+                : ", along with the clients in " + Names.list(inside);
     }
 
     private String between(FaultRecord fault) {
@@ -114,8 +115,7 @@ final class FaultWords {
                 .toList();
         return others.isEmpty()
                 ? ""
-                : " " + Names.capital(scene.names.all(others)) + (others.size() == 1 ? " reaches" : " reach")
-                        + " both.";
+                : " " + Names.capital(scene.names.all(others)) + " can still reach both nodes.";
     }
 
     private static String kind(FaultRecord fault) {

@@ -41,8 +41,8 @@ record Film(Scene scene, Span span, long zero, String since, List<FilmMoment> mo
         moments.addAll(steps(scene, span));
         moments.addAll(pair.map(writes::tell).orElseGet(() -> new ClientWords(scene).tell()));
         if (trial.kind() == TrialKind.QUIET && scene.nodes.steps.stream().noneMatch(s -> span.contains(s.t()))) {
-            moments.add(new FilmMoment(span.to() - 1, "In " + TimeWords.text(span.length())
-                    + " no node changed its mind: that is how it should be.", List.of(), true));
+            moments.add(new FilmMoment(span.to() - 1, "No node changed its role or term in "
+                    + TimeWords.text(span.length()) + " of steady state, as expected.", List.of(), true));
         }
         moments.removeIf(m -> !span.contains(m.t()));
         moments.sort(Comparator.comparingLong(FilmMoment::t));
@@ -60,7 +60,7 @@ record Film(Scene scene, Span span, long zero, String since, List<FilmMoment> mo
                 .flatMap(List::stream))
                 .filter(f -> f.arrive() >= span.from() && f.leave() < span.to()).toList();
         return new Film(scene, span, pair.map(p -> p.far().sent()).orElse(scene.zero()),
-                pair.map(p -> Names.place(p.far().client()) + "’s write left")
+                pair.map(p -> "the write left " + Names.place(p.far().client()))
                         .orElse(scene.fault().map(TimeWords::event).orElse("")),
                 List.copyOf(moments), messages, pair.isPresent(),
                 Math.max(0, more));
@@ -70,7 +70,7 @@ record Film(Scene scene, Span span, long zero, String since, List<FilmMoment> mo
     private static void explainTerms(List<FilmMoment> moments) {
         for (int i = 0; i < moments.size(); i++) {
             FilmMoment moment = moments.get(i);
-            String text = moment.text().replaceFirst("\\bterm \\d+", "$0 (terms number the elections)");
+            String text = moment.text().replaceFirst("\\bterm \\d+", "$0 (terms are numbered elections)");
             if (!text.equals(moment.text())) {
                 moments.set(i, new FilmMoment(moment.t(), text, moment.lines(), moment.key()));
                 return;
@@ -109,7 +109,7 @@ record Film(Scene scene, Span span, long zero, String since, List<FilmMoment> mo
             boolean atOnce = last != null && last.node() == step.node() && step.t() - last.t() < AT_ONCE;
             if (atOnce && !text.isEmpty() && step.after().leader() >= 0 && step.before().leader() < 0
                     && step.after().role() == Role.Follower) {
-                text = "Now it follows " + scene.names.node(step.after().leader()) + ".";
+                text = scene.names.first(step.node()) + " now follows " + scene.names.node(step.after().leader()) + ".";
             }
             if (text.isEmpty()) {
                 continue;

@@ -38,7 +38,7 @@ final class FilmJson {
         try {
             return MAPPER.writeValueAsString(film).replace("<", "\\u003c");
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a film that cannot be written", e);
+            throw new IllegalStateException("Cannot write the animation as JSON", e);
         }
     }
 

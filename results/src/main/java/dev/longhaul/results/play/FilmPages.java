@@ -63,33 +63,34 @@ public final class FilmPages {
 
     private static String missing(Run run, String trial) {
         if (run.trials().isEmpty()) {
-            return run.directory() + " has no trial that has ended: there is nothing to watch";
+            return run.directory() + " has no finished trial to animate.";
         }
-        return run.directory() + " has no trial " + trial + ", but " + run.trials().get(0).trial() + " to "
-                + run.trials().get(run.trials().size() - 1).trial();
+        return run.directory() + " has no trial " + trial + ". Choose a trial from " + run.trials().get(0).trial()
+                + " to "
+                + run.trials().get(run.trials().size() - 1).trial() + ".";
     }
 
     private static String title(Scene scene) {
         String where = " in " + scene.trial.cell().world();
         if (scene.trial.outcome() == TrialRecord.Outcome.FAILED_TO_START) {
-            return "The cluster does not get ready" + where;
+            return "The cluster fails to start" + where;
         }
         String who = scene.leaderless ? "A node" : "The leader";
         return switch (scene.trial.kind()) {
             case COLD_START -> "A cluster starts" + where;
             case KILL -> who + " is killed" + where;
-            case CUT_OFF, REFUSE -> who + " is cut off" + where;
-            case DEAF -> who + " hears nobody" + where;
-            case MUTE -> "Nobody hears the leader" + where;
-            case PAUSE -> who + " stands still" + where;
-            case POWER_CUT -> who + " loses its power" + where;
+            case CUT_OFF, REFUSE -> who + " is partitioned" + where;
+            case DEAF -> who + " stops receiving messages" + where;
+            case MUTE -> who + " stops sending messages" + where;
+            case PAUSE -> who + " is paused" + where;
+            case POWER_CUT -> who + " loses power" + where;
             case REGION_LOSS -> "A region is lost" + where;
-            case BRIDGE -> "Leader and follower lose each other" + where;
-            case QUIET -> "Nothing is done to the cluster" + where;
-            case WRITES -> "Where the time of a write goes" + where;
-            case SCHEDULE -> "A schedule of faults" + where + scene.fault().map(FaultRecord::kind)
-                    .map(kind -> ", first " + kind.replace('_', ' ').toLowerCase(Locale.ROOT)).orElse("");
-            case WITHDRAWAL -> "A secret is withdrawn" + where;
+            case BRIDGE -> "The link between the leader and one follower fails" + where;
+            case QUIET -> "Steady state" + where;
+            case WRITES -> "Write latency, step by step," + where;
+            case SCHEDULE -> "A fault schedule" + where + scene.fault().map(FaultRecord::kind)
+                    .map(kind -> ", starting with " + kind.replace('_', ' ').toLowerCase(Locale.ROOT)).orElse("");
+            case WITHDRAWAL -> "A token is revoked or a secret is rotated" + where;
         };
     }
 }

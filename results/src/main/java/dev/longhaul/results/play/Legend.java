@@ -14,19 +14,19 @@ final class Legend {
     static String of(Film film) {
         Map<Kind, String> words = new EnumMap<>(Kind.class);
         film.messages().forEach(message -> words.put(message.kind(), switch (message.kind()) {
-            case ASK -> "asks for votes";
-            case YES -> "yes";
-            case NO -> "no";
-            case LEAD -> "from the leader";
-            case WRITE -> "a client’s write";
-            case COPY -> "the write, sent on";
+            case ASK -> "vote request";
+            case YES -> "vote or acknowledgment";
+            case NO -> "rejection";
+            case LEAD -> "leader message";
+            case WRITE -> "client write";
+            case COPY -> "replication";
         }));
         if (!film.followed() && film.scene().writes.stream()
                 .anyMatch(write -> write.end() >= film.span().from() && write.t() < film.span().to())) {
-            words.put(Kind.WRITE, "a client’s write");
-            words.put(Kind.YES, film.scene().own ? "yes" : "confirmed");
+            words.put(Kind.WRITE, "client write");
+            words.put(Kind.YES, film.scene().own ? "vote or acknowledgment" : "acknowledgment");
             if (film.scene().own && !film.scene().leaderless) {
-                words.put(Kind.LEAD, "from the leader");
+                words.put(Kind.LEAD, "leader message");
             }
         }
         return html(words);
@@ -34,8 +34,8 @@ final class Legend {
 
     /** Of two writes side by side. */
     static String ofWrites() {
-        return html(new EnumMap<>(Map.of(Kind.WRITE, "a client’s write", Kind.COPY, "the write, sent on", Kind.ASK,
-                "asks first", Kind.YES, "yes")));
+        return html(new EnumMap<>(Map.of(Kind.WRITE, "client write", Kind.COPY, "replication", Kind.ASK,
+                "prepare request", Kind.YES, "promise or acknowledgment")));
     }
 
     private static String html(Map<Kind, String> words) {

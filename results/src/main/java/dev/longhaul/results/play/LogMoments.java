@@ -16,20 +16,21 @@ final class LogMoments {
         String node = scene.names.first(step.node());
         Role was = step.before().role();
         Role is = step.after().role();
-        String term = step.after().term() > 0 ? ", in term " + step.after().term() : "";
+        String term = step.after().term() > 0 ? " in term " + step.after().term() : "";
         Optional<RunEvent.ActiveChanged> active = step.one(RunEvent.ActiveChanged.class);
         if (active.isPresent()) {
-            return Optional.of(node + " says that it serves writes "
-                    + (active.get().active() ? "from now on" + scene.after(step.t()) : "no more") + ".");
+            return Optional.of(node + " reports that it "
+                    + (active.get().active() ? "now serves writes" + scene.after(step.t()) : "no longer serves writes")
+                    + ".");
         } else if (!step.after().up()) {
             return Optional.empty();
         } else if (is != was) {
             return switch (is) {
-                case Leader -> Optional.of(node + " says that it leads" + term + scene.after(step.t()) + ".");
-                case Candidate -> Optional.of(node + " says that it stands for election" + term + ".");
-                case PreCandidate -> Optional.of(node + " says that it looks for votes" + term + ".");
+                case Leader -> Optional.of(node + " reports that it is leader" + term + scene.after(step.t()) + ".");
+                case Candidate -> Optional.of(node + " reports that it is a candidate" + term + ".");
+                case PreCandidate -> Optional.of(node + " reports that it has started a pre-vote" + term + ".");
                 case Follower -> was == Role.Leader
-                        ? Optional.of(node + " says that it leads no more.")
+                        ? Optional.of(node + " reports that it has stepped down as leader.")
                         : follows(step);
             };
         }
@@ -42,6 +43,7 @@ final class LogMoments {
                 && step.after().leaderTerm() == step.before().leaderTerm()) {
             return Optional.empty();
         }
-        return Optional.of(scene.names.first(step.node()) + " says that " + scene.names.node(leader) + " leads.");
+        return Optional
+                .of(scene.names.first(step.node()) + " reports that " + scene.names.node(leader) + " is the leader.");
     }
 }

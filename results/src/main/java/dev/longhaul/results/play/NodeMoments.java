@@ -49,20 +49,19 @@ final class NodeMoments {
         long term = step.after().term();
         List<Integer> voters = voters(step.node(), term, step.t());
         int majority = nodes.majority();
-        String votes = nodes.members() == 1
-                ? first(step)
-                : voters.isEmpty()
-                        ? "At least " + majority + " of " + nodes.members() + " have voted for " + node(step) + ". It"
-                        : first(step) + " has " + (voters.size() == 1
-                                ? names.node(voters.get(0)) + "’s vote"
-                                : "the votes of " + names.all(voters)) + " and its own: " + majority + " of "
-                                + nodes.members() + ", a majority. It";
+        String quorum = "a quorum (" + majority + " of " + nodes.members() + " nodes)";
+        String votes = voters.isEmpty()
+                ? " It has the votes of " + quorum + "."
+                : " Its own vote and "
+                        + (voters.size() == 1 ? names.node(voters.get(0)) + "’s" : "those of " + names.all(voters))
+                        + " make " + quorum + ".";
         List<Integer> others = scene.leaders(step.t()).stream().filter(l -> l != step.node()).toList();
         String stale = others.isEmpty()
                 ? ""
-                : " " + Names.capital(names.all(others)) + " does not know: now "
-                        + TimeWords.number(others.size() + 1) + " take themselves for the leader.";
-        return votes + " leads, in term " + term + scene.after(step.t()) + "." + stale;
+                : " " + Names.capital(names.all(others)) + (others.size() == 1 ? " still acts" : " still act")
+                        + " as leader too.";
+        return first(step) + " becomes leader in term " + term + scene.after(step.t()) + "."
+                + (nodes.members() == 1 ? "" : votes) + stale;
     }
 
     /** Whose votes made the node the leader of {@code term} at {@code t}; empty where it may have been these or those. */
@@ -88,21 +87,16 @@ final class NodeMoments {
                     ? List.of()
                     : scene.certain.willing(step.node(), asked.getAsLong(), step.t());
             before = (yes.isEmpty()
-                    ? "Enough others have said yes"
+                    ? "A quorum grants the pre-vote"
                     : Names.capital(names.all(yes))
-                            + (yes.size() == 1 ? " has said yes" : " have said yes"))
-                    + ": ";
+                            + (yes.size() == 1 ? " grants" : " grant") + " the pre-vote")
+                    + ". ";
         } else {
             before = scene.protects("prevote")
                     ? ""
-                    : silence(step).map(s -> first(step) + " has heard nothing " + s + ": ").orElse("");
+                    : silence(step).map(s -> first(step) + " has not heard " + s + ". ").orElse("");
         }
-        String stands = before + (before.startsWith(first(step) + " has")
-                ? "it"
-                : before.isEmpty()
-                        ? first(step)
-                        : node(step))
-                + " stands for election, in term " + term + ". ";
+        String stands = before + first(step) + " becomes a candidate in term " + term + ". ";
         int more = nodes.majority() - 1;
         List<Integer> rivals = rivals(step.node(), term, step.t());
         boolean undecided = nodes.which(step.t(), Standing::up).stream()
@@ -113,9 +107,10 @@ final class NodeMoments {
                         + ".")
                 + (rivals.isEmpty()
                         ? ""
-                        : " But " + names.all(rivals) + " stood in this term, too, and voted for "
-                                + (rivals.size() == 1 ? "itself" : "themselves")
-                                + (undecided ? ": nobody who is up is left to decide between them." : "."));
+                        : " " + Names.capital(names.all(rivals))
+                                + (rivals.size() == 1 ? " is also a candidate" : " are also candidates")
+                                + " in this term."
+                                + (undecided ? " The vote is split: every running node has voted for itself." : ""));
     }
 
     /** Who else has stood in a term by then. */
@@ -126,27 +121,25 @@ final class NodeMoments {
     }
 
     private String asks(NodeChange step) {
-        int more = nodes.majority() - 1;
-        String question = " asks who would vote for it"
-                + (more == 0 ? "." : ", and needs " + TimeWords.number(more) + " to say yes.");
+        String question = " starts a pre-vote, asking whether the other nodes would vote for it.";
         if (step.before().role() == Role.Candidate) {
             long term = step.before().term();
             boolean won = nodes.steps.stream()
                     .anyMatch(s -> s.t() <= step.t() && s.after().leads() && s.after().term() == term);
-            return (won ? first(step) + " has not won term " : "Nobody has won term ") + term + ". "
-                    + (won ? "It" : first(step)) + question;
+            return (won ? first(step) + " lost the election of term " : "No node has won the election of term ") + term
+                    + ". " + first(step) + question;
         }
         if (step.before().role() == Role.PreCandidate) {
-            return first(step) + " has had no answer that is enough, and asks again.";
+            return first(step) + " did not get a quorum in its pre-vote and tries again.";
         }
         boolean second = step.before().leader() >= 0 && nodes.which(step.t() - 1, Standing::up).stream()
                 .anyMatch(other -> nodes.at(other, step.t() - 1).role() == Role.PreCandidate);
         if (second) {
-            return silence(step).map(s -> first(step) + " has heard nothing " + s + ", and asks the same.")
+            return silence(step).map(s -> first(step) + " has not heard " + s + " and also starts a pre-vote.")
                     .orElseThrow();
         }
-        return silence(step).map(s -> first(step) + " has heard nothing " + s + ".")
-                .orElse(first(step) + " misses a leader.") + " First it" + question;
+        return silence(step).map(s -> first(step) + " has not heard " + s + ".")
+                .orElse(first(step) + " has no leader.") + " " + first(step) + question;
     }
 
     /** Since when a node can have heard no leader: no longer than it is told to wait, or since the last moment at which one could reach it. */
@@ -158,7 +151,8 @@ final class NodeMoments {
             boolean never = scene.nodes.of(step.node()).stream()
                     .noneMatch(s -> s.t() >= before.since() && s.t() < step.t() && s.leader() >= 0);
             return never && before.since() > scene.nodes.of(step.node()).get(0).t()
-                    ? Optional.of("of a leader since it came up, " + TimeWords.text(step.t() - before.since()) + " ago")
+                    ? Optional
+                            .of("from a leader since it started " + TimeWords.text(step.t() - before.since()) + " ago")
                     : Optional.empty();
         }
         long quiet = Math.max(waited, step.t() - lastWord(leader, step.node(), step.t()));
@@ -179,19 +173,17 @@ final class NodeMoments {
         if (step.after().term() > step.before().term()) {
             List<Integer> newer = scene.leaders(step.t());
             long since = newer.isEmpty() ? 0 : ledSince(newer.get(0), step.t());
-            return first(step) + " hears that term " + step.after().term()
-                    + " has begun, and leads no more."
+            return first(step) + " learns of term " + step.after().term() + " and steps down."
                     + (newer.isEmpty()
                             ? ""
-                            : " For " + TimeWords.text(step.t() - since) + " both it and " + names.node(newer.get(0))
-                                    + " had taken themselves for the leader.");
+                            : " " + first(step) + " was a stale leader for " + TimeWords.text(step.t() - since) + ".");
         }
         return scene.protects("checkquorum")
-                ? first(step) + " has had no answer from a majority for "
+                ? first(step) + " has not heard from a quorum for "
                         + (scene.trial.cell().timeouts().adaptive() ? "at least " : "")
                         + TimeWords.text(scene.trial.cell().timeouts().least())
-                        + " and gives up leading: others may have a new leader by now."
-                : first(step) + " leads no more.";
+                        + " and steps down (CheckQuorum), because the other nodes may have elected a new leader."
+                : first(step) + " steps down as leader.";
     }
 
     /** Since when a node has led without a break. */
@@ -214,11 +206,11 @@ final class NodeMoments {
         long term = step.after().leaderTerm();
         int known = nodes.following(step.t(), leader, term).size();
         boolean now = known == nodes.majority();
-        return first(step) + " hears from " + names.node(leader) + " and follows it."
+        return first(step) + " hears from " + names.node(leader) + " and accepts it as leader."
                 + (known == nodes.members()
-                        ? " Now all " + known + " do."
+                        ? " All " + known + " nodes now agree on the leader."
                         : now
-                                ? " Now " + known + " of " + nodes.members() + " know who leads"
+                                ? " A quorum now follows " + names.node(leader)
                                         + scene.after(step.t()) + "."
                                 : "");
     }
@@ -230,13 +222,14 @@ final class NodeMoments {
                     && s.after().leads() && s.after().term() == term && !s.before().leads()).findFirst();
             if (won.isPresent() && voters(other, term, won.get().t()).contains(step.node())) {
                 return Optional
-                        .of(names.node(other) + "’s call for votes reaches " + names.node(step.node()) + ", which "
-                                + (step.before().role() == Role.Follower ? "" : "gives way and ") + "votes for it.")
+                        .of(node(step) + " receives " + names.node(other) + "’s vote request"
+                                + (step.before().role() == Role.Follower ? "" : ", abandons its own campaign")
+                                + " and grants its vote.")
                         .map(Names::capital);
             }
         }
         return step.after().term() > step.before().term()
-                ? Optional.of(first(step) + " hears that term " + term + " has begun.")
+                ? Optional.of(first(step) + " learns that term " + term + " has begun.")
                 : Optional.empty();
     }
 
@@ -245,12 +238,14 @@ final class NodeMoments {
         int leader = step.after().leader();
         return step.one(RunEvent.PreVoteRefused.class).filter(refused -> leader >= 0)
                 .map(refused -> first(step)
-                        + (leader == step.node() ? ", which leads," : ", which follows " + names.node(leader) + ",")
-                        + " would not vote for " + names.node(refused.candidate()) + ".");
+                        + (leader == step.node()
+                                ? ", the leader,"
+                                : ", which still follows " + names.node(leader) + ",")
+                        + " rejects " + names.node(refused.candidate()) + "’s pre-vote.");
     }
 
     private String commits(NodeChange step) {
-        return "A majority has stored " + node(step) + "’s first word as leader: now it can confirm writes.";
+        return first(step) + " commits its first log entry and can now acknowledge writes.";
     }
 
     private String node(NodeChange step) {

@@ -10,18 +10,20 @@ final class Opening {
 
     static String text(Scene scene, long t) {
         if (scene.leaderless) {
-            return "No node of this system leads: clients alone tell whether it serves.";
+            return "This system has no leader, so only the clients’ requests show whether it is available.";
         }
         List<Integer> up = scene.nodes.which(t, Standing::up);
         List<Integer> leaders = scene.leaders(t);
         if (leaders.isEmpty()) {
             return up.isEmpty()
-                    ? "No node runs yet."
-                    : scene.own ? "Nobody leads, so nobody can write." : "Nobody says that it leads.";
+                    ? "No node is running yet."
+                    : scene.own
+                            ? "The cluster has no leader, so clients cannot write."
+                            : "No node reports that it is leader.";
         }
         int leader = leaders.get(0);
         if (!scene.own || scene.nodes.members() == 1) {
-            return scene.names.first(leader) + (scene.own ? "" : " says that it") + " leads, in term "
+            return scene.names.first(leader) + (scene.own ? "" : " reports that it") + " is leader in term "
                     + scene.nodes.at(leader, t).term() + ".";
         }
         List<Integer> follow = scene.nodes.following(t, leader, scene.nodes.at(leader, t).term()).stream()
@@ -29,10 +31,11 @@ final class Opening {
         List<Integer> others = up.stream().filter(node -> node != leader && !follow.contains(node)).toList();
         List<Integer> down = IntStream.range(0, scene.nodes.members()).boxed().filter(n -> !up.contains(n)).toList();
         return scene.names.first(leader)
-                + " leads: it alone puts writes in order, so that all copies agree. "
-                + (follow.isEmpty() ? "A" : some(scene, follow, " follows it", " follow it") + ", and a")
-                + " write counts once " + scene.nodes.majority() + " of " + scene.nodes.members() + " have it."
-                + (others.isEmpty() ? "" : " " + some(scene, others, " does", " do") + " not follow it.")
+                + " is the leader and puts all writes in order. "
+                + (follow.isEmpty() ? "" : some(scene, follow, " is a follower. ", " are followers. "))
+                + "A write commits once " + scene.nodes.majority() + " of " + scene.nodes.members()
+                + " nodes have stored it."
+                + (others.isEmpty() ? "" : " " + some(scene, others, " does", " do") + " not follow the leader.")
                 + (down.isEmpty() ? "" : " " + some(scene, down, " is", " are") + " down.");
     }
 

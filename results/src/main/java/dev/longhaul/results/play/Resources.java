@@ -14,7 +14,7 @@ final class Resources {
         try (InputStream in = Resources.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("resource " + name, e);
+            throw new UncheckedIOException("Cannot read the resource " + name, e);
         }
     }
 }

@@ -48,8 +48,8 @@ final class Scene {
     Scene(Run run, TrialRecord trial) {
         this.trial = trial;
         world = run.header().worlds().stream().filter(w -> w.name().equals(trial.cell().world())).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("trial " + trial.trial() + " is in the world "
-                        + trial.cell().world() + ", of which run.json says nothing"));
+                .orElseThrow(() -> new IllegalArgumentException("Trial " + trial.trial() + " refers to the topology "
+                        + trial.cell().world() + ", which is missing from run.json."));
         own = trial.cell().own();
         leaderless = run.header().leaderless(trial.cell());
         names = new Names(world.nodes());

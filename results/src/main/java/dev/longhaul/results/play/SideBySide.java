@@ -21,11 +21,12 @@ import java.util.stream.Stream;
  */
 final class SideBySide implements Reel {
     static final String FILE = "without-leader";
-    static final String TITLE = "The same write, with a leader and without one";
-    static final String LESSON = "Above, a leader puts all writes in order (Raft). Below nobody leads (Paxos): what a region alone "
-            + "writes needs the nearest other node and nobody else. A value that another region wrote last is sent on to that region’s node, as to a leader.";
+    static final String TITLE = "The same write with a leader (Raft) and without one (Paxos)";
+    static final String LESSON = "In the upper cluster (Raft), a leader puts all writes in order. The lower cluster "
+            + "(Paxos) has no leader: a key that only one region writes needs just the local node and its nearest "
+            + "neighbor. A write to a key that another region wrote last is forwarded to that region’s node.";
     private static final long PAUSE = 60_000_000;
-    private static final List<String> TITLES = List.of("With a leader", "Without a leader");
+    private static final List<String> TITLES = List.of("Raft (with a leader)", "Paxos (leaderless)");
 
     private final WritesOfOne led;
     private final WritesOfOne free;
@@ -96,8 +97,9 @@ final class SideBySide implements Reel {
                         && trial.cell().system().equals(system) && trial.cell().world().equals(world))
                 .map(trial -> new WritesOfOne(new Scene(run, trial))).filter(writes -> !writes.clients().isEmpty())
                 .min(Comparator.comparingLong(writes -> writes.median(writes.slowest())))
-                .orElseThrow(() -> new NothingToWatch(run.directory() + " has no writes of " + system + " in " + world
-                        + ": results/example/README.md says how to make such a run"));
+                .orElseThrow(() -> new NothingToWatch(
+                        run.directory() + " has no write-latency trial of " + system + " in " + world
+                                + ". See results/example/README.md for a run that has one."));
     }
 
     @Override
@@ -127,39 +129,42 @@ final class SideBySide implements Reel {
         String leader = led.name(above.node());
         String other = free.name(below.stored());
         say(again.get(0).begins(), true,
-                "A client in " + place + " writes a value of its own region, in two clusters at once. Above, "
-                        + "the write has to go to " + leader + ", the leader. Below nobody leads: the node in "
-                        + free.name(below.node()) + " takes it, and sends it to the others.",
+                "A client in " + place + " writes to both clusters, using a key that only its region writes. In "
+                        + "Raft, the write goes to " + leader + ", the leader. In Paxos, the node in "
+                        + free.name(below.node()) + " replicates the write itself.",
                 above, below);
-        say(again.get(0).came(), false, "Above, the write has reached " + leader
-                + ", which stores it, sends it on, and has to wait in its turn.", above);
-        say(again.get(1).half(), true, "Below, " + other + " has stored it. With " + free.name(below.node())
-                + " that is a majority, and nobody else has to be asked.", below);
-        say(again.get(1).end(), false, "Below, the client has its answer after " + TimeWords.text(below.took()) + ".",
+        say(again.get(0).came(), false, "In Raft, the write reaches " + leader + ", which stores it, replicates it "
+                + "and waits for a quorum.", above);
+        say(again.get(1).half(), true, "In Paxos, " + other + " stores the write. " + Names.capital(other) + " and "
+                + free.name(below.node()) + " make a quorum, so no other node is needed.", below);
+        say(again.get(1).end(), false, "The Paxos write is acknowledged after " + TimeWords.text(below.took()) + ".",
                 below);
-        say(again.get(0).end(), true, "Above, it has it after " + TimeWords.text(above.took()) + ": "
-                + TimeWords.text(above.way()) + " to " + leader + " and back, "
+        say(again.get(0).end(), true, "The Raft write is acknowledged after " + TimeWords.text(above.took()) + ": "
+                + TimeWords.text(above.way()) + " to " + leader + " and back, plus "
                 + TimeWords.text(above.took() - above.way())
-                + " until " + led.name(above.stored()) + " had stored the write, too.", above);
+                + " to replicate the write to " + led.name(above.stored()) + ".", above);
         WrittenWay newAbove = first.get(0).write();
         WrittenWay newBelow = first.get(1).write();
         say(first.get(0).begins(), true,
-                "Now a value that nobody has written before. Below, " + free.name(newBelow.node())
-                        + " has to ask first: somebody else might be writing it.",
+                "Next, the client writes a new key. In Paxos, " + free.name(newBelow.node())
+                        + " must first send a prepare request, because another region might be writing the same key.",
                 newAbove, newBelow);
-        say(first.get(1).half(), true, "Below, " + free.name(newBelow.stored())
-                + " has answered, and promised to take no older write of it. Only now the write itself sets out.",
+        say(first.get(1).half(), true, "In Paxos, " + free.name(newBelow.stored()) + " promises to reject older "
+                + "writes to the key. The write itself is sent once that promise arrives.",
                 newBelow);
-        say(first.get(0).end(), false, "Above, a new value is like any other: " + TimeWords.text(newAbove.took()) + ".",
+        say(first.get(0).end(), false,
+                "In Raft, a new key needs no extra round trip. The write takes " + TimeWords.text(newAbove.took())
+                        + ".",
                 newAbove);
-        say(first.get(1).end(), true, "Below, it took two round trips: " + TimeWords.text(newBelow.took()) + ".",
+        say(first.get(1).end(), true,
+                "In Paxos, the first write to a key takes two round trips: " + TimeWords.text(newBelow.took()) + ".",
                 newBelow);
         List<String> medians = led.clients().stream().sorted(Comparator.comparingLong(led::median))
-                .map(region -> TimeWords.text(led.median(region)) + " and " + TimeWords.text(free.median(region))
+                .map(region -> TimeWords.text(led.median(region)) + " vs. " + TimeWords.text(free.median(region))
                         + " from "
                         + Names.place(region))
                 .toList();
-        say(span.to() - PAUSE, false, "Medians of writes to values of the region’s own, with a leader and without: "
+        say(span.to() - PAUSE, false, "Median write latency on each region’s own keys, Raft vs. Paxos: "
                 + Names.list(medians) + ".");
         moments.sort(Comparator.comparingLong(FilmMoment::t));
     }
@@ -221,10 +226,11 @@ final class SideBySide implements Reel {
         Drawing drawing = drawing();
         return new WatchPage(this, drawing, json(drawing)).page(trial.cell().world() + ", trials "
                 + led.scene().trial.trial() + " and " + trial.trial()
-                + ("simulated".equals(trial.backend()) ? ", in virtual time" : ""), TITLE, LESSON, Legend.ofWrites(),
-                "<p>Both clusters have the same nodes, disks and links. The writes were recorded one after the other, and are shown "
-                        + "as if they had begun at once. No file has the messages between nodes: they are drawn as the protocols "
-                        + "make them certain. The word that a write is decided, which goes to all, is left out.</p>\n");
+                + ("simulated".equals(trial.backend()) ? ", simulated" : ""), TITLE, LESSON, Legend.ofWrites(),
+                "<p>Both clusters have the same nodes, disks and links. The two writes were recorded separately and "
+                        + "are shown as if they had started together. Longhaul does not record messages between "
+                        + "nodes, so the animation infers them from the protocols. The Paxos message that announces "
+                        + "a decided write to all nodes is not drawn.</p>\n");
     }
 
     String picture() {

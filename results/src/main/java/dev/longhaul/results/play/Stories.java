@@ -20,21 +20,22 @@ import java.util.function.Predicate;
  */
 public enum Stories {
     /** Nodes start, and one of them becomes the leader. */
-    ELECTION("Three nodes choose a leader",
-            "A cluster keeps several copies of the same data. One node, the leader, says in which order writes are done, so "
-                    + "that all copies agree. Nobody appoints it: the nodes vote."),
+    ELECTION("Three nodes elect a leader",
+            "A cluster keeps several replicas of the same data. One node, the leader, puts all writes in order, so "
+                    + "that the replicas agree. The nodes elect the leader by majority vote."),
     /** The leader is killed. */
-    FAILOVER("The leader dies, and another takes over",
-            "The leader says in which order writes are done, so that all copies of the data agree. While nobody leads, nobody "
-                    + "can write: users wait until there is a new leader."),
+    FAILOVER("Failover: the leader fails and another node takes over",
+            "Every write goes through the leader. When the leader fails, clients cannot write until the remaining "
+                    + "nodes have elected a new leader."),
     /** The leader is cut off and does not know that it was replaced. */
-    TWO_LEADERS("A cut, and two leaders",
-            "A leader that is cut off cannot know that the others have chosen a new one. What protects the data is "
-                    + "the majority: only one side of a cut can have it."),
+    TWO_LEADERS("A network partition leaves a stale leader",
+            "A partitioned leader cannot know that the other nodes have replaced it. The data stays safe because "
+                    + "every write needs a quorum (a majority of the nodes), and only one side of a partition can "
+                    + "have a quorum."),
     /** Where the time of a write goes. */
     DISTANCE("Why a write from %s takes %s",
-            "A write makes two round trips: to the leader, and from there to other nodes until a majority has it. The farther "
-                    + "apart they are, the longer it takes.");
+            "A write makes two round trips: one from the client to the leader, and one from the leader to a quorum "
+                    + "(a majority of the nodes). Write latency grows with both distances.");
 
     private final String title;
     private final String lesson;
@@ -82,9 +83,9 @@ public enum Stories {
     private Film film(Run run) {
         return run.trials().stream().filter(TrialRecord::valid).filter(suits()).map(t -> Film.of(run, t))
                 .filter(this::tells).min(Comparator.comparingDouble(Stories::seconds))
-                .orElseThrow(() -> new NothingToWatch(run.directory() + " has no trial for the story \""
+                .orElseThrow(() -> new NothingToWatch(run.directory() + " has no suitable trial for the animation \""
                         + name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                        + "\": results/example/README.md says how to make such a run"));
+                        + "\". See results/example/README.md for a run that has one."));
     }
 
     private Predicate<TrialRecord> suits() {
@@ -111,7 +112,7 @@ public enum Stories {
     /** Longhaul's nodes usually have what ends the time with two leaders. */
     private String unprotected(Scene scene) {
         return this == TWO_LEADERS && !scene.protects("checkquorum")
-                ? " Longhaul’s nodes have a rule by which the old leader soon gives up, CheckQuorum. It is off here."
+                ? " CheckQuorum, which makes a partitioned leader step down, is disabled in this trial."
                 : "";
     }
 

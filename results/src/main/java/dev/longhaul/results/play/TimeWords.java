@@ -33,10 +33,10 @@ final class TimeWords {
     static String event(FaultRecord fault) {
         return switch (fault.nature()) {
             case KILL, KILL_ALL -> "the kill";
-            case REGION_LOSS -> "the loss";
+            case REGION_LOSS -> "the region loss";
             case PAUSE -> "the pause";
-            case POWER_CUT -> "the power cut";
-            default -> fault.nature().cuts() ? "the cut" : "the fault";
+            case POWER_CUT -> "the power loss";
+            default -> fault.nature().cuts() ? "the partition" : "the fault";
         };
     }
 }

@@ -36,7 +36,7 @@ final class WatchPage {
         TrialRecord trial = film.scene().trial;
         return new WatchPage(film, new Drawing(film, layout), FilmJson.of(film, layout)).page(
                 cell(trial.cell()) + ", trial " + trial.trial()
-                        + ("simulated".equals(trial.backend()) ? ", in virtual time" : ""),
+                        + ("simulated".equals(trial.backend()) ? ", simulated" : ""),
                 title, lesson, Legend.of(film), notes(film));
     }
 
@@ -56,7 +56,7 @@ final class WatchPage {
         html.append(legend);
         strip();
         moments();
-        html.append("<section id=\"notes\"><h2>What is drawn</h2>\n").append(notes).append("</section>\n");
+        html.append("<section id=\"notes\"><h2>About this animation</h2>\n").append(notes).append("</section>\n");
         return "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
                 + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
                 + "<meta name=\"color-scheme\" content=\"light dark\">\n<title>" + text(title)
@@ -76,20 +76,21 @@ final class WatchPage {
     private void stage() {
         html.append("<section id=\"stage\">\n<div id=\"map\">")
                 .append(drawing.frame(film.span().from(), film.span().from(),
-                        "Map of the nodes and their clients; the sentences beside it tell what happens"))
+                        "Map of the nodes and their clients. The captions describe each event."))
                 .append("</div>\n<div id=\"told\"><p id=\"clock\"></p><p id=\"now\" aria-live=\"polite\">")
                 .append(text(film.moments().get(0).text()))
-                .append("</p><h2>What clients are told now</h2><dl id=\"clients\"></dl></div>\n")
+                .append("</p><h2>Client status</h2><dl id=\"clients\"></dl></div>\n")
                 .append("<div id=\"line\"><div id=\"lanes\" aria-hidden=\"true\"></div>")
                 .append("<input type=\"range\" id=\"seek\" min=\"0\" value=\"0\" aria-label=\"Time\"></div>\n")
-                .append("<div id=\"controls\"><button id=\"back\" aria-label=\"One moment back\" title=\"←\">◀</button>")
+                .append("<div id=\"controls\"><button id=\"back\" aria-label=\"Previous event\" title=\"←\">◀</button>")
                 .append("<button id=\"play\" title=\"space\">Play</button>")
-                .append("<button id=\"next\" aria-label=\"Next moment\" title=\"→\">▶</button>")
+                .append("<button id=\"next\" aria-label=\"Next event\" title=\"→\">▶</button>")
                 .append("<label>Speed <select id=\"speed\"><option value=\"0.5\">½</option>")
                 .append("<option value=\"1\" selected>1</option><option value=\"2\">2</option>")
                 .append("<option value=\"4\">4</option></select></label>")
                 .append("<span class=\"keys\">Keys: space, ← →, Home, End</span></div>\n</section>\n")
-                .append("<noscript><p>Without scripts the moments below tell the same.</p></noscript>\n");
+                .append("<noscript><p>The animation needs JavaScript. The list below shows the same "
+                        + "events.</p></noscript>\n");
     }
 
     private void strip() {
@@ -106,7 +107,7 @@ final class WatchPage {
     }
 
     private void moments() {
-        html.append("<section id=\"list\"><h2>Moment by moment</h2>\n<ol id=\"moments\">\n");
+        html.append("<section id=\"list\"><h2>All events</h2>\n<ol id=\"moments\">\n");
         double pace = Math.min(1, LONGEST / film.moments().stream().mapToDouble(WatchPage::seconds).sum());
         for (FilmMoment moment : film.moments()) {
             html.append("<li data-t=\"").append((moment.t() - film.span().from()) / 1000).append("\" data-s=\"")
@@ -114,7 +115,7 @@ final class WatchPage {
                     .append(text(film.clock(moment.t()))).append("</button><p>").append(text(moment.text()))
                     .append("</p>");
             if (!moment.lines().isEmpty()) {
-                html.append("<details><summary>recorded</summary><pre>")
+                html.append("<details><summary>Raw records</summary><pre>")
                         .append(text(String.join("\n", moment.lines()))).append("</pre></details>");
             }
             html.append("</li>\n");
@@ -122,7 +123,7 @@ final class WatchPage {
         html.append("</ol>\n");
         if (film.leftOut() > 0) {
             html.append("<p>").append(film.leftOut())
-                    .append(" moments are left out, because there are too many.</p>\n");
+                    .append(" more events are omitted to keep the animation short.</p>\n");
         }
         html.append("</section>\n");
     }
@@ -135,32 +136,32 @@ final class WatchPage {
     private static String notes(Film film) {
         Scene scene = film.scene();
         StringBuilder html = new StringBuilder("<p>");
-        html.append(text("Times, roles and terms are those that the nodes " + (scene.own
-                ? "recorded"
-                : "told in their logs")
+        html.append(text("Times, roles and terms come from the nodes’ " + (scene.own ? "event records. " : "logs. ")
                 + (!film.followed()
-                        ? "; writes are those of the trial’s clients, and reads are left out. "
-                        : "; of the clients’ writes only the two that are told of are drawn. ")
-                + "The film is slow where much happens and quick where nothing does; all that moves at one moment is "
-                + "slowed alike. ")).append("</p>\n<p>");
+                        ? "The animation shows the clients’ writes but not their reads. "
+                        : "The animation shows only the two writes that the captions describe. ")
+                + "Playback slows down around events and speeds up between them. At any instant, everything on the map moves at "
+                + "the same time scale.")).append("</p>\n<p>");
         html.append(text(scene.own
-                ? "No file has the messages between nodes. They are drawn only where the protocol makes them certain: whoever asks "
-                        + "for votes or begins to lead tells all others at once, and where a majority must have answered and only so many "
-                        + "nodes could in that time, these did. Heartbeats are left out: nobody recorded when they left. "
-                        + "A message takes as long as its link."
-                : "Nobody recorded what this product’s nodes say to each other, so no message between them is drawn. "
-                        + "Of the nodes you see what their logs told, and no more."));
+                ? "Longhaul does not record messages between nodes, so the animation draws only those that Raft "
+                        + "implies. A candidate or a new leader always contacts all other nodes. A reply is drawn "
+                        + "when a quorum was needed and no other node could have replied in time. Heartbeats are "
+                        + "not drawn. Each message travels at the latency of its link."
+                : "Longhaul does not record the messages between this product’s nodes, so none are drawn."));
         html.append("</p>\n");
         if (!scene.leaderless) {
             html.append("<dl class=\"words\"><dt><i class=\"leader\"></i>leader (L)</dt><dd>").append(text(
-                    "the one node that puts all writes in order, so that every copy has the same"))
+                    "The node that puts all writes in order, so that every replica holds the same data."))
                     .append("</dd><dt><i class=\"candidate\"></i>candidate (C)</dt><dd>")
-                    .append(text("a node that stands for election. A majority of all nodes has to vote for it"))
+                    .append(text("A node that requests votes. It becomes leader if a quorum votes for it."))
                     .append("</dd><dt><i class=\"follower\"></i>follower</dt><dd>")
                     .append(text(
-                            "copies what the leader writes, and stands for election when the leader is silent for too long"))
+                            "A node that replicates the leader’s writes. It starts an election if it does not hear "
+                                    + "from the leader within its election timeout."))
                     .append("</dd><dt>term</dt><dd>")
-                    .append(text("the number of an election. Each has one winner at most, and the highest term counts"))
+                    .append(text("The number of an election. Each term has at most one leader, and a higher term "
+                            + "overrides a lower one."))
+                    .append("</dd><dt>quorum</dt><dd>A majority of all nodes, such as 2 of 3.")
                     .append("</dd></dl>\n");
         }
         return html.toString();

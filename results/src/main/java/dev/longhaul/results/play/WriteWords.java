@@ -74,16 +74,16 @@ final class WriteWords {
         String line = LineText.text(pair.near());
         told.add(new FilmMoment(pair.near().sent(), "A client in " + place + " sends a write to " + at
                 + (scene.own ? ", the leader." : "."), List.of(line), true));
-        told.add(new FilmMoment(pair.near().end(), "It is confirmed after " + TimeWords.text(took(pair.near())) + "."
-                + why(pair.near(), leader), List.of(line), true));
+        told.add(new FilmMoment(pair.near().end(),
+                "The write is acknowledged after " + TimeWords.text(took(pair.near())) + "."
+                        + why(pair.near(), leader),
+                List.of(line), true));
         told.addAll(far(pair.far(), leader));
         List<String> medians = served.keySet().stream().sorted(Comparator.comparingLong(this::median))
-                .map(client -> TimeWords.text(median(client)) + " from " + Names.place(client) + " ("
-                        + served.get(client)
-                                .size()
-                        + " writes)")
+                .map(client -> TimeWords.text(median(client)) + " from " + Names.place(client) + " (n = "
+                        + served.get(client).size() + ")")
                 .toList();
-        told.add(new FilmMoment(pair.to() - PAUSE / 2, "It was no accident. The medians of this trial are "
+        told.add(new FilmMoment(pair.to() - PAUSE / 2, "The median write latency in this trial is "
                 + Names.list(medians) + ".", List.of(), true));
         return told;
     }
@@ -111,9 +111,9 @@ final class WriteWords {
         List<Integer> stored = stored(write, leader);
         return stored.isEmpty()
                 ? ""
-                : " The leader had to wait until " + scene.names.all(stored) + " had stored it, too: "
+                : " The leader waited until " + scene.names.all(stored) + " had also stored the write. A quorum ("
                         + scene.nodes.majority() + " of " + scene.nodes.members()
-                        + " must have a write, so that it is not lost with one of them.";
+                        + " nodes) must store each write, so that it survives a node failure.";
     }
 
     /** Who must have stored a write before the leader confirmed it. */
@@ -137,22 +137,23 @@ final class WriteWords {
         String place = Names.place(write.client());
         String at = scene.names.node(leader);
         List<Integer> stored = stored(write, leader);
-        told.add(new FilmMoment(write.sent(), "Now a client in " + place + " sends a write. It has to go to " + at
-                + (scene.own ? ", for only the leader puts writes in order." : "."), line, true));
+        told.add(new FilmMoment(write.sent(), "Next, a client in " + place + " sends a write to " + at
+                + (scene.own ? ", because only the leader puts writes in order." : "."), line, true));
         if (!stored.isEmpty()) {
             told.add(new FilmMoment(arrived(write),
-                    "The way there took " + TimeWords.text(arrived(write) - write.sent())
-                            + ". " + Names.capital(at) + " stores the write, sends it on, and has to wait again.",
+                    "The write reaches " + at + " after " + TimeWords.text(arrived(write) - write.sent())
+                            + ". " + Names.capital(at) + " stores the write, replicates it and waits for a quorum.",
                     line, true));
             told.add(new FilmMoment(answered(write), Names.capital(scene.names.all(stored))
-                    + (stored.size() == 1 ? " has" : " have") + " stored it, and word of that is back "
+                    + (stored.size() == 1 ? " confirms" : " confirm") + " the write "
                     + TimeWords.text(answered(write) - arrived(write))
-                    + " later. That is a majority: the answer sets out for " + place + ".", line, true));
+                    + " after the leader received it. A quorum has now stored the write, so the leader replies to "
+                    + "the client in " + place + ".", line, true));
         }
         long way = scene.ways.there(write.client(), write.node()) + scene.ways.back(write.client(), write.node());
-        told.add(new FilmMoment(write.end(), "The client in " + place + " has its answer after "
-                + TimeWords.text(took(write)) + ": " + TimeWords.text(way) + " on the way to " + at + " and back, "
-                + TimeWords.text(took(write) - way) + " waiting there.", line, true));
+        told.add(new FilmMoment(write.end(), "The client in " + place + " gets its acknowledgment after "
+                + TimeWords.text(took(write)) + ": " + TimeWords.text(way) + " to " + at + " and back, plus "
+                + TimeWords.text(took(write) - way) + " for the cluster to commit the write.", line, true));
         return told;
     }
 }

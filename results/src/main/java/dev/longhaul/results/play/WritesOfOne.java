@@ -67,8 +67,8 @@ final class WritesOfOne {
         long median = ServedWindows.usual(writes);
         return writes.stream().sorted(Comparator.comparingLong(o -> Math.abs(o.end() - o.sent() - median)))
                 .flatMap(o -> way(o, rounds).stream()).findFirst()
-                .orElseThrow(() -> new NothingToWatch("trial " + scene.trial.trial()
-                        + " has no write of which is certain who stored it: results/example/README.md says how to make such a run"));
+                .orElseThrow(() -> new NothingToWatch("Trial " + scene.trial.trial() + " has no write for which the "
+                        + "nodes that stored it are known. See results/example/README.md for a run that has one."));
     }
 
     /** Empty where not one other node must have stored it, but these or those. */

@@ -76,8 +76,8 @@
       const out = waiting && gap > 2 * usual + 2e5;
       const idle = first === Infinity;
       const dd = $('clients').children[2 * c + 1];
-      dd.textContent = idle ? 'writes nothing' : out ? 'no write confirmed for ' + time(gap)
-        : confirmed ? 'last write confirmed after ' + time(confirmed[3] - confirmed[1]) : 'waits for its first answer';
+      dd.textContent = idle ? 'not writing' : out ? 'no write acknowledged for ' + time(gap)
+        : confirmed ? 'last write took ' + time(confirmed[3] - confirmed[1]) : 'waiting for the first reply';
       dd.className = out ? 'out' : '';
       clients[c].setAttribute('class', 'client' + (out ? ' out' : idle ? ' idle' : ''));
     });
@@ -104,13 +104,13 @@
     $('clock').replaceChildren(Object.assign(document.createElement('b'),
       {textContent: (film.since ? '' : since < 0 ? '−' : '+') + seconds(Math.abs(since), 3) + ' s'}),
       (film.since ? (since < 0 ? ' before ' : ' after ') + film.since : '') +
-      (slow > 9999 ? ', time all but stands still' : slow > 1.15 ? ', slowed ' + Number(slow.toPrecision(2)) + ' times'
-        : slow < 0.87 ? ', ' + Number((1 / slow).toPrecision(2)) + ' times as fast' : ''));
+      (slow > 9999 ? ', playback nearly paused' : slow > 1.15 ? ', played ' + Number(slow.toPrecision(2)) + ' times slower'
+        : slow < 0.87 ? ', played ' + Number((1 / slow).toPrecision(2)) + ' times faster' : ''));
     if ($('now').textContent !== moments[i].text) $('now').textContent = moments[i].text;
     items.forEach((li, k) => li.classList.toggle('on', k === i));
     if (document.activeElement !== $('seek') || playing) $('seek').value = t;
     $('seek').setAttribute('aria-valuetext', seconds(since, 3) + ' s');
-    $('play').textContent = playing ? 'Pause' : atEnd() ? 'Again' : 'Play';
+    $('play').textContent = playing ? 'Pause' : atEnd() ? 'Replay' : 'Play';
   }
 
   const atEnd = () => i === moments.length - 1 && part >= 1;

@@ -22,9 +22,9 @@ class AccessMomentsTest {
                 use(1610, "b", 1, Answer.HONOURED), use(1652, "b", 1, Answer.HONOURED),
                 use(1690, "b", 1, Answer.REFUSED), use(1620, "c", 2, Answer.REFUSED), use(1640, "a", 0, Answer.NONE));
         assertEquals(
-                List.of("In a a token is revoked.",
-                        "b is seen to take the revoked token for the last time, 50 ms after it was revoked.",
-                        "c refuses the revoked token."),
+                List.of("A client in a revokes a token.",
+                        "b accepts the revoked token for the last observed time, 50 ms after the revocation.",
+                        "c rejects the revoked token."),
                 new AccessMoments(new Scene(golden, golden.trials().get(0)), accesses).tell().stream()
                         .map(FilmMoment::text).toList());
     }

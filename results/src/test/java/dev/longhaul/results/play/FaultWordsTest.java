@@ -52,11 +52,11 @@ class FaultWordsTest {
 
     @Test
     void severalNodesAndNoneAndAll() {
-        assertEquals("The disks of a and b take longer to store anything.",
+        assertEquals("The disks of a and b become slow.",
                 told(film("disk_slow", "minority", List.of(0, 1))));
-        assertEquals("Clients in Ireland are cut off from all nodes.",
+        assertEquals("Clients in Ireland are partitioned from all nodes.",
                 told(film("cut_off", "client eu-west-1", List.of())));
-        assertEquals("a, b and c are killed. Nobody is left to serve anybody.",
+        assertEquals("a, b and c are killed. No node is left to serve clients.",
                 told(film("kill_all", "all", List.of(0, 1, 2))));
     }
 
@@ -67,7 +67,7 @@ class FaultWordsTest {
         DelayChange held = new DelayChange(t, "c1", "t1", 0, 1, 0, "held");
         Run run = golden.withLinks(List.of(held));
         assertTrue(Film.of(run.withFaults(List.of()), golden.trials().get(0)).moments().stream()
-                .anyMatch(m -> m.text().equals("The link from a to b carries nothing.")));
+                .anyMatch(m -> m.text().equals("The link from a to b stops delivering messages.")));
         assertTrue(Film.of(run.withFaults(flapping.scene().faults), golden.trials().get(0)).moments().stream()
                 .noneMatch(m -> m.text().startsWith("The link from")));
     }

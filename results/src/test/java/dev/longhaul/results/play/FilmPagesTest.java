@@ -52,7 +52,7 @@ class FilmPagesTest {
         String page = FilmPages.page(run.withSteps(List.of(new ManualStep(when, trial.cluster(), trial.trial(), evil,
                 ManualStep.Purpose.RECOVERY, ManualStep.By.HAND, when, true))), trial.trial());
         assertFalse(page.contains("<img"), "as text, in the map, in the list and in the script's data");
-        assertTrue(page.contains("By hand: &lt;/script&gt;&lt;img"));
+        assertTrue(page.contains("Manual step: &lt;/script&gt;&lt;img"));
         assertEquals(2, page.split("</script>", -1).length - 1);
     }
 
@@ -83,8 +83,8 @@ class FilmPagesTest {
         Film film = Film.of(golden.withTrials(trials), trials.get(0));
         assertEquals(List.of(), film.messages());
         List<String> told = film.moments().stream().map(FilmMoment::text).toList();
-        assertTrue(told.contains("c says that it leads, in term 2, 238 ms after the kill."), told.toString());
-        assertTrue(told.stream().noneMatch(text -> text.contains("vote for") || text.contains("majority")),
+        assertTrue(told.contains("c reports that it is leader in term 2, 238 ms after the kill."), told.toString());
+        assertTrue(told.stream().noneMatch(text -> text.contains("its vote") || text.contains("quorum")),
                 told.toString());
         assertFalse(Film.of(golden, golden.trials().get(0)).messages().isEmpty(),
                 "its own nodes' messages are certain");
@@ -99,13 +99,13 @@ class FilmPagesTest {
                 t.leader(), t.before(), t.after(), t.traffic());
         assertTrue(FilmPages.page(golden, "t1").contains("<h1>The leader is killed in w</h1>"));
         assertTrue(FilmPages.page(golden.withTrials(List.of(unready)).withFaults(List.of()), "t1")
-                .contains("<h1>The cluster does not get ready in w</h1>"));
+                .contains("<h1>The cluster fails to start in w</h1>"));
     }
 
     @Test
     void aTrialThatIsNotThereIsNamedWithThoseThatAre() {
         assertEquals("missing",
                 assertThrows(NothingToWatch.class, () -> FilmPages.page(RUN, "t9999")).getMessage()
-                        .replaceFirst(".* has no trial t9999, but t\\d+ to t\\d+", "missing"));
+                        .replaceFirst(".* has no trial t9999\\. Choose a trial from t\\d+ to t\\d+\\.", "missing"));
     }
 }

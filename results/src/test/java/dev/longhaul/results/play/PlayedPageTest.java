@@ -48,8 +48,8 @@ class PlayedPageTest {
                 """);
         String[] parts = told.split(" # ");
         assertTrue(parts[0].startsWith("0.000 s | b, the leader, is killed."), told);
-        assertTrue(parts[1].startsWith("0.148 s | a has heard nothing from b"), told);
-        assertTrue(parts[2].contains("b leads: it alone puts writes in order"), told);
+        assertTrue(parts[1].startsWith("0.148 s | a has not heard from b"), told);
+        assertTrue(parts[2].contains("b is the leader and puts all writes in order"), told);
     }
 
     @Tag("long")
@@ -64,7 +64,7 @@ class PlayedPageTest {
                   document.querySelector('.node[data-n="1"]').getAttribute('class'), read()].join(' # ');
                 """);
         assertTrue(told.startsWith("node follower # node leader # node down # "), told);
-        assertTrue(told.contains("a hears from c and follows it."), told);
+        assertTrue(told.contains("a hears from c and accepts it as leader."), told);
     }
 
     @Test
@@ -89,7 +89,7 @@ class PlayedPageTest {
         assertTrue(parts[0].contains(" | Pause | "), told);
         assertTrue(parts[2].contains(" | Play | ") && parts[3].equals("true"), told);
         assertTrue(!parts[0].startsWith(parts[1]), told);
-        assertTrue(parts[4].contains("Now all 3 do. | Again | "), told);
+        assertTrue(parts[4].contains("All 3 nodes now agree on the leader. | Replay | "), told);
     }
 
     @Tag("long")
