@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SimulatedCell.DisturbanceTotals;
@@ -151,6 +152,11 @@ public final class SimulatedCells {
                 List.of(), List.of(), cell.lostRegions(), OptionalLong.empty(), Optional.empty(), null);
         return open.with(new VerdictRules(Objectives.of(objectives), open, WorldWrites.of(writes, 0),
                 Stalls.replacement(0, cell.cell().timeouts()), cell.violations().size(), true).verdict());
+    }
+
+    /** Returns the best usable configuration of a topology, by the same rule as in a run. */
+    public static Optional<Cell> recommended(String topology, List<CellResult> results) {
+        return Recommendations.best(topology, results);
     }
 
     /** How the cell fared under faults that need not take the leader away. */

@@ -1,0 +1,130 @@
+package dev.longhaul.results.report.distance;
+
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.measure.summary.RttFigures;
+import dev.longhaul.results.measure.summary.RttSeries;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.SimulatedCell;
+import dev.longhaul.results.record.SweepHeader;
+import dev.longhaul.results.record.SweepRecord;
+import dev.longhaul.results.report.page.Document;
+import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Setting;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** The page that shows each system over a range of RTTs, simulated and on real nodes. */
+@API(status = API.Status.INTERNAL)
+public final class DistancePage {
+    private DistancePage() {
+    }
+
+    /**
+     * Builds the page.
+     *
+     * @param runs the runs on real nodes, by the path of their report relative to the page
+     */
+    public static Document of(SweepRecord simulated, Map<String, Analysis> runs) {
+        List<TestedSystem> systems = systems(simulated, runs);
+        List<SimulatedCell> unsafe = simulated.cells().stream().filter(cell -> !cell.violations().isEmpty()).toList();
+        DistanceSummary summary = new DistanceSummary(systems);
+        String title = runs.values().stream().flatMap(run -> HarnessNotes.title(run.run().header()).stream())
+                .findFirst().orElse(unsafe.isEmpty() ? summary.title() : "Safety violation in the simulation");
+        Document page = new Document("Longhaul distance report · three nodes in three regions, at equal RTTs", title);
+        unsafe.forEach(cell -> page.top().error(Prose.of(Status.UNSAFE.text() + ": " + Words.cell(cell.cell()) + ": "
+                + String.join("; ", cell.violations()))));
+        int planned = simulated.header().cells().size();
+        if (simulated.cells().size() < planned) {
+            page.top().warning(Prose.of("The simulation is incomplete: " + simulated.cells().size() + " of " + planned
+                    + " configurations have finished."));
+        }
+        summary.addTo(page.top());
+        if (systems.size() > 1) {
+            page.section("side-by-side", "Comparison").chart(RttCharts.comparison(systems));
+        }
+        systems.forEach(system -> system(page.section(system.id(), system.name()), system, simulated.header()));
+        degradedLinks(page.section("packet-loss", "Packet loss"), systems);
+        Section method = page.section("method", "Method");
+        method.list(runs.keySet().stream()
+                .map(report -> Prose.of("Report of the trials on real nodes: ").link(report, report)).toList());
+        method(method.details("", "How the figures are measured"));
+        settings(method.details("", "Settings and sources"), simulated.header());
+        return page;
+    }
+
+    private static List<TestedSystem> systems(SweepRecord simulated, Map<String, Analysis> runs) {
+        Map<Setting, List<RttFigures>> points = new LinkedHashMap<>();
+        simulated.header().cells().forEach(cell -> points.putIfAbsent(Setting.of(cell), new ArrayList<>()));
+        simulated.cells().forEach(cell -> points.get(Setting.of(cell.cell()))
+                .add(RttFigures.simulated(cell, simulated.header().worlds())));
+        for (Analysis run : runs.values()) {
+            KeyFigures.of(run)
+                    .forEach((cell, figures) -> points.computeIfAbsent(Setting.of(cell), any -> new ArrayList<>())
+                            .add(RttFigures.real(figures, run.run().header().worlds())));
+        }
+        List<TestedSystem> systems = new ArrayList<>();
+        points.forEach((setting, all) -> {
+            boolean alone = points.keySet().stream().filter(other -> other.system().equals(setting.system()))
+                    .count() == 1;
+            String name = setting.system().equals(Cell.OWN) ? "Built-in node" : setting.system();
+            systems.add(new TestedSystem(setting, alone ? name : name + " " + setting.timeouts().text(),
+                    new RttSeries(all)));
+        });
+        return systems.stream().filter(system -> !system.series().points().isEmpty()).toList();
+    }
+
+    private static void system(Section section, TestedSystem system, SweepHeader header) {
+        section.chart(RttCharts.of(system)).text(system.evidence());
+        system.limit().ifPresent(limit -> section
+                .note(Prose.of(limit.explanation() + " Source: ").link(limit.source(), limit.url()).text(".")));
+        section.note(header.settings().getOrDefault(system.key(), ""));
+    }
+
+    private static void degradedLinks(Section section, List<TestedSystem> systems) {
+        section.charts(systems.stream().flatMap(system -> RttCharts.degradedLinks(system).stream()).toList());
+        if (!section.isEmpty()) {
+            section.text(Prose.of("Measure the packet loss between your regions with ").code("ping")
+                    .text(". If it approaches the level at which elections begin, fix the link or use longer election "
+                            + "timeouts."));
+        }
+    }
+
+    private static void method(Section section) {
+        section.list(Stream.of(
+                "Write downtime runs from the leader kill to a client’s next acknowledged write. On real nodes, each "
+                        + "trial counts its slowest region. The simulation shows the region with the highest median.",
+                "A local client is in the leader’s region. A remote client is in one of the other two regions.",
+                "The simulation runs the built-in Raft node with each product’s election timers. Only real nodes "
+                        + "show the time that a product spends on a write or on taking over after an election.",
+                "An OpenBao or Vault leader steps down after half the minimum election timeout without a quorum. "
+                        + "A simulated leader waits for the full minimum timeout.",
+                "Elections in steady state come from episodes of high latency. The frequency of those episodes is an "
+                        + "assumption, so your network may give different results.",
+                "A lost packet blocks its connection until TCP retransmits it, after 0.2 s or 1.5 RTTs, whichever is "
+                        + "longer. The wait doubles each time the same packet is lost again.",
+                "The packet-loss trials send only heartbeats. A busy connection would detect a loss sooner.",
+                "A slow link has 1.2 to 4 times its usual latency, for 10 s on average.",
+                "Each of the leader’s links degrades independently, in trials of one minute.")
+                .map(Prose::of).toList());
+    }
+
+    private static void settings(Section section, SweepHeader header) {
+        Map<String, String> facts = new LinkedHashMap<>(header.settings());
+        facts.put("Version", header.version());
+        facts.put("Seed", Long.toString(header.seed()));
+        section.facts(facts).text("To repeat the measurement:").code(header.command());
+        Table sources = new Table("Network parameter", "Source");
+        header.worlds().get(0).sources().forEach((parameter, source) -> sources.row(parameter, source));
+        section.table("Sources of the network parameters", sources);
+    }
+}

@@ -1,0 +1,169 @@
+package dev.longhaul.results.report.sweep;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.TrialCount;
+import dev.longhaul.results.measure.summary.SweepFigures;
+import dev.longhaul.results.record.SweepHeader;
+import dev.longhaul.results.record.SweepRecord;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.report.page.Document;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.VerdictWords;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** The files of a sweep: the page in HTML and Markdown, its heat maps, and the CSV table. */
+@API(status = API.Status.INTERNAL)
+public final class SweepPage {
+    private final Sweep sweep;
+    private final Document page;
+
+    private SweepPage(Sweep sweep) {
+        this.sweep = sweep;
+        SweepSummary summary = new SweepSummary(sweep);
+        page = new Document("Longhaul sweep · " + sweep.header().title() + " · "
+                + Words.count(sweep.header().cells().size(), "configuration", "configurations"), summary.title());
+        summary.addTo(page.top());
+        verdicts(page.section("verdicts", "Verdicts"));
+        maps("failover", "Failover", "Time to leader runs from the fault until a quorum follows a new leader.",
+                Metric.MEDIAN_TIME_TO_LEADER, Metric.P99_TIME_TO_LEADER, Metric.FAILED_TERMS, Metric.WRITES_STOPPED);
+        maps("faults", "Other faults",
+                "A leader may survive these faults, so the maps show how often each fault triggered an election.",
+                Metric.ELECTION_TRIGGERED, Metric.MEDIAN_LEADERLESS, Metric.P99_LEADERLESS);
+        maps("elections", "Elections", "In steady state, the cluster runs without injected faults.",
+                Metric.ELECTIONS_PER_DAY, Metric.LEADERLESS_PER_YEAR);
+        maps("latency", "Write latency", "Each value is for the slowest pair of client region and leader region.",
+                Metric.WRITE_LATENCY);
+        safety(page.section("safety", "Safety"));
+        Section method = page.section("method", "Method");
+        method(method.details("", "How the sweep measures"));
+        method.details("All configurations", configurations());
+        settings(method.details("", "Settings and sources"));
+    }
+
+    /** Returns the content of each file, by its path in the sweep's directory. */
+    public static Map<String, String> files(SweepRecord stored, String htmlName) {
+        Sweep sweep = new Sweep(stored);
+        Document page = new SweepPage(sweep).page;
+        Map<String, String> files = new LinkedHashMap<>();
+        files.put(htmlName, page.html());
+        page.pictures().forEach(picture -> files.put(Document.file(picture), picture.file()));
+        files.put("sweep.md", page.markdown());
+        files.put("sweep.csv", SweepCsv.of(sweep));
+        return files;
+    }
+
+    private void verdicts(Section section) {
+        List<String> protections = sweep.protections();
+        section.grid(tiles(protections.get(0)));
+        section.note("Columns are election timeouts in ms, as MIN-MAX or MIN-MAX/HEARTBEAT. "
+                + "The default heartbeat interval is half of MIN."
+                + (sweep.timeouts().size() > 1 ? " An outline marks the best setting of a topology." : ""));
+        protections.stream().skip(1).forEach(name -> section.details("", "Protection " + name).grid(tiles(name)));
+        Map<String, String> legend = new LinkedHashMap<>();
+        sweep.finished().stream().map(figures -> Status.of(figures.result())).sorted()
+                .forEach(status -> legend.put(status.text(), status.meaning()));
+        section.details("", "What the verdicts mean").facts(legend);
+    }
+
+    private Grid tiles(String protection) {
+        Grid grid = new Grid(Stream.concat(Stream.of(""), sweep.timeouts().stream().map(Timeouts::label))
+                .map(Value::of).toList()).tiles();
+        for (String topology : sweep.topologies()) {
+            Optional<SweepFigures> best = sweep.recommended(topology).filter(any -> sweep.timeouts().size() > 1);
+            grid.row(Stream.concat(Stream.of(Value.of(topology)), sweep.timeouts().stream()
+                    .map(timeouts -> sweep.at(topology, timeouts, protection).map(figures -> {
+                        Status status = Status.of(figures.result());
+                        return Value.of(status.label()).status(status).highlight(best.equals(Optional.of(figures)));
+                    }).orElseGet(() -> Value.missing("Not finished")))).toList());
+        }
+        return grid;
+    }
+
+    /** Adds a section that shows the maps of its first metric, and collapses the other maps. */
+    private void maps(String id, String heading, String explanation, Metric... metrics) {
+        List<List<Picture>> groups = sweep.protections().stream()
+                .flatMap(protection -> Stream.of(metrics).map(new HeatMaps(sweep, protection)::of))
+                .filter(maps -> !maps.isEmpty()).toList();
+        if (!groups.isEmpty()) {
+            Section section = page.section(id, heading).charts(groups.get(0)).text(explanation);
+            List<Picture> others = groups.stream().skip(1).flatMap(List::stream).toList();
+            section.details("", Words.count(others.size(), "more heat map", "more heat maps")).charts(others);
+        }
+    }
+
+    private Table configurations() {
+        List<String> head = new ArrayList<>(
+                List.of("Topology", "Election timeout (ms)", "Protection", "Verdict", "Evidence"));
+        sweep.columns().forEach(column -> head.add(column.title()));
+        head.addAll(List.of("Trials", "Trials that timed out", "Longest stale leader", "Steady state observed"));
+        Table table = new Table(head.toArray(String[]::new));
+        for (SweepFigures figures : sweep.finished()) {
+            CellResult result = figures.result();
+            List<Object> row = new ArrayList<>(List.of(result.cell().world(), result.cell().timeouts().label(),
+                    result.cell().protection(), Status.of(result).text(), VerdictWords.decided(result)));
+            sweep.columns().forEach(column -> row.add(column.metric().cell(column.estimate().apply(figures))));
+            Stream.of(figures.trials(TrialCount::run), figures.trials(TrialCount::censored))
+                    .forEach(count -> row.add(Table.Cell.of(Numbers.count(count), count)));
+            Stream.of(figures.longestStaleLeader(), result.quiet().nanos())
+                    .forEach(time -> row.add(Table.Cell.of(time == 0 ? "none" : Numbers.duration(time), time)));
+            table.row(row.toArray());
+        }
+        return table;
+    }
+
+    private static void method(Section section) {
+        section.list(Stream.of(
+                "Each configuration runs the built-in node’s Raft code on simulated clocks, disks and links, with the "
+                        + "same trials as a real run. The simulation omits the overhead of a real host.",
+                "Heat maps show the 95% CI below each value. For a p99, each end of the interval has 95% confidence.",
+                "A dash marks a value that was not measured or had too few trials. A p99 needs "
+                        + Sample.MIN_FOR_P99 + " trials.",
+                "In a heat map, " + Status.FAIL.symbol() + " marks a configuration that fails and "
+                        + Status.UNSAFE.symbol() + " an unsafe one, however good the value looks.",
+                "Write downtime is the median of the slowest client region.",
+                "For a fault that the leader may survive, time without a leader is counted from the start of the "
+                        + "fault to the end of the trial. The trial continues after the fault heals.",
+                "The CI of the minutes per year without a leader uses Fay and Feuer’s method, which assumes randomly "
+                        + "timed outages. If no outage occurred, the upper bound is 3.69 outages, each as long as the "
+                        + "slowest failover. No CI is given if that failover time is unknown, or if one outage took "
+                        + "over 5% of the observed time.")
+                .map(Prose::of).toList());
+    }
+
+    private void settings(Section section) {
+        SweepHeader header = sweep.header();
+        Map<String, String> facts = new LinkedHashMap<>();
+        header.settings().forEach((name, value) -> facts.put(Words.sentence(name), value));
+        facts.put("Sweep file", header.file());
+        facts.put("SHA-256", header.digest());
+        facts.put("Version", header.version());
+        facts.put("Seed", Long.toString(header.seed()));
+        section.facts(facts).text("To repeat the sweep:").code(header.command());
+        Table sources = new Table("Topology", "Nodes", "Parameter", "Source");
+        header.worlds().forEach(topology -> topology.sources().forEach((parameter, source) -> sources
+                .row(topology.name(), String.join(", ", topology.nodes()), parameter, source)));
+        section.table("Sources of the network parameters", sources);
+    }
+
+    private void safety(Section section) {
+        Table violations = new Table("Configuration", "Safety violation");
+        sweep.unsafe().forEach(
+                cell -> cell.violations().forEach(violation -> violations.row(Words.cell(cell.cell()), violation)));
+        section.table("Safety violations", violations);
+    }
+}

@@ -1,0 +1,156 @@
+package dev.longhaul.results.report.sweep;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.SweepFigures;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The first screen of a sweep: the best election timeout for each topology, and its figures. */
+final class SweepSummary {
+    /** More rows do not fit the first screen. */
+    private static final int ROWS = 8;
+    private static final int DETAILED_ROWS = 5;
+    private static final int VIOLATIONS = 3;
+
+    private record Figure(Value head, Function<SweepFigures, Optional<Value>> value) {}
+
+    private final Sweep sweep;
+    private final List<String> shown;
+
+    SweepSummary(Sweep sweep) {
+        this.sweep = sweep;
+        List<String> all = sweep.topologies().stream().filter(name -> !sweep.tested(name).isEmpty()).toList();
+        shown = all.size() <= ROWS
+                ? all
+                : IntStream.range(0, ROWS).mapToObj(i -> all.get(i * (all.size() - 1) / (ROWS - 1))).toList();
+    }
+
+    String title() {
+        if (!sweep.unsafe().isEmpty()) {
+            return "Safety violation in " + Words.count(sweep.unsafe().size(), "configuration", "configurations");
+        }
+        if (!complete() || sweep.timeouts().size() == 1 || sweep.protections().get(0).equals("none")) {
+            return sweep.header().title();
+        }
+        List<Optional<Timeouts>> best = sweep.topologies().stream()
+                .map(topology -> sweep.recommended(topology).map(figures -> figures.result().cell().timeouts()))
+                .distinct().toList();
+        List<Timeouts> everywhere = sweep.timeouts().stream().filter(this::passesEverywhere).toList();
+        if (best.size() > 1) {
+            return everywhere.isEmpty()
+                    ? "No election timeout passes in every topology"
+                    : everywhere.get(0).text() + " election timeouts pass in every topology";
+        }
+        return best.get(0).map(timeouts -> everywhere.contains(timeouts)
+                ? "Use " + timeouts.text() + " election timeouts"
+                : timeouts.text() + " is the best election timeout tested, but it does not pass in every topology")
+                .orElseGet(this::noRecommendation);
+    }
+
+    private String noRecommendation() {
+        return sweep.topologies().stream().flatMap(topology -> sweep.tested(topology).stream())
+                .allMatch(figures -> Facts.rejected(figures.result()))
+                        ? "Every election timeout tested fails"
+                        : "Not enough data to recommend an election timeout";
+    }
+
+    private boolean passesEverywhere(Timeouts timeouts) {
+        return sweep.topologies().stream().allMatch(topology -> sweep.at(topology, timeouts, sweep.protections().get(0))
+                .map(figures -> Status.of(figures.result()))
+                .filter(status -> status == Status.PASS || status == Status.PROVISIONAL).isPresent());
+    }
+
+    private boolean complete() {
+        return sweep.finished().size() == sweep.header().cells().size();
+    }
+
+    void addTo(Section top) {
+        sweep.unsafe().stream().limit(VIOLATIONS).forEach(cell -> top.error(Prose.of(Status.UNSAFE.text() + ": "
+                + Words.cell(cell.cell()) + ": " + cell.violations().get(0))));
+        if (!complete()) {
+            top.warning(Prose.of("This sweep is incomplete: " + sweep.finished().size() + " of "
+                    + sweep.header().cells().size() + " configurations have finished. Run the same command again to "
+                    + "resume it."));
+        }
+        if (shown.isEmpty()) {
+            return;
+        }
+        top.heading(sweep.timeouts().size() == 1 ? "Results by topology" : "Best setting for each topology");
+        top.grid(grid());
+        String protection = sweep.protections().get(0);
+        top.note("All results are simulated with the built-in Raft node"
+                + (protection.equals("all") ? "" : " (protection " + protection + ")")
+                + ". Times are medians of n measurements; CI is the 95% confidence interval."
+                + (shown.size() < sweep.topologies().size()
+                        ? " The table shows " + shown.size() + " of " + sweep.topologies().size() + " topologies."
+                        : ""));
+        if (sweep.finished().stream().noneMatch(figures -> figures.writesStopped().measured())) {
+            top.note(Prose
+                    .of("No client wrote during a failover, so the verdicts do not show whether writes resume. To test "
+                            + "that, run failovers with ")
+                    .code("clients: working").text("."));
+        }
+    }
+
+    private Grid grid() {
+        List<SweepFigures> rows = shown.stream().map(this::described).toList();
+        List<Figure> figures = figures(rows).stream()
+                .filter(figure -> rows.stream().map(figure.value()).anyMatch(Optional::isPresent)).toList();
+        Grid grid = new Grid(Stream.concat(Stream.of(Value.of("Topology"), Value.of("Election timeout")),
+                figures.stream().map(Figure::head)).toList()).bars();
+        for (SweepFigures row : rows) {
+            Cell cell = row.result().cell();
+            Status status = Status.of(row.result());
+            grid.row(Stream.concat(
+                    Stream.of(Value.of(cell.world()),
+                            Value.of(cell.timeouts().text()).status(status).note(status.label())),
+                    figures.stream()
+                            .map(figure -> figure.value().apply(row).orElseGet(() -> Value.missing("Not measured"))))
+                    .toList());
+        }
+        return rows.size() <= DETAILED_ROWS ? grid : grid.compact();
+    }
+
+    /** Returns the recommended configuration, or else the one with the longest timeouts that did not fail. */
+    private SweepFigures described(String topology) {
+        return sweep.recommended(topology).orElseGet(() -> sweep.tested(topology).stream()
+                .max(Comparator.comparing((SweepFigures figures) -> !Facts.rejected(figures.result()))
+                        .thenComparingLong(figures -> figures.result().cell().timeouts().min()))
+                .orElseThrow());
+    }
+
+    private List<Figure> figures(List<SweepFigures> rows) {
+        TrialKind fault = Stream.of(TrialKind.values()).filter(TrialKind::takesTheLeader)
+                .filter(kind -> rows.stream().anyMatch(row -> !row.timeToLeader(kind).isEmpty())).findFirst()
+                .orElse(TrialKind.KILL);
+        String after = "after " + Words.kind(fault);
+        return List.of(new Figure(Value.of("Time to leader").note(after), row -> median(row.timeToLeader(fault), true)),
+                new Figure(Value.of("Write downtime").note(after), row -> median(row.writeDowntime(fault), true)),
+                new Figure(Value.of("Write latency").note("slowest region"), row -> median(row.writeLatency(), false)),
+                new Figure(Value.of("Spurious elections"),
+                        row -> Optional.of(row.result().quiet().spurious()).filter(any -> row.steadyStateObserved())
+                                .map(rate -> Value.of(Numbers.count(rate.events()))
+                                        .note("in " + Numbers.duration(rate.nanos())))));
+    }
+
+    private Optional<Value> median(Sample sample, boolean interval) {
+        return sample.median().map(median -> interval && shown.size() <= DETAILED_ROWS
+                ? Value.median(sample)
+                : Value.of(Words.middle(sample)).bar(median.value()).note("n = " + Numbers.count(sample.n())));
+    }
+}
