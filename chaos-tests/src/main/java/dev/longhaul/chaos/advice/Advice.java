@@ -40,7 +40,7 @@ public final class Advice {
     public static List<String> of(World world, long seed) {
         Advice advice = new Advice(world);
         advice.lines.add(world.name() + ": " + world.nodes().size() + " nodes in " + String.join(", ", world.nodes())
-                + ", up to " + Numbers.duration(Places.longest(world)) + " apart");
+                + "; longest RTT " + Numbers.duration(Places.longest(world)));
         advice.timeouts(seed);
         advice.places();
         return List.copyOf(advice.lines);
@@ -52,7 +52,11 @@ public final class Advice {
 
     private void timeouts(long seed) {
         Screening screening = new Screening(world, seed);
-        add("", "Timeouts that replace a lost leader soonest, of those that hold");
+        add("", "Recommended timeouts (simulated)",
+                "  Each product gets the setting with the lowest p99 time to leader among those that pass four checks:",
+                "  - Every leader kill ends in a failover.", "  - No spurious election occurs.",
+                "  - The leader survives a " + Numbers.duration(Pauses.USUAL) + " pause.",
+                "  - Writes resume whichever region the failed leader was in.");
         // those that go by the same timers have the same answer
         Map<List<?>, List<TunedProduct>> alike = TunedProduct.all().stream().collect(Collectors.groupingBy(
                 product -> product.choices().stream().flatMap(one -> Stream.of(one.timeouts(), one.timer())).toList(),
@@ -65,15 +69,16 @@ public final class Advice {
     }
 
     private void tell(List<TunedProduct> family, Found found) {
+        add("");
         for (TunedProduct product : family) {
             String words = found.choice().map(chosen -> words(product, found.product().choices().indexOf(chosen)))
-                    .orElse("nothing that it can be set to holds here; put its nodes nearer together");
+                    .orElse("no setting passes all four checks. Place the nodes closer together.");
             add("  " + product.name() + ": " + words);
         }
-        found.checked().ifPresent(checked -> add("    " + checked(checked)));
+        found.checked().ifPresent(checked -> checked(checked).forEach(line -> add("    " + line)));
         if (!found.rejected().isEmpty()) {
             Rejected next = found.rejected().get(found.rejected().size() - 1);
-            add("    shorter would be '" + next.choice().words() + "', but " + next.why());
+            add("    Rejected alternative: " + next.choice().words(), "      " + next.why());
         }
     }
 
@@ -81,16 +86,15 @@ public final class Advice {
         return product.choices().get(choice).words();
     }
 
-    private static String checked(Checked checked) {
-        return "a killed leader is replaced after " + value(checked.timeToLeader().median()) + " (99 %: "
-                + value(checked.timeToLeader().p99()) + ", " + Numbers.count(checked.timeToLeader().n())
-                + " other kills), and the median of " + TRIED + " kills of yours should be "
-                + between(Prediction.median(checked.timeToLeader(), TRIED)) + "; " + elections(checked.elections())
-                + "; "
-                + (checked.paused().hits() == 0
-                        ? "it outlived " + checked.paused().n()
-                        : "it did not outlive " + checked.paused().hits() + " of " + checked.paused().n())
-                + " pauses of " + Numbers.duration(Pauses.USUAL);
+    private static List<String> checked(Checked checked) {
+        return List.of("Time to leader: median " + value(checked.timeToLeader().median()) + ", p99 "
+                + value(checked.timeToLeader().p99()) + " (n = " + Numbers.count(checked.timeToLeader().n())
+                + " leader kills, separate from those used to choose the setting).",
+                "If you kill " + TRIED + " leaders yourself, expect a median of "
+                        + between(Prediction.median(checked.timeToLeader(), TRIED)) + " (95% prediction interval).",
+                "Spurious elections: " + elections(checked.elections()) + ".",
+                "Leader pauses of " + Numbers.duration(Pauses.USUAL) + ": " + checked.paused().hits() + " of "
+                        + checked.paused().n() + " triggered an election.");
     }
 
     private static String between(Interval times) {
@@ -102,46 +106,48 @@ public final class Advice {
     /** What was not seen may still be, as often as the time watched leaves open. */
     private static String elections(Rate needless) {
         return needless.events() == 0
-                ? "no needless election in " + Numbers.duration(needless.nanos()) + ", so "
-                        + Numbers.significant(MONTH * needless.dailyInterval().high()) + " a month at most"
-                : Numbers.significant(MONTH * needless.perDay()) + " needless elections a month";
+                ? "none in " + Numbers.duration(needless.nanos()) + " of steady state (95% CI: 0 to "
+                        + Numbers.significant(MONTH * needless.dailyInterval().high()) + " per month)"
+                : Numbers.significant(MONTH * needless.perDay()) + " per month";
     }
 
     private static String value(Optional<Quantile> quantile) {
         return quantile.map(q -> (q.beyond() ? "over " : "") + Numbers.duration(q.value()))
-                .orElse("a time that was not seen");
+                .orElse("not measured");
     }
 
     private void places() {
         List<Writes> leaders = Places.leaders(world);
-        add("", "Where the leader should be, by round trips alone");
-        leaders.forEach(writes -> add("  " + writes.leader() + ": a write takes " + span(writes)));
-        add("", "More nodes");
+        add("", "Write latency by leader region, best first (estimated from RTTs; the range covers the client "
+                + "regions)");
+        leaders.forEach(writes -> add("  " + writes.leader() + ": " + span(writes)));
+        add("", "Adding nodes");
         if (world.nodes().size() % 2 == 1) {
-            add("  one more helps nobody: a majority is larger by one, and as many may be lost as before");
+            add("  One more node: the quorum grows by one, and the cluster tolerates no more failures than before.");
         } else {
-            add("  one more lets " + (world.nodes().size() / 2) + " be lost instead of "
-                    + (world.nodes().size() / 2 - 1));
+            add("  One more node: the number of node failures that the cluster tolerates rises from "
+                    + (world.nodes().size() / 2 - 1) + " to " + (world.nodes().size() / 2) + ".");
         }
-        Places.withTwoMore(world).ifPresent(placed -> add("  with two more: " + told(placed)));
+        Places.withTwoMore(world).ifPresent(placed -> placement("Two more nodes", placed));
         Map<String, Placed> less = Places.withOneLess(world);
         if (!less.isEmpty()) {
-            add("", "One region less");
-            less.forEach((gone, placed) -> add("  without " + gone + ": " + told(placed)));
+            add("", "Removing a region (its nodes move to another region)");
+            less.forEach((gone, placed) -> placement("Without " + gone, placed));
         }
     }
 
-    private static String told(Placed placed) {
-        return String.join(", ", placed.nodes()) + "; a write takes " + span(placed.best()) + " with the leader in "
-                + placed.best().leader() + "; " + (placed.survives()
-                        ? "any one region may be lost"
-                        : "the loss of one region can stop all writes");
+    private void placement(String change, Placed placed) {
+        add("  " + change + ": " + String.join(", ", placed.nodes()),
+                "    Write latency with the leader in " + placed.best().leader() + ": " + span(placed.best()) + ".",
+                placed.survives()
+                        ? "    The cluster survives the loss of any one region."
+                        : "    The loss of one region can stop all writes.");
     }
 
     private static String span(Writes writes) {
         return writes.nearest() == writes.worst()
                 ? Numbers.duration(writes.worst())
-                : Numbers.duration(writes.nearest()) + " to " + Numbers.duration(writes.worst()) + ", "
-                        + Numbers.duration(writes.mean()) + " on average";
+                : Numbers.duration(writes.nearest()) + " to " + Numbers.duration(writes.worst()) + " (mean "
+                        + Numbers.duration(writes.mean()) + ")";
     }
 }

@@ -104,7 +104,7 @@ public final class Screening {
                 rejected.add(new Rejected(choice, why.get()));
             } else if (slowest < soonest) {
                 best.ifPresent(quicker -> rejected.add(new Rejected(quicker,
-                        "one in a hundred killed leaders is then replaced later")));
+                        "This setting has a longer p99 time to leader.")));
                 best = Optional.of(choice);
                 soonest = slowest;
             }
@@ -115,18 +115,20 @@ public final class Screening {
     private Optional<String> why(Choice choice, SimulatedCell cell) {
         Sample lost = lost(cell);
         if (lost.censoredCount() > 0 || lost.isEmpty()) {
-            return Optional.of("it found no next leader in " + lost.censoredCount() + " of " + lost.n() + " kills");
+            return Optional.of(
+                    "No new leader was elected after " + lost.censoredCount() + " of " + lost.n() + " leader kills.");
         }
         Rate spurious = SimulatedCells.result(cell, Map.of()).quiet().spurious();
         if (spurious.events() > 0) {
             return Optional
-                    .of("a working leader is replaced " + Numbers.significant(spurious.perDay()) + " times a day");
+                    .of("This setting causes " + Numbers.significant(spurious.perDay())
+                            + " spurious elections per day.");
         }
         Proportion paused = paused(cell);
         return paused.hits() > 0
                 ? Optional
-                        .of("a pause of " + Numbers.duration(Pauses.USUAL) + " costs it its leader in " + paused.hits()
-                                + " of " + paused.n())
+                        .of("A " + Numbers.duration(Pauses.USUAL) + " leader pause triggered an election in "
+                                + paused.hits() + " of " + paused.n() + " trials.")
                 : unserved(choice);
     }
 
@@ -141,8 +143,8 @@ public final class Screening {
     }
 
     private static String told(LostRegion region) {
-        return "nobody can write while " + region.region() + " is lost (" + region.unserved() + " of " + region.losses()
-                + " losses of a leader there)";
+        return "Writes stop while " + region.region() + " is down (" + region.unserved() + " of " + region.losses()
+                + " leader kills in that region).";
     }
 
     private Checked check(Choice choice) {

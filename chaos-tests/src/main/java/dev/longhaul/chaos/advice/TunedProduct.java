@@ -48,10 +48,10 @@ public record TunedProduct(String name, String rule, List<Choice> choices) {
         List<Choice> openbao = IntStream.rangeClosed(1, MOST_MULTIPLIER)
                 .mapToObj(times -> choice("openbao", multiplied, times * 1000L)).toList();
         return List.of(
-                new TunedProduct("etcd", "its timers are set anew by each heartbeat",
+                new TunedProduct("etcd", "each heartbeat resets the election timer",
                         LongStream.of(TIMEOUTS).mapToObj(min -> choice("etcd", etcd, min)).toList()),
-                new TunedProduct("OpenBao and Vault", "their timers run on through all heartbeats", openbao),
-                new TunedProduct("Consul", "its timers run on through all heartbeats",
+                new TunedProduct("OpenBao and Vault", "heartbeats do not reset the election timer", openbao),
+                new TunedProduct("Consul", "heartbeats do not reset the election timer",
                         openbao.stream().map(same -> new Choice(
                                 same.words().replace("performance_multiplier", "raft_multiplier"), same.timeouts(),
                                 same.timer())).toList()));

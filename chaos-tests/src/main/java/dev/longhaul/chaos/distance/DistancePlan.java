@@ -66,7 +66,8 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
             if (TAKEN.contains(name)) {
                 ours.put(name, value);
             } else if (Properties.all().containsKey(name) || name.startsWith("objective.")) {
-                throw new BadChoice(name, value, "'distance' has worlds, faults and a page of its own, and takes "
+                throw new BadChoice(name, value, "'longhaul distance' does not support this property, because it "
+                        + "sets its own topologies and faults. It accepts "
                         + Stream.concat(Stream.of(DISTANCES, MEASURED), TAKEN.stream())
                                 .map(taken -> "-D" + taken).collect(Collectors.joining(", ")));
             }
@@ -82,7 +83,8 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         List<Long> measured = simulated || value(all, MEASURED).equals(NONE) ? List.of() : trips(all, MEASURED);
         if (simulated && all.containsKey(MEASURED)) {
             throw new BadChoice(MEASURED, all.get(MEASURED),
-                    "-D" + CLUSTER + "=" + SIMULATED + " has no trials on real nodes; leave one of the two out");
+                    "-D" + CLUSTER + "=" + SIMULATED + " runs no trials on real nodes. Remove one of the two "
+                            + "properties.");
         }
         return new DistancePlan(trips(all, DISTANCES), measured, selection.systems(), selection.seed(), chosen);
     }
@@ -101,14 +103,14 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
     /** @throws BadChoice if one of them is nobody's, where all are meant for this program */
     public static void refuseUnknown(Map<String, String> all) {
         all.keySet().stream().filter(name -> !takes(name)).findFirst().ifPresent(name -> {
-            throw new BadChoice(name, all.get(name), "there is no such property" + Nearest.hint(name, names()));
+            throw new BadChoice(name, all.get(name), "unknown property" + Nearest.hint(name, names()));
         });
     }
 
     /** Where one of the choices is {@code help}: the words that may stand there. */
     public static Optional<String> help(Map<String, String> all) {
         List<String> help = Stream.of(DISTANCES, MEASURED).filter(name -> all.getOrDefault(name, "").equals("help"))
-                .map(name -> "-D" + name + ": round trips in ms, for example " + USUAL.get(name)
+                .map(name -> "-D" + name + ": a list of RTTs in ms, such as " + USUAL.get(name)
                         + (name.equals(MEASURED) ? ", or none" : ""))
                 .toList();
         return help.isEmpty() ? new Properties(all).help() : Optional.of(String.join(System.lineSeparator(), help));
@@ -122,7 +124,7 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         String value = value(all, name);
         List<Long> trips = WordList.list(value).stream().map(word -> trip(name, value, word)).sorted().toList();
         if (trips.stream().distinct().count() < trips.size()) {
-            throw new BadChoice(name, value, "a round trip stands there twice");
+            throw new BadChoice(name, value, "an RTT is listed twice. Remove the duplicate.");
         }
         return trips;
     }
@@ -132,12 +134,13 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         try {
             nanos = Durations.nanos(word, "ms");
         } catch (IllegalArgumentException wrong) {
-            throw new BadChoice(name, value, "'" + word + "' is no time; round trips in ms are needed, for example "
-                    + USUAL.get(name));
+            throw new BadChoice(name, value,
+                    "invalid RTT '" + word + "'. Use a list of RTTs in ms, such as " + USUAL.get(name) + ".");
         }
         if (nanos < MILLISECOND || nanos > LONGEST || nanos % MILLISECOND != 0) {
             throw new BadChoice(name, value,
-                    "'" + word + "' is no round trip of 1 to " + LONGEST / MILLISECOND + " whole milliseconds");
+                    "invalid RTT '" + word + "'. Use a whole number of milliseconds from 1 to " + LONGEST / MILLISECOND
+                            + ".");
         }
         return nanos;
     }
@@ -148,8 +151,9 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
                 .map(DescribedSystem::descriptor);
         other.ifPresent(descriptor -> {
             throw new BadChoice("systems", descriptor.name(),
-                    "its nodes do not all elect by a timeout that can be set, as those of etcd, openbao, vault and"
-                            + " longhaul do; 'longhaul run' measures it in worlds of your own");
+                    "'longhaul distance' needs a system in which all nodes vote and the election timeout is "
+                            + "configurable, such as etcd, openbao, vault or longhaul. Use 'longhaul run' to test "
+                            + "this system in your own topologies.");
         });
     }
 
@@ -169,10 +173,10 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
     /** What is to come, for people. */
     public String text() {
         String names = systems.stream().map(SystemChoice::name).collect(Collectors.joining(", "));
-        return "Longhaul distance: " + names + ", simulated with " + milliseconds(distances) + " between regions; "
+        return "Longhaul distance: " + names + ". Simulated RTTs: " + milliseconds(distances) + ". "
                 + (measured.isEmpty()
-                        ? "no trials on real nodes, as chosen"
-                        : "then trials on real nodes with " + milliseconds(measured));
+                        ? "No trials run on real nodes."
+                        : "RTTs tested on real nodes: " + milliseconds(measured) + ".");
     }
 
     private static String milliseconds(List<Long> trips) {

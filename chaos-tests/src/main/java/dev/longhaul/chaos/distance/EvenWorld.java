@@ -48,8 +48,8 @@ final class EvenWorld {
         Episodes slow = like.episodes();
         Map<String, String> sources = like.sources();
         String far = number(roundTrip / MILLISECOND);
-        return String.join("\n", "title: Three regions, " + far + " ms from each to each",
-                "nodes: [a, b, c]", "source: chosen",
+        return String.join("\n", "title: Three regions, " + far + " ms RTT between each pair",
+                "nodes: [a, b, c]", "source: set by longhaul distance",
                 "roundTrips: {a: {b: " + far + ", c: " + far + "}, b: {c: " + far + "}}",
                 "local: {roundTrip: " + number(like.roundTrip(LinkId.client(0, 0)) / MILLISECOND)
                         + ", source: a client in another zone of the node's region}",

@@ -97,7 +97,7 @@ public final class SimulatedDistances {
                                 bad.contains(world.name()))));
             }
         }
-        SweepHeader header = new SweepHeader(SweepHeader.FORMAT, "What breaks as regions move apart",
+        SweepHeader header = new SweepHeader(SweepHeader.FORMAT, "Effect of inter-region RTT",
                 RoundTripPage.FILE,
                 command, version, plan.seed(), command, settings, worlds.stream().map(WorldRecords::of).toList(),
                 tasks.stream().map(Task::cell).toList());
@@ -122,7 +122,7 @@ public final class SimulatedDistances {
                 out.flush();
             }
         } catch (ExecutionException failed) {
-            throw new IllegalStateException("a distance could not be simulated: " + failed.getCause(),
+            throw new IllegalStateException("The simulation of an RTT failed: " + failed.getCause(),
                     failed.getCause());
         } finally {
             pool.shutdownNow();
@@ -159,14 +159,14 @@ public final class SimulatedDistances {
 
     private static String told(SystemChoice system, Timeouts set) {
         String name = system.described().map(described -> described.name() + " " + described.descriptor().version()
-                + ", " + timing(system).orElseThrow().words(set)).orElse("Longhaul’s own node, " + set.label() + " ms");
+                + ", " + timing(system).orElseThrow().words(set)).orElse("Built-in node, " + set.label() + " ms");
         return name + ": " + timing(system).map(Timing::timer).orElse(FollowerTimer.RESET).text(set);
     }
 
     private static String told(SimulatedCell cell) {
-        return cell.cell().system() + " " + cell.cell().timeouts().label() + " at " + cell.cell().world() + ": "
+        return cell.cell().system() + " " + cell.cell().timeouts().label() + ", RTT " + cell.cell().world() + ": "
                 + (cell.quiet().elections() == 0 ? "no election" : cell.quiet().elections() + " elections") + " in "
-                + Numbers.duration(cell.quiet().nanos()) + " without a fault"
+                + Numbers.duration(cell.quiet().nanos()) + " of steady state"
                 + (cell.violations().isEmpty() ? "" : "; UNSAFE: " + String.join("; ", cell.violations()));
     }
 }

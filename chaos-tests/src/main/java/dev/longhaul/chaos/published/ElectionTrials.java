@@ -81,7 +81,8 @@ public final class ElectionTrials {
         try {
             return future.get();
         } catch (ExecutionException failed) {
-            throw new IllegalStateException("an election failed: " + failed.getCause(), failed.getCause());
+            throw new IllegalStateException("The simulation of an election failed: " + failed.getCause(),
+                    failed.getCause());
         }
     }
 }

@@ -139,7 +139,7 @@ final class Electorate implements Observer {
                 return;
             }
         }
-        throw new IllegalStateException("a cluster of " + setUp + " does not keep a leader that could be killed");
+        throw new IllegalStateException("Cannot kill the leader: the cluster never keeps one with the setup " + setUp);
     }
 
     private long givenUpAt() {

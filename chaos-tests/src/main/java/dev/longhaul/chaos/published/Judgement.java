@@ -11,7 +11,7 @@ import dev.longhaul.results.measure.Interval;
  * @param unjudged why it is only shown; empty: it is judged
  */
 public record Judgement(String figure, double published, double simulated, Interval allowed, String unjudged) {
-    private static final String NOT_PUBLISHED = "no number was published";
+    private static final String NOT_PUBLISHED = "no value was published";
     /** A factor by which a figure in another unit may miss besides. */
     private static final double UNIT = 2;
 
@@ -49,7 +49,12 @@ public record Judgement(String figure, double published, double simulated, Inter
         double times = simulated / published;
         boolean seconds = times > 1000 / UNIT && times < 1000 * UNIT;
         boolean microseconds = times > 1 / (1000 * UNIT) && times < UNIT / 1000;
-        return seconds ? "; is that in seconds?" : microseconds ? "; is that in microseconds?" : "";
+        return seconds
+                ? "; the published value may be in seconds"
+                : microseconds
+                        ? "; the published value may be "
+                                + "in microseconds"
+                        : "";
     }
 
     /** How far the simulated figure is from the published one, as a share of it. */

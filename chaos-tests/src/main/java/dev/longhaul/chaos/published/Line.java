@@ -28,8 +28,8 @@ record Line(String file, int number, Map<String, String> fields) {
     String text(String column) {
         String text = fields.get(column);
         if (text == null) {
-            throw wrong("there is no column '" + column + "'; there are " + String.join(", ", fields.keySet())
-                    + ". Columns are separated by commas");
+            throw wrong("missing column '" + column + "'. Found: " + String.join(", ", fields.keySet())
+                    + ". Separate columns with commas.");
         }
         return text;
     }
@@ -51,7 +51,7 @@ record Line(String file, int number, Map<String, String> fields) {
         } catch (NumberFormatException e) {
             throw wrong(column, text.isEmpty()
                     ? "a number is missing"
-                    : "'" + text + "' is no number" + (text.contains(",") ? "; decimals stand behind a point" : ""));
+                    : "'" + text + "' is not a number" + (text.contains(",") ? "; use a decimal point" : ""));
         }
     }
 
@@ -105,7 +105,7 @@ record Line(String file, int number, Map<String, String> fields) {
         try {
             return new BigDecimal(text).intValueExact();
         } catch (ArithmeticException | NumberFormatException e) {
-            throw wrong(column, "'" + text + "' is no whole number");
+            throw wrong(column, "'" + text + "' is not a whole number");
         }
     }
 
@@ -114,7 +114,7 @@ record Line(String file, int number, Map<String, String> fields) {
         String word = text(column);
         String text = right.contains("off") ? WordList.onOrOff(word) : word;
         if (!right.contains(text)) {
-            throw wrong(column, "'" + text + "' cannot be" + Nearest.hint(text, right) + " (there are "
+            throw wrong(column, "invalid value '" + text + "'" + Nearest.hint(text, right) + " (valid values: "
                     + String.join(", ", right) + ")");
         }
         return text;

@@ -47,7 +47,7 @@ public record Lines(String file, List<String> comments, Line head, List<Line> li
         try (InputStream in = Lines.class.getResourceAsStream("/published/" + name)) {
             return of(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new UncheckedIOException("table " + name, e);
+            throw new UncheckedIOException("Cannot read the table " + name, e);
         }
     }
 
@@ -61,7 +61,7 @@ public record Lines(String file, List<String> comments, Line head, List<Line> li
         if (!Files.isRegularFile(file)) {
             throw new BadTable(Files.isDirectory(file)
                     ? file + " is a directory, not a table"
-                    : "there is no file " + file);
+                    : file + ": no such file");
         }
         try {
             return of(file.toString(), TextFile.read(file, MOST_BYTES));
@@ -91,7 +91,7 @@ public record Lines(String file, List<String> comments, Line head, List<Line> li
         }
         if (head == null || lines.isEmpty()) {
             throw new BadTable(
-                    file + " has no line" + (head == null ? " that names the columns" : " below its columns"));
+                    file + (head == null ? " has no header row" : " has no rows below its header"));
         }
         return new Lines(file, comments, head, plain(sheet, lines));
     }
@@ -143,8 +143,9 @@ public record Lines(String file, List<String> comments, Line head, List<Line> li
     private static Line line(Sheet sheet, Row row, List<String> columns) {
         List<String> fields = fields(sheet, row, columns);
         if (fields.size() != columns.size()) {
-            throw new BadTable(sheet.file(), row.line(), fields.size() + " fields, but there are " + columns.size()
-                    + " columns: " + String.join(",", columns));
+            throw new BadTable(sheet.file(), row.line(),
+                    "the row has " + fields.size() + " fields, but the header has " + columns.size()
+                            + " columns: " + String.join(",", columns));
         }
         Map<String, String> named = new LinkedHashMap<>();
         for (int i = 0; i < fields.size(); i++) {
@@ -181,8 +182,8 @@ public record Lines(String file, List<String> comments, Line head, List<Line> li
         all.addAll(optional);
         for (String column : head.columns()) {
             if (!all.contains(column)) {
-                throw head.wrong("there is no column '" + column + "' in such a table" + Nearest.hint(column, all)
-                        + " (there are " + String.join(", ", all) + ")");
+                throw head.wrong("unknown column '" + column + "'" + Nearest.hint(column, all)
+                        + " (valid values: " + String.join(", ", all) + ")");
             }
         }
     }
@@ -204,7 +205,7 @@ public record Lines(String file, List<String> comments, Line head, List<Line> li
             if (first != null && wrong.test(first, line)) {
                 throw line.wrong("line " + first.number() + " has the same " + String.join(", ", columns) + ": "
                         + String.join(", ", columns.stream().map(line::text).toList())
-                        + "; only one of the two can be meant");
+                        + ". Remove one of the two rows.");
             }
         }
     }

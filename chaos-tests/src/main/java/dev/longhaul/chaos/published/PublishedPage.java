@@ -32,14 +32,19 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
     private static final int ENOUGH = 100_000;
     private static final int RATE_DIGITS = 5;
     private static final int TIME_DIGITS = 1;
-    private static final String SPLIT = "Share of first terms that elected nobody, beside the thesis's formula (9.2), with "
-            + "PreVote, CheckQuorum and disk off. The simulated share may be 0.01 from the formula's and from the published one.";
-    private static final String EXPECTED = "Mean, ms, beside the thesis's formula (9.3), which is an approximation: it takes every "
-            + "further term to begin with fresh timers one latency after the first time-out of the term before. In fact candidates set "
-            + "their timers as they stand, so that a further term comes earlier, by up to a latency, and the formula is the further above "
-            + "what happens the more terms split. Where the round trip is as long as the least timeout, a candidate stands again before "
-            + "its votes are back. So the two are judged where fewer than 15 % of first terms split: they may be 2 % apart, besides the "
-            + "95 % error of the simulated mean. Where every term splits there is no expected time, and nothing is run.";
+    private static final String SPLIT = "The table compares the share of first terms that elect no leader with the "
+            + "formula in section 9.2 of Ongaro's thesis. PreVote, CheckQuorum and disk latency are disabled. The "
+            + "simulated share may differ by 0.01 from the formula and from the published value. In the setups, l "
+            + "is the one-way latency divided by the width of the election timeout range.";
+    private static final String EXPECTED = "The table compares the mean time without a leader, in ms, with the "
+            + "formula in section 9.3 of Ongaro's thesis. The formula is an approximation: it assumes that each "
+            + "retry starts with fresh timers, one network latency after the first timeout of the previous term. In "
+            + "Raft, a node resets its timer as soon as it becomes a candidate, so a retry starts up to one latency "
+            + "earlier. The formula therefore overestimates more as split votes become more frequent. When the RTT "
+            + "reaches the minimum election timeout, a candidate also retries before its votes arrive.\n\nLonghaul "
+            + "checks only setups in which fewer than 15% of first terms end in a split vote. The tolerance is 2% "
+            + "plus the 95% margin of error of the simulated mean. A setup in which every term splits has no finite "
+            + "mean and is not simulated.";
 
     public PublishedPage {
         parts = List.copyOf(parts);
@@ -70,10 +75,10 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
     public Path write(Path directory) throws IOException {
         Files.createDirectories(directory);
         StringBuilder out = new StringBuilder("# Published results, reproduced\n\n");
-        out.append(
-                "What others published of Raft's elections, and the same set-ups run in virtual time on the core that runs in ")
-                .append("production. What a source leaves open was fixed from its words, which stand under each ")
-                .append("figure; where they leave a range, both its ends were run.\n\n");
+        out.append("This generated page compares published measurements of Raft elections with Longhaul's "
+                + "simulation of the same setups. The simulation runs the same Raft code as the built-in node. Each "
+                + "setup is derived from the source's description, which is quoted below each chart. Where a source "
+                + "gives a range, Longhaul simulates both ends.\n\n");
         summary().forEach(line -> out.append("- ").append(Markdown.escape(line)).append('\n'));
         for (int i = 0; i < parts.size(); i++) {
             parts.get(i).write(out, directory, i == 0 ? "" : "-" + (i + 1));
@@ -83,10 +88,10 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
         List<String> comments = parts.stream().flatMap(part -> Stream.concat(Stream.of(""), part.comments().stream()))
                 .toList();
         if (comments.size() > parts.size()) {
-            out.append("\n## Where the numbers are from\n");
+            out.append("\n## Sources\n");
             comments.forEach(line -> out.append(Markdown.escape(line)).append('\n'));
         }
-        out.append("\nThis page again:\n\n    ").append(command).append('\n');
+        out.append("\nTo regenerate this page:\n\n    ").append(command).append('\n');
         return FileFailure.write(directory.resolve(NAME), out.toString());
     }
 
@@ -97,8 +102,8 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
         lines.addAll(told("Split votes", "rates", splitVotes));
         lines.addAll(told("Expected time without a leader", "times", expectedTimes));
         if (trials < ENOUGH) {
-            lines.add("Only " + Numbers.count(trials) + " elections a row were run; the bounds are meant for "
-                    + Numbers.count(ENOUGH) + ", and with fewer a figure may miss them, or not, by chance.");
+            lines.add("Only " + Numbers.count(trials) + " elections were simulated per row. The tolerances assume "
+                    + Numbers.count(ENOUGH) + " elections, so a value may pass or fail by chance.");
         }
         return lines;
     }
@@ -111,12 +116,14 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
         String outside = judged.stream().filter(check -> !check.within()).map(check -> check.line().about())
                 .collect(Collectors.joining("; "));
         List<String> lines = new ArrayList<>();
-        lines.add(title + ": " + judged.stream().filter(Check::within).count() + " of " + judged.size() + " judged "
+        lines.add(title + ": " + judged.stream().filter(Check::within).count() + " of " + judged.size() + " checked "
                 + what
-                + " agree with the closed formula." + (outside.isEmpty() ? "" : " Outside: " + outside + "."));
+                + " agree with the closed-form formula."
+                + (outside.isEmpty() ? "" : " Out of tolerance: " + outside + "."));
         Map<String, Long> shown = checks.stream().filter(check -> !check.judged()).collect(
                 Collectors.groupingBy(check -> check.line().unjudged(), TreeMap::new, Collectors.counting()));
-        shown.forEach((why, count) -> lines.add(title + ": " + count + " not judged, because " + why + "."));
+        shown.forEach((why, count) -> lines.add(title + ": " + count + (count == 1 ? " value is" : " values are")
+                + " not checked, because " + why + "."));
         return lines;
     }
 
@@ -126,13 +133,14 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
         }
         String furthest = checks.stream().filter(Check::judged)
                 .max(Comparator.comparingDouble(check -> check.off() / check.allowed()))
-                .map(worst -> " Furthest apart of those judged: " + worst.line().about() + ", "
-                        + PublishedTables.number(worst.line().formula(), digits) + " and "
-                        + PublishedTables.number(worst.simulated(), digits) + ".")
+                .map(worst -> " The checked setup that uses most of its tolerance is " + worst.line().about()
+                        + " (formula: "
+                        + PublishedTables.number(worst.line().formula(), digits) + ", simulated: "
+                        + PublishedTables.number(worst.simulated(), digits) + ").")
                 .orElse("");
         int elections = checks.stream().mapToInt(Check::n).max().orElse(0);
-        out.append("\n## ").append(title).append("\n\n").append(words).append(furthest).append(' ')
-                .append(Numbers.count(elections)).append(" elections a row.\n\n")
+        out.append("\n## ").append(title).append("\n\n").append(words).append(furthest).append(" Each row has ")
+                .append(Numbers.count(elections)).append(" simulated elections.\n\n")
                 .append(Markdown.table(PublishedTables.theory(checks, digits)));
     }
 }

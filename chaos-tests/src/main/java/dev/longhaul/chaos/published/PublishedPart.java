@@ -48,15 +48,17 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
         String outside = rows.stream().filter(r -> !r.within())
                 .map(r -> r.name() + " (" + r.verdict().substring(4) + ")")
                 .collect(Collectors.joining("; "));
-        lines.add(title + (main ? "" : " (they decide nothing)") + ": " + within + " of " + judged
-                + " judged figures are within their bounds."
-                + (outside.isEmpty() ? "" : " Outside: " + outside + "."));
+        lines.add(title + (main ? "" : " (for information only)") + ": " + within + " of " + judged
+                + " checked values are within tolerance."
+                + (outside.isEmpty() ? "" : " Out of tolerance: " + outside + "."));
         Map<String, List<Judgement>> shown = all.stream().filter(j -> !j.judged())
                 .collect(Collectors.groupingBy(Judgement::unjudged, TreeMap::new, Collectors.toList()));
-        shown.forEach((why, which) -> lines.add(title + ": " + which.size() + " not judged ("
-                + which.stream().map(Judgement::figure).collect(Collectors.toCollection(TreeSet::new)).stream()
-                        .collect(Collectors.joining(", "))
-                + "), because " + why + "."));
+        shown.forEach((why,
+                which) -> lines.add(title + ": " + which.size() + (which.size() == 1 ? " value is" : " values are")
+                        + " not checked ("
+                        + which.stream().map(Judgement::figure).collect(Collectors.toCollection(TreeSet::new)).stream()
+                                .collect(Collectors.joining(", "))
+                        + "), because " + why + "."));
         return lines;
     }
 
@@ -84,31 +86,33 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
             FileFailure.write(directory.resolve(file), picture.file());
             out.append("![").append(picture.alternative()).append("](").append(file).append(")\n\n");
         }
-        out.append("Lines are simulated, points published. ").append(rows.get(0).source().simulation()
-                ? "The source is a simulation: medians and means may be 2 % apart"
-                : "The source is a real network: medians and means may be 10 % apart");
+        out.append("Lines are simulated, and points are published. ").append(rows.get(0).source().simulation()
+                ? "The source is a simulation, so medians and means may differ by 2%."
+                : "The source measured a real network, so medians and means may differ by 10%.");
         out.append(
-                "; its p99 must lie between the simulated quantiles at the 95 % binomial ranks of its n, each widened by 2 %.\n\n");
+                " The published p99 must lie within the 95% range that the simulation predicts for the published "
+                        + "sample size (binomial ranks), widened by 2% at each end.\n\n");
         open(out, rows);
         out.append(Markdown.table(numbers)).append('\n');
         rows.stream().map(r -> r.source().note()).distinct()
-                .forEach(note -> out.append("Set-up: ").append(Markdown.escape(note)).append("\n\n"));
+                .forEach(note -> out.append("Setup: ").append(Markdown.escape(note)).append("\n\n"));
         rows.forEach(r -> out.append("- ").append(Markdown.escape(r.name())).append(": ")
                 .append(r.source().n().isPresent()
                         ? "n = " + Numbers.count(r.source().n().getAsInt())
-                        : "n not known of what was")
-                .append(" published, ").append(Numbers.count(r.elections().times().n()))
-                .append(" simulated; the first term elected nobody in ").append(Numbers.percent(r.elections().split()))
-                .append('\n'));
+                        : "unknown n")
+                .append(" published, n = ").append(Numbers.count(r.elections().times().n()))
+                .append(" simulated. The first term elected no leader in ")
+                .append(Numbers.percent(r.elections().split()))
+                .append(" of the simulated elections.\n"));
     }
 
     private static void open(StringBuilder out, List<Reproduction> rows) {
         List<String> readings = rows.stream().map(r -> r.reading().name()).filter(name -> !name.isEmpty()).distinct()
                 .toList();
         if (!readings.isEmpty()) {
-            out.append("The source's words leave a range open; both its ends were run, ")
+            out.append("The source gives a range, so Longhaul simulated both ends: ")
                     .append(String.join(" (solid lines) and ", readings))
-                    .append(" (dashed), and each is judged by itself: none is chosen by what comes of it.\n\n");
+                    .append(" (dashed). Each end is checked separately, and neither is preferred for its result.\n\n");
         }
     }
 
@@ -118,19 +122,19 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
         if (outside.isEmpty()) {
             return;
         }
-        out.append("\nWhat misses its bounds:\n\n");
+        out.append("\nValues out of tolerance:\n\n");
         for (Reproduction one : outside) {
             out.append("- ").append(Markdown.escape(one.name())).append(": ")
                     .append(one.judgements().stream().filter(j -> !j.within()).map(PublishedPart::miss)
                             .collect(Collectors.joining(", ")))
-                    .append("; the first term elected nobody in ").append(Numbers.percent(one.elections().split()))
-                    .append('\n');
+                    .append(". The first term elected no leader in ").append(Numbers.percent(one.elections().split()))
+                    .append(" of the simulated elections.\n");
         }
     }
 
     private static String miss(Judgement judgement) {
         return judgement.figure() + " " + PublishedPicture.duration(judgement.simulated()) + " simulated, "
-                + PublishedPicture.number(judgement.published()) + " published, allowed "
+                + PublishedPicture.number(judgement.published()) + " published, tolerance "
                 + PublishedTables.allowed(judgement) + judgement.unit();
     }
 }

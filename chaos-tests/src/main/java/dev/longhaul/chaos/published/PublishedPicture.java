@@ -17,8 +17,8 @@ final class PublishedPicture {
     /** Points of a simulated curve up to the last thousandth. */
     private static final int STEPS = 200;
     private static final double LAST = 0.999;
-    private static final String ALTERNATIVE = "Share of elections that were over by a time: a line for each simulated case, "
-            + "and on it the points of the published curve.";
+    private static final String ALTERNATIVE = "Cumulative distribution of election time. Lines are simulated, and "
+            + "points are published.";
 
     private PublishedPicture() {
     }

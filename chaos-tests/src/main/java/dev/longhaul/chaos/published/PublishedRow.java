@@ -43,10 +43,10 @@ public record PublishedRow(String figure, String label, OptionalInt n, List<Figu
         for (String column : table.head().columns()) {
             if (!List.of(FIGURE, CASE, N).contains(column) && Statistic.named(column).isEmpty()
                     && table.lines().stream().anyMatch(line -> line.text(column).matches(".*\\d.*"))) {
-                throw table.head().wrong("there is no statistic '" + column + "'"
+                throw table.head().wrong("unknown statistic '" + column + "'"
                         + Nearest.hint(column,
                                 List.of(FIGURE, CASE, N, "mean", "median", "min", "max", "sd", "p50", "p99"))
-                        + " (there are " + Statistic.NAMES + "; all in ms)");
+                        + " (valid values: " + Statistic.NAMES + "; all in ms)");
             }
         }
         table.mustDiffer(List.of(FIGURE, CASE));
@@ -59,7 +59,8 @@ public record PublishedRow(String figure, String label, OptionalInt n, List<Figu
             Statistic.named(column).ifPresent(statistic -> {
                 double value = line.time(column);
                 if (value <= 0 || Double.isInfinite(value)) {
-                    throw line.wrong(column, "'" + line.text(column) + "' is no time that an election can take, in ms");
+                    throw line.wrong(column, "invalid election time '" + line.text(column)
+                            + "'. Use a positive number of milliseconds.");
                 }
                 figures.add(new Figure(statistic, value));
             });
@@ -73,7 +74,8 @@ public record PublishedRow(String figure, String label, OptionalInt n, List<Figu
     static int elections(Line line, String text) {
         int n = line.whole(N, text);
         if (n < 1) {
-            throw line.wrong(N, "'" + text + "' is no number of elections; leave it empty where it is not known");
+            throw line.wrong(N, "invalid number of elections '" + text + "'. Use a positive whole number, or leave "
+                    + "the field empty if the number is unknown.");
         }
         return n;
     }
@@ -93,8 +95,8 @@ public record PublishedRow(String figure, String label, OptionalInt n, List<Figu
     private void mustNotExceed(Figure less, Figure more) {
         if (less.value() > more.value()) {
             String column = more.statistic().name();
-            throw line.wrong(column, line.text(column) + " is less than " + less.statistic().name() + ", "
-                    + line.text(less.statistic().name()) + ", and cannot be");
+            throw line.wrong(column, line.text(column) + " must not be less than " + less.statistic().name() + " ("
+                    + line.text(less.statistic().name()) + ")");
         }
     }
 

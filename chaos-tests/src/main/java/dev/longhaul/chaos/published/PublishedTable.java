@@ -20,9 +20,10 @@ public enum PublishedTable {
         if (table.has("l")) {
             return SPLIT_VOTES;
         }
-        throw table.head().wrong("these columns are of no table that can be run: "
+        throw table.head().wrong("these columns match no supported table: "
                 + String.join(", ", table.head().columns())
-                + ". Election times have figure,case and statistics (" + Statistic.NAMES
-                + "), split votes n,failed,l, expected times n,failed,one_way_ms,T_min_ms,T_max_ms; commas separate them");
+                + ". A table of election times needs figure,case and statistics (" + Statistic.NAMES
+                + "). A table of split votes needs n,failed,l. A table of expected times needs "
+                + "n,failed,one_way_ms,T_min_ms,T_max_ms. Separate columns with commas.");
     }
 }

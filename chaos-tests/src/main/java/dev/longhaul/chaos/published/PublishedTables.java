@@ -17,8 +17,8 @@ final class PublishedTables {
 
     /** A line for each row and reading: what is judged, and the verdict. */
     static Table overview(List<Reproduction> rows) {
-        Table table = new Table("row", "median, ms: published", "simulated", "mean: published", "simulated",
-                "p99: published", "simulated", "allowed", "within");
+        Table table = new Table("Case", "Published median (ms)", "Simulated median", "Published mean", "Simulated mean",
+                "Published p99", "Simulated p99", "p99 tolerance", "Within tolerance");
         for (Reproduction one : rows) {
             Optional<Judgement> median = one.judgement("p50").or(() -> one.judgement("median"));
             Optional<Judgement> mean = one.judgement(Statistic.MEAN);
@@ -33,10 +33,10 @@ final class PublishedTables {
     /** A line for each row and statistic: what was published and, for each reading, what was simulated and whether that is within. */
     static Table figure(List<Reproduction> rows) {
         List<String> readings = rows.stream().map(r -> r.reading().name()).distinct().toList();
-        List<String> head = new ArrayList<>(List.of("case", "figure", "published, ms"));
+        List<String> head = new ArrayList<>(List.of("Case", "Statistic", "Published (ms)"));
         for (String reading : readings) {
-            head.add(reading.isEmpty() ? "simulated, ms" : "simulated, " + reading);
-            head.add("within");
+            head.add(reading.isEmpty() ? "Simulated (ms)" : "Simulated, " + reading);
+            head.add("Within tolerance");
         }
         Table table = new Table(head.toArray(String[]::new));
         for (PublishedRow row : rows.stream().map(Reproduction::row).distinct().toList()) {
@@ -61,12 +61,13 @@ final class PublishedTables {
 
     /** A line for each line of a formula's table. */
     static Table theory(List<Check> checks, int digits) {
-        Table table = new Table("set-up", "published", "formula", "simulated", "apart", "first term split", "within");
+        Table table = new Table("Setup", "Published", "Formula", "Simulated", "Difference", "Split first terms",
+                "Within tolerance");
         for (Check check : checks) {
             table.row(check.line().about(), number(check.line().published(), digits),
                     number(check.line().formula(), digits), number(check.simulated(), digits),
                     number(check.off(), digits), Double.isNaN(check.split()) ? NONE : Numbers.percent(check.split()),
-                    !check.judged() ? "not judged" : check.within() ? "yes" : "NO");
+                    !check.judged() ? "not checked" : check.within() ? "yes" : "NO");
         }
         return table;
     }
@@ -87,14 +88,14 @@ final class PublishedTables {
 
     private static String simulated(Optional<Judgement> judgement) {
         return judgement.map(j -> number(j.simulated())
-                + (Double.isFinite(j.off()) ? String.format(Locale.ROOT, " (%+.1f %%)", 100 * j.off()) : ""))
+                + (Double.isFinite(j.off()) ? String.format(Locale.ROOT, " (%+.1f%%)", 100 * j.off()) : ""))
                 .orElse(NONE);
     }
 
     private static String within(Judgement judgement) {
         return !judgement.judged()
-                ? judgement.wasPublished() ? "not judged" : NONE
-                : (judgement.within() ? "yes" : "NO") + ", allowed " + allowed(judgement);
+                ? judgement.wasPublished() ? "not checked" : NONE
+                : (judgement.within() ? "yes" : "NO") + " (" + allowed(judgement) + ")";
     }
 
     /** Between which numbers the published one must lie. */

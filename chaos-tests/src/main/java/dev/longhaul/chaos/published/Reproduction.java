@@ -27,8 +27,8 @@ public record Reproduction(PublishedRow row, Source source, Reading reading, Ele
     private static final double SIGMAS = 1.96;
     private static final double MEDIAN = 0.5;
     private static final double P99 = 0.99;
-    private static final String NO_BOUND = "no bound is set for such a figure";
-    private static final String NO_N = "it is not known how many elections are behind it";
+    private static final String NO_BOUND = "no tolerance is defined for this statistic";
+    private static final String NO_N = "the published sample size is unknown";
 
     public Reproduction {
         judgements = List.copyOf(judgements);
@@ -110,7 +110,7 @@ public record Reproduction(PublishedRow row, Source source, Reading reading, Ele
     public String verdict() {
         if (!judged()) {
             List<Judgement> published = judgements.stream().filter(Judgement::wasPublished).toList();
-            return "not judged, because " + (published.isEmpty()
+            return "not checked, because " + (published.isEmpty()
                     ? "nothing was published"
                     : published.stream().map(j -> j.figure() + ": " + j.unjudged())
                             .collect(Collectors.joining("; ")));
@@ -127,7 +127,7 @@ public record Reproduction(PublishedRow row, Source source, Reading reading, Ele
         judgements.stream().filter(Judgement::wasPublished)
                 .forEach(j -> text.append(String.format(Locale.ROOT, "  %s %s (published %s)%s", j.figure(),
                         PublishedPicture.duration(j.simulated()), PublishedPicture.number(j.published()),
-                        !j.judged() ? " not judged" : j.within() ? "" : " OUTSIDE" + j.unit())));
+                        !j.judged() ? " not checked" : j.within() ? "" : " OUT OF TOLERANCE" + j.unit())));
         return text.toString();
     }
 }

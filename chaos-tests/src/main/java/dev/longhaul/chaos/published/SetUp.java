@@ -49,15 +49,16 @@ public record SetUp(int servers, int down, Timeouts timeouts, long oneWayMin, lo
         }
         if (servers < 1 || down < 0 || 2 * (servers - down) <= servers) {
             throw new IllegalArgumentException(
-                    down + " of " + servers + " servers down leave no majority that could elect");
+                    down + " of " + servers + " servers are down, which leaves no quorum to elect a leader");
         }
         if (oneWayMin < 0 || oneWayMax < oneWayMin) {
             throw new IllegalArgumentException(
-                    "latency " + oneWayMin + " to " + oneWayMax + " ns; it is 0 or more and a range rises");
+                    "invalid latency of " + oneWayMin + " to " + oneWayMax + " ns; use 0 <= minimum <= maximum");
         }
         if (begin == Begin.CRASH && (down < 1 || distinctLogs)) {
             throw new IllegalArgumentException(
-                    "a leader that crashes is one of those down, and has replicated its log to all");
+                    "a leader crash needs equal logs and at least one server down, because the crashed leader "
+                            + "counts as down");
         }
     }
 

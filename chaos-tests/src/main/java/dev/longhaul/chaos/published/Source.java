@@ -60,8 +60,8 @@ public record Source(boolean simulation, OptionalInt n, List<Reading> readings, 
         List<Line> figure = table.lines().stream().filter(line -> line.text("figure").equals(row.figure())).toList();
         if (figure.isEmpty()) {
             List<String> known = table.lines().stream().map(line -> line.text("figure")).distinct().toList();
-            throw row.line().wrong("figure", "'" + row.figure() + "' has no set-up in " + table.file()
-                    + Nearest.hint(row.figure(), known) + " (there are " + String.join(", ", known) + ")");
+            throw row.line().wrong("figure", "'" + row.figure() + "' has no setup in " + table.file()
+                    + Nearest.hint(row.figure(), known) + " (valid values: " + String.join(", ", known) + ")");
         }
         for (Line line : figure) {
             Matcher fits = pattern(line.text("case")).matcher(row.label());
@@ -79,10 +79,10 @@ public record Source(boolean simulation, OptionalInt n, List<Reading> readings, 
                 .filter(label -> !numbers.isEmpty() && VARIABLE.matcher(label).results().count() == numbers.size())
                 .map(label -> filled(label, numbers))
                 .min(Comparator.comparingInt(label -> Nearest.distance(row.label(), label)));
-        return row.line().wrong("case", "no set-up of " + row.figure() + " fits '" + row.label() + "'"
+        return row.line().wrong("case", "no setup of " + row.figure() + " matches '" + row.label() + "'"
                 + same.map(label -> "; did you mean '" + label + "'?")
                         .orElseGet(() -> Nearest.hint(row.label(), cases))
-                + " (there are " + String.join(", ", cases) + "; MIN, MAX and N stand for numbers)");
+                + " (valid values: " + String.join(", ", cases) + "; MIN, MAX and N stand for numbers)");
     }
 
     /** A case with these numbers for its variables, in their order. */
@@ -178,8 +178,8 @@ public record Source(boolean simulation, OptionalInt n, List<Reading> readings, 
         long[] ends = range(line, "timeouts", text);
         long beat = heartbeat.equals("half") ? ends[0] / 2 : nanos(line, "heartbeat", heartbeat);
         if (ends[0] > ends[1] || beat <= 0 || beat >= ends[0]) {
-            throw line.wrong("timeouts", Line.withUnit(text) + " and a heartbeat of " + heartbeat
-                    + ": it must be 0 < heartbeat < least timeout <= longest");
+            throw line.wrong("timeouts", Line.withUnit(text) + " with a heartbeat of " + heartbeat + " is invalid; "
+                    + "use 0 < heartbeat < minimum timeout <= maximum timeout");
         }
         return new Timeouts(ends[0], ends[1], beat);
     }
@@ -195,7 +195,7 @@ public record Source(boolean simulation, OptionalInt n, List<Reading> readings, 
         try {
             ends = Durations.ends(text);
         } catch (IllegalArgumentException none) {
-            throw line.wrong(column, "'" + text + "' is no number of ms and no range such as 150-300");
+            throw line.wrong(column, "'" + text + "' is neither a number of milliseconds nor a range such as 150-300");
         }
         String last = ends.get(ends.size() - 1);
         return new long[]{nanos(line, column, Durations.withUnitOf(last, ends.get(0))), nanos(line, column, last)};

@@ -88,11 +88,13 @@ public record Theory(boolean splits, String about, SetUp setUp, double published
         double latency = line.decimal(SHARE).doubleValue();
         if (latency < 0 || latency > 1) {
             throw line.wrong(SHARE,
-                    "'" + line.text(SHARE) + "' is no share; it is the one-way latency by the timeouts' range, 0 to 1");
+                    "'" + line.text(SHARE) + "' is not between 0 and 1. Use the one-way latency divided by the "
+                            + "width of the timeout range.");
         }
         double published = line.number("split_vote_prob");
         if (published < 0 || published > 1) {
-            throw line.wrong("split_vote_prob", "'" + line.text("split_vote_prob") + "' is no probability, 0 to 1");
+            throw line.wrong("split_vote_prob",
+                    "'" + line.text("split_vote_prob") + "' is not a probability between 0 and 1");
         }
         long oneWay = Math.round(latency * RANGE);
         SetUp setUp = setUp(line, new Timeouts(LONG, LONG + RANGE, RANGE), oneWay, Begin.FRESH, End.FIRST_TERM);
@@ -126,8 +128,8 @@ public record Theory(boolean splits, String about, SetUp setUp, double published
         long min = Source.nanos(line, "T_min_ms");
         long max = Source.nanos(line, "T_max_ms");
         if (min < 2 || max < min) {
-            throw line.wrong("T_max_ms", "'" + line.text("T_max_ms") + "' with a least timeout of '"
-                    + line.text("T_min_ms") + "'; it must be 0 < T_min_ms <= T_max_ms");
+            throw line.wrong("T_max_ms", "'" + line.text("T_max_ms") + "' is invalid with a minimum timeout of '"
+                    + line.text("T_min_ms") + "'; use 0 < T_min_ms <= T_max_ms");
         }
         long oneWay = Source.nanos(line, "one_way_ms");
         SetUp setUp = setUp(line, new Timeouts(min, max, min / 2), oneWay, Begin.LAST_HEARTBEAT, End.LEADER);
@@ -138,16 +140,16 @@ public record Theory(boolean splits, String about, SetUp setUp, double published
         String about = up(setUp) + ", " + setUp.timeouts().label() + " ms, one way "
                 + Line.withUnit(line.text("one_way_ms"));
         String unjudged = Double.isInfinite(formula)
-                ? "every term splits, so that there is no expected time"
+                ? "every term ends in a split vote, so the expected time is infinite"
                 : split < FEW_SPLITS
                         ? ""
-                        : "15 % or more of first terms split, where the formula is no close approximation";
+                        : "the formula is inaccurate when 15% or more of first terms end in a split vote";
         return new Theory(false, about, setUp, line.time("expected_ms"), formula, unjudged);
     }
 
     private static SetUp setUp(Line line, Timeouts timeouts, long oneWay, Begin begin, End end) {
         if (line.whole(N) < 2) {
-            throw line.wrong(N, "'" + line.text(N) + "' servers; a vote can split where there are 2 or more");
+            throw line.wrong(N, "a split vote needs at least 2 servers, not '" + line.text(N) + "'");
         }
         try {
             return new SetUp(line.whole(N), line.whole(FAILED), timeouts, oneWay, oneWay, DiskModel.OFF, false, false,

@@ -107,7 +107,7 @@ public final class SparkSwarm {
                 one.get();
             }
         } catch (ExecutionException failed) {
-            throw new IllegalStateException("a seed could not be played: " + failed.getCause().getMessage(),
+            throw new IllegalStateException("The simulation of a seed failed: " + failed.getCause().getMessage(),
                     failed.getCause());
         } finally {
             waves.shutdownNow();

@@ -44,7 +44,8 @@ record CellThreads(int threads) implements CellRunner {
             if (failed.getCause() instanceof IOException disk) {
                 throw disk;
             }
-            throw new IllegalStateException("a cell could not be measured: " + failed.getCause(), failed.getCause());
+            throw new IllegalStateException("The simulation of a configuration failed: " + failed.getCause(),
+                    failed.getCause());
         } finally {
             pool.shutdownNow();
         }

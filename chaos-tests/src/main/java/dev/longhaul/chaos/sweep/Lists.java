@@ -18,7 +18,7 @@ final class Lists {
             return List.of(value);
         }
         if (list.items().isEmpty() || list.items().size() > MOST) {
-            throw fields.error(key, list.place(), "needs a list of 1 to " + MOST + " entries");
+            throw fields.error(key, list.place(), "expected a list of 1 to " + MOST + " entries");
         }
         return list.items();
     }
@@ -26,7 +26,7 @@ final class Lists {
     /** Adds what an entry stands for, unless it is there already. */
     static <T> void add(Fields fields, String key, Yaml item, List<T> to, T value) {
         if (to.contains(value)) {
-            throw fields.error(key, item.place(), "stands there twice; keep one");
+            throw fields.error(key, item.place(), "this entry is listed twice. Remove the duplicate.");
         }
         to.add(value);
     }

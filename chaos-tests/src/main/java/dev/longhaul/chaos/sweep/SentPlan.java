@@ -44,11 +44,12 @@ public final class SentPlan implements Serializable {
         if (plan == null) {
             SweepPlan read = new SweepReader(Path.of(file), text).plan(List.of(worlds));
             if (!read.digest().equals(digest)) {
-                throw new ProfileException(file + ": was changed while the sweep began; start it again");
+                throw new ProfileException(file + ": the file changed while the sweep was starting. Start the sweep "
+                        + "again.");
             }
             if (!Fingerprint.measured().equals(version)) {
-                throw new IllegalStateException("this machine measures as version " + Fingerprint.measured()
-                        + " of Longhaul, and the sweep was begun by " + version);
+                throw new IllegalStateException("This host has Longhaul version " + Fingerprint.measured()
+                        + ", but the sweep was started with version " + version + ". Use the same build on all hosts.");
             }
             plan = read;
         }

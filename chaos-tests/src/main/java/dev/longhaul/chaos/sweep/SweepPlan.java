@@ -43,8 +43,8 @@ public record SweepPlan(String title, String file, String digest, long seed, Lis
 
     static String text(Path file) {
         if (!Files.exists(file)) {
-            throw new ProfileException(file + ": there is no such file; a sweep is a YAML file such as "
-                    + "chaos-tests/sweeps/example.yaml");
+            throw new ProfileException(file + ": no such file. Pass a YAML sweep file, such as "
+                    + "chaos-tests/sweeps/example.yaml.");
         }
         return ProfileException.told(() -> TextFile.read(file, MOST_BYTES));
     }

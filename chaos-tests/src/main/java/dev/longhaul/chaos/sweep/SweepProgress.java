@@ -10,6 +10,7 @@ import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.SimulatedCell;
+import dev.longhaul.results.report.page.Words;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,23 +87,23 @@ final class SweepProgress {
         List<String> faults = new ArrayList<>();
         for (Recovery recovery : cell.recoveries()) {
             recovery.timeToLeader().median().ifPresent(median -> faults.add(
-                    recovery.kind().name().toLowerCase(Locale.ROOT).replace('_', '-') + " "
-                            + (median.beyond() ? "> " : "") + Numbers.duration(median.value()) + " (n = "
+                    Words.kind(recovery.kind()) + ": time to leader "
+                            + (median.beyond() ? "> " : "") + Numbers.duration(median.value()) + " (median, n = "
                             + median.n() + ")"));
         }
         for (Disturbance disturbance : SimulatedCells.disturbances(twin)) {
             faults.add(disturbance.fault() + ": elections in " + Numbers.percent(disturbance.elected().share())
-                    + " (n = " + disturbance.elected().n() + ")");
+                    + " of trials (n = " + disturbance.elected().n() + ")");
         }
         List<String> parts = new ArrayList<>(faults.subList(0, Math.min(TOLD, faults.size())));
         if (faults.size() > TOLD) {
-            parts.add("and " + (faults.size() - TOLD) + " more");
+            parts.add("and " + (faults.size() - TOLD) + " more faults");
         }
         if (twin.quiet().nanos() > 0) {
-            parts.add(Numbers.significant(24 * cell.quiet().elections().perHour()) + " elections a day, "
-                    + Numbers.percent(cell.quiet().leaderlessShare()) + " without a leader");
+            parts.add(Numbers.significant(24 * cell.quiet().elections().perHour()) + " elections per day, no leader "
+                    + Numbers.percent(cell.quiet().leaderlessShare()) + " of the time");
         }
         twin.violations().forEach(violation -> parts.add("UNSAFE: " + violation));
-        return parts.isEmpty() ? "nothing measured" : String.join(", ", parts);
+        return parts.isEmpty() ? "nothing measured" : String.join("; ", parts);
     }
 }

@@ -53,7 +53,8 @@ final class SweepReader {
         worlds.stream().filter(world -> world.nodes().size() < LEAST_NODES && faults).findFirst()
                 .ifPresent(small -> {
                     throw fields.error("worlds", "'" + small.name() + "' has " + small.nodes().size()
-                            + " nodes, which cannot spare their leader; failovers need " + LEAST_NODES);
+                            + " nodes, too few to keep a quorum after a leader failure. Failover trials need at "
+                            + "least " + LEAST_NODES + " nodes.");
                 });
         List<Cell> cells = new ArrayList<>();
         for (World world : worlds) {
@@ -62,8 +63,8 @@ final class SweepReader {
             }
         }
         if (cells.size() > MOST_CELLS) {
-            throw fields.error("worlds", cells.size() + " cells are more than " + MOST_CELLS
-                    + "; make it two sweeps, or leave some out");
+            throw fields.error("worlds", "the sweep has " + cells.size() + " configurations, and the limit is "
+                    + MOST_CELLS + ". Split the sweep or remove some entries.");
         }
         return new SweepPlan(title, file, SweepPlan.digest(text + "\n" + worlds), seed, worlds, cells, extent);
     }
@@ -80,8 +81,8 @@ final class SweepReader {
                 throw fields.error("timeouts", item.place(), "'" + word + "': " + wrong.getMessage());
             }
             if (setting.adaptive() && timer() != ElectionTimer.RESET) {
-                throw fields.error("timeouts", item.place(), "'" + word + "' goes with the election-timer '"
-                        + ElectionTimer.RESET.text() + "' alone");
+                throw fields.error("timeouts", item.place(), "'" + word + "' requires 'election-timer: "
+                        + ElectionTimer.RESET.text() + "'. Remove this entry or change the timer.");
             }
             if (word.contains("/") || setting.adaptive() || !fields.has("heartbeat")) {
                 Lists.add(fields, "timeouts", item, settings, setting);
@@ -93,7 +94,8 @@ final class SweepReader {
             }
         }
         if (named && fields.has("heartbeat")) {
-            throw fields.error("heartbeat", "means nothing, since all timeouts name theirs; leave out one of the two");
+            throw fields.error("heartbeat", "this key has no effect, because every entry in 'timeouts' sets its own "
+                    + "heartbeat. Remove one of the two settings.");
         }
         return settings;
     }
@@ -108,8 +110,8 @@ final class SweepReader {
         try {
             return new Timeouts(setting.min(), setting.max(), heartbeat);
         } catch (IllegalArgumentException impossible) {
-            throw fields.error("heartbeat", item.place(), word + " is impossible with the timeouts " + setting.label()
-                    + ": it must be above 0 and below " + setting.min() / 1e6 + " ms");
+            throw fields.error("heartbeat", item.place(), word + " is invalid for the election timeouts "
+                    + setting.label() + ". Use a heartbeat above 0 and below " + setting.min() / 1e6 + " ms.");
         }
     }
 
@@ -135,7 +137,7 @@ final class SweepReader {
 
     private Extent extent(List<World> worlds) {
         if (!fields.has("failovers") && !fields.has("quiet") && !fields.has("writes")) {
-            throw fields.error("title", "nothing is to be measured; add failovers, quiet or writes");
+            throw fields.error("title", "the sweep measures nothing. Add 'failovers', 'quiet' or 'writes'.");
         }
         Clients clients = fields.has("clients")
                 ? Clients.valueOf(word(fields, "clients", fields.value("clients"),
@@ -155,7 +157,8 @@ final class SweepReader {
                     && word(failovers, "of", failovers.value("of"), List.of("median", "p99")).equals("p99");
             if (tail && most < Sample.MIN_FOR_P99) {
                 throw failovers.error("of",
-                        "a p99 needs " + Sample.MIN_FOR_P99 + " trials, and there are at most " + most);
+                        "a p99 needs at least " + Sample.MIN_FOR_P99 + " trials, but 'most' is " + most
+                                + ". Raise 'most' or use 'of: median'.");
             }
             quantile = tail ? 0.99 : 0.5;
         }

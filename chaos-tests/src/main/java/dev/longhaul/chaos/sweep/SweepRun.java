@@ -21,9 +21,10 @@ import java.util.TreeMap;
 
 /** Measures the cells of a plan, many at a time, and goes on where it was when it was killed. */
 public final class SweepRun {
-    private static final String USUAL = "those named alone hit the leader for 3 s or 6 MAX, whichever is longer; delay MIN, "
-            + "jitter MIN / 2, period MAX, losses and resets every 500 ms or MAX, 16 kB/s, clock ahead by MAX or 1.5 times "
-            + "as fast; all are watched for 2 s or 4 MAX more";
+    private static final String USUAL = "A fault without parameters hits the leader for 3 s or 6 × MAX, whichever "
+            + "is longer, where MIN and MAX are the election timeouts. Defaults: delay MIN; jitter MIN / 2; period "
+            + "MAX; packet loss and resets every 500 ms or MAX; bandwidth 16 kB/s; clock step MAX; clock rate 1.5. "
+            + "Each trial continues for 2 s or 4 × MAX after the fault heals.";
 
     private final SweepPlan plan;
     private final CellRunner runner;
@@ -71,8 +72,8 @@ public final class SweepRun {
             left.removeAll(there);
             measured = left.size();
             SweepProgress progress = new SweepProgress(plan, left, out);
-            progress.say("Longhaul sweep: " + plan.title() + ", " + counted(plan.cells().size(), "cell") + ", "
-                    + (there.isEmpty() ? "" : there.size() + " of them there already, ") + runner.text()
+            progress.say("Longhaul sweep: " + plan.title() + ", " + counted(plan.cells().size(), "configuration") + ", "
+                    + (there.isEmpty() ? "" : there.size() + " already finished, ") + runner.text()
                     + ", seed " + plan.seed());
             // the longest first, so that no thread is left alone with one at the end
             left.sort(Comparator.comparingDouble(progress::cost).reversed());
@@ -96,22 +97,22 @@ public final class SweepRun {
         if (!extent.faults().isEmpty()) {
             settings.put("failovers", String.join("; ", extent.faults()) + ": "
                     + (extent.precision() == 0
-                            ? extent.most() + " of each"
-                            : extent.least() + " to " + extent.most() + " of each, until the "
+                            ? extent.most() + " trials per fault"
+                            : extent.least() + " to " + extent.most() + " trials per fault, until the "
                                     + (extent.quantile() == 0.5 ? "median" : "p99")
-                                    + ", or the share of elections, is known to ± "
+                                    + " (or the share of trials with an election) is known to within ±"
                                     + Numbers.percent(extent.precision())));
             if (!extent.disturbances().isEmpty()) {
-                settings.put("faults that need not take the leader away", USUAL);
+                settings.put("defaults of other faults", USUAL);
             }
             settings.put("clients", extent.clients().name().toLowerCase(java.util.Locale.ROOT));
         }
         if (extent.quiet() > 0) {
-            settings.put("quiet operation", Numbers.duration(extent.quiet()) + ", or until " + extent.elections()
-                    + " elections, or until a leader was missing for too long");
+            settings.put("steady state", Numbers.duration(extent.quiet()) + "; ends early after " + extent.elections()
+                    + " elections or a long period without a leader");
         }
         if (extent.writes() > 0) {
-            settings.put("writes", extent.writes() + " windows under each leader");
+            settings.put("writes", counted(extent.writes(), "measurement window") + " with each node as leader");
         }
         if (extent.timer() != ElectionTimer.RESET) {
             settings.put("election timer", extent.timer().text());

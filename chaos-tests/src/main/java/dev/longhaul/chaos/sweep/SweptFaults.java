@@ -52,7 +52,7 @@ record SweptFaults(List<TrialKind> kinds, List<NamedSchedule> disturbances) {
     static SweptFaults read(String file, Fields fields, List<World> worlds, Clients clients) {
         if (!fields.has("failovers")) {
             if (fields.has(KEY)) {
-                throw fields.error(KEY, "no failovers are asked for; add 'failovers: {most: 1000}'");
+                throw fields.error(KEY, "faults need a number of trials. Add 'failovers: {most: 1000}'.");
             }
             return new SweptFaults(List.of(), List.of());
         }
@@ -102,8 +102,8 @@ record SweptFaults(List<TrialKind> kinds, List<NamedSchedule> disturbances) {
         FaultNature fault = FaultNature.of(word.replace('-', '_'));
         boolean unfelt = fault.hits() == FaultNature.Hits.DISK || fault == FaultNature.BANDWIDTH;
         if (clients == Clients.NONE && unfelt) {
-            throw fields.error(KEY, item.place(), word + " does nothing to a cluster that nobody writes to; add "
-                    + "'clients: working'");
+            throw fields.error(KEY, item.place(), word + " has no effect on a cluster without writes. Add 'clients: "
+                    + "working'.");
         }
     }
 }

@@ -57,7 +57,7 @@ final class WorldReader {
 
     private void add(Yaml item, World world) {
         if (worlds.putIfAbsent(world.name(), world) != null) {
-            throw fields.error(KEY, item.place(), "'" + world.name() + "' stands there twice; keep one");
+            throw fields.error(KEY, item.place(), "'" + world.name() + "' is listed twice. Remove the duplicate.");
         }
     }
 
@@ -81,8 +81,8 @@ final class WorldReader {
             return new World(name, base.title(), nodes, clients, base.oneWay(), base.jitterShare(), base.drift(),
                     base.episodes(), base.sources());
         } catch (IllegalArgumentException lacking) {
-            throw placement.error("nodes", lacking.getMessage() + " in the world " + base.name()
-                    + "; a profile with 'local:' has the round trip inside a region");
+            throw placement.error("nodes", lacking.getMessage() + " in the topology " + base.name()
+                    + ". Add 'local:' to the topology file to set the RTT within a region.");
         }
     }
 
@@ -93,13 +93,14 @@ final class WorldReader {
         for (Yaml item : Lists.items(placement, key)) {
             String region = placement.text(key, item);
             if (!known.contains(region)) {
-                throw placement.error(key, item.place(), "no region '" + region + "' in the world " + base.name()
-                        + Nearest.hint(region, known) + " (there are " + String.join(", ", known) + ")");
+                throw placement.error(key, item.place(),
+                        "unknown region '" + region + "' in the topology " + base.name()
+                                + Nearest.hint(region, known) + " (valid values: " + String.join(", ", known) + ")");
             }
             regions.add(region);
         }
         if (regions.size() > MOST_NODES) {
-            throw placement.error(key, "more than " + MOST_NODES + " sites");
+            throw placement.error(key, "too many entries. List at most " + MOST_NODES + " regions.");
         }
         return regions;
     }
@@ -128,7 +129,7 @@ final class WorldReader {
         String text = grid.text("nodes", item);
         if (!text.matches("\\d{1,3}") || Integer.parseInt(text) < 1 || Integer.parseInt(text) > MOST_NODES) {
             throw grid.error("nodes", item.place(),
-                    "'" + text + "' is no number of nodes; allowed is 1 to " + MOST_NODES);
+                    "invalid node count '" + text + "'. Use a whole number from 1 to " + MOST_NODES + ".");
         }
         return Integer.parseInt(text);
     }
@@ -143,11 +144,11 @@ final class WorldReader {
         }
         String milliseconds = BigDecimal.valueOf(roundTrip, 6).stripTrailingZeros().toPlainString();
         Map<String, String> sources = new LinkedHashMap<>();
-        sources.put("roundTrips", "the sweep's file");
-        sources.put("local", "assumed: 0.1 ms between a client and the node beside it");
-        sources.put("jitter, drift, episodes", like == null ? "off" : "those of the world " + like.name());
+        sources.put("roundTrips", "the sweep file");
+        sources.put("local", "assumed: 0.1 ms between a client and the node in its region");
+        sources.put("jitter, drift, episodes", like == null ? "off" : "same as in the topology " + like.name());
         return new World(size + "@" + milliseconds + "ms",
-                size + " nodes, each pair " + milliseconds + " ms apart", sites, sites, oneWay,
+                size + " nodes, " + milliseconds + " ms RTT between each pair", sites, sites, oneWay,
                 like == null ? 0 : like.jitterShare(), like == null ? Drift.NONE : like.drift(),
                 like == null ? Episodes.NONE : like.episodes(), sources);
     }

@@ -40,13 +40,14 @@ public record Extent(List<TrialKind> kinds, List<NamedSchedule> disturbances, in
     public Extent {
         kinds = List.copyOf(kinds);
         disturbances = List.copyOf(disturbances);
-        require(KINDS.containsAll(kinds), "kinds " + kinds + " are not all of " + KINDS);
-        require(least >= 1 && most >= least, "trials: 1 <= least <= most, not " + least + " and " + most);
+        require(KINDS.containsAll(kinds), "unsupported trial kind in " + kinds + "; use only " + KINDS);
+        require(least >= 1 && most >= least,
+                "trial counts must satisfy 1 <= least <= most, but are " + least + " and " + most);
         require(precision >= 0 && precision <= 1, "precision must be 0 to 1, not " + precision);
         require(quantile == 0.5 || quantile == 0.99, "quantile must be 0.5 or 0.99, not " + quantile);
-        require(quiet >= 0, "quiet operation takes 0 ns or more, not " + quiet);
+        require(quiet >= 0, "the steady-state duration must be 0 ns or more, not " + quiet);
         require(elections >= 1, "elections must be 1 or more, not " + elections);
-        require(writes >= 0, "windows of writes must be 0 or more, not " + writes);
+        require(writes >= 0, "the number of write windows must be 0 or more, not " + writes);
     }
 
     /** Of nodes whose timers are those of Raft's paper. */

@@ -115,7 +115,8 @@ public final class Twin {
      */
     public static SimulatedCell measure(World world, Measured measured, Cell cell, Extent extent, long seed) {
         if (!cell.world().equals(world.name())) {
-            throw new IllegalArgumentException("cell " + cell.label() + " is not of the world " + world.name());
+            throw new IllegalArgumentException(
+                    "The configuration " + cell.label() + " does not belong to the topology " + world.name());
         }
         try (Backend backend = Backend.simulated(Invariants::cheap, Map.of(world.name(), measured))) {
             return new Twin(world, cell, extent, seed, backend, Stretch.WHOLE).measure(seed);
@@ -179,7 +180,7 @@ public final class Twin {
         int series = 0;
         for (List<TrialKind> kinds : extent.rounds()) {
             if (stretch.isOf(series++)) {
-                unlessBroken(Extent.IN_TURN.containsAll(kinds) ? "lost leaders" : kinds.get(0).toString(),
+                unlessBroken(Extent.IN_TURN.containsAll(kinds) ? "leader failures" : kinds.get(0).toString(),
                         () -> lose(kinds));
             }
         }
@@ -343,7 +344,7 @@ public final class Twin {
 
     private String name() {
         if (Thread.currentThread().isInterrupted()) {
-            throw new CancellationException("interrupted while " + cell.label() + " was measured");
+            throw new CancellationException("Interrupted while simulating " + cell.label());
         }
         return "t" + ++named;
     }

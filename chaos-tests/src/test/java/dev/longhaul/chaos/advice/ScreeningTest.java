@@ -32,7 +32,7 @@ class ScreeningTest {
         Found found = new Screening(World.load("single-zone"), 1, LITTLE, LITTLE).of(product("etcd"));
 
         assertEquals("--heartbeat-interval=25 --election-timeout=250", found.choice().orElseThrow().words());
-        assertTrue(found.rejected().get(0).why().startsWith("a pause of 200"), found::toString);
+        assertTrue(found.rejected().get(0).why().startsWith("A 200 ms leader pause"), found::toString);
         assertEquals(300, found.checked().orElseThrow().timeToLeader().n());
         assertEquals(0, found.checked().orElseThrow().paused().hits());
     }

@@ -35,10 +35,11 @@ class DistancePlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"distances|5,x|'x' is no time", "distances|0.5|1 to 2000 whole milliseconds",
-            "distances|8,8|stands there twice", "measured|3000|1 to 2000 whole milliseconds",
-            "regions|us-eu-ap|has worlds, faults and a page of its own", "systems|galera|do not all elect by a timeout",
-            "systems|openbao-far-copy|do not all elect by a timeout", "systems|etdc|did you mean 'etcd'"})
+    @CsvSource(delimiter = '|', value = {"distances|5,x|invalid RTT 'x'", "distances|0.5|milliseconds from 1 to 2000",
+            "distances|8,8|is listed twice", "measured|3000|milliseconds from 1 to 2000",
+            "regions|us-eu-ap|sets its own topologies and faults", "systems|galera|the election timeout is "
+                    + "configurable",
+            "systems|openbao-far-copy|the election timeout is configurable", "systems|etdc|did you mean 'etcd'"})
     void whatCannotBeIsToldWithItsCure(String name, String value, String told) {
         String message = assertThrows(BadChoice.class, () -> DistancePlan.of(Map.of(name, value))).getMessage();
 

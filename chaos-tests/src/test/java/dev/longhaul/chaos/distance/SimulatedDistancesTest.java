@@ -45,8 +45,8 @@ class SimulatedDistancesTest {
         assertTrue(cells.get(1).quiet().leaderless() > cells.get(1).quiet().nanos() / 2, told);
         assertEquals(2, told.lines().count(), told);
         String page = Files.readString(RoundTripPage.write(directory));
-        assertTrue(page.contains("from 300\u00a0ms on no leader lasts"), page);
-        assertTrue(page.contains("this page has no trials on real nodes"), page);
+        assertTrue(page.contains("cannot keep a leader at 300\u00a0ms RTT"), page);
+        assertTrue(page.contains("This page has no trials on real nodes"), page);
     }
 
     /** Its followers wait for 5 to 15 s, and the limit is that of another product. */
@@ -73,7 +73,7 @@ class SimulatedDistancesTest {
         assertEquals(10, elected.get("loss 50"), elected::toString);
         assertEquals(0, elected.get("slow 1"), elected::toString);
         String page = Files.readString(RoundTripPage.write(directory));
-        assertTrue(page.contains("Lost packets cost a working leader its place from "), page);
+        assertTrue(page.contains("elections begin at "), page);
     }
 
     @Tag("long")
@@ -84,6 +84,6 @@ class SimulatedDistancesTest {
         RoundTripPage.write(directory);
 
         String picture = Files.readString(directory.resolve("pictures/systems.svg"));
-        assertTrue(picture.contains(">longhaul<") && picture.contains(">etcd<"), picture);
+        assertTrue(picture.contains(">Built-in node<") && picture.contains(">etcd<"), picture);
     }
 }

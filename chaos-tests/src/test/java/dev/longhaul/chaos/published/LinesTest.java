@@ -49,14 +49,14 @@ class LinesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', value = {
-            "a,b;1 | t, line 2: 1 fields, but there are 2 columns: a,b",
-            "a,b;1,2,3 | t, line 2: 3 fields, but there are 2 columns: a,b",
-            "a,b;1,2, | t, line 2: 3 fields, but there are 2 columns: a,b",
+            "a,b;1 | t, line 2: the row has 1 fields, but the header has 2 columns: a,b",
+            "a,b;1,2,3 | t, line 2: the row has 3 fields, but the header has 2 columns: a,b",
+            "a,b;1,2, | t, line 2: the row has 3 fields, but the header has 2 columns: a,b",
             "a,b;1,\"2 | t, line 2, column 'b': a quoted field is not closed. Add the closing quote on the same line.",
             "a,b;\"1\"x,2 | t, line 2, column 'a': unexpected text 'x,2' after the closing quote. To put a"
                     + " quote inside a quoted field, write it twice.",
-            "a,a;1,2 | t, line 1: two columns are named 'a'", "a,b | t has no line below its columns",
-            "# nothing | t has no line that names the columns"})
+            "a,a;1,2 | t, line 1: two columns are named 'a'", "a,b | t has no rows below its header",
+            "# nothing | t has no header row"})
     void whatIsNoTableIsSaidWithItsLine(String text, String told) {
         BadTable bad = assertThrows(BadTable.class, () -> Lines.of("t", text.replace(';', '\n')));
         assertEquals(told, bad.getMessage());
@@ -64,7 +64,7 @@ class LinesTest {
 
     @Test
     void anEmptyFileIsNoTable() {
-        assertEquals("t has no line that names the columns",
+        assertEquals("t has no header row",
                 assertThrows(BadTable.class, () -> Lines.of("t", "")).getMessage());
     }
 
@@ -73,7 +73,7 @@ class LinesTest {
         assertEquals(directory + " is a directory, not a table",
                 assertThrows(BadTable.class, () -> Lines.of(directory)).getMessage());
         Path nowhere = directory.resolve("nowhere.csv");
-        assertEquals("there is no file " + nowhere,
+        assertEquals(nowhere + ": no such file",
                 assertThrows(BadTable.class, () -> Lines.of(nowhere)).getMessage());
         Path latin = Files.write(directory.resolve("latin.csv"), "a\nß\n".getBytes(StandardCharsets.ISO_8859_1));
         String told = assertThrows(BadTable.class, () -> Lines.of(latin)).getMessage();

@@ -42,11 +42,11 @@ class PublishedRowTest {
             "150 parsecs,300,400,160 | column 'p50': unknown time unit 'parsecs' (valid units: ms, s, min, h, d)",
             "NaN,300,400,160 | column 'p50': invalid duration 'NaN'. Use a number and a unit, such as"
                     + " 500ms, 2.5s or 4m.",
-            "-150,300,400,160 | column 'p50': '-150' is no time that an election can take, in ms",
-            "0,300,400,160 | column 'p50': '0' is no time that an election can take, in ms",
-            "350,300,400,160 | column 'p99': 300 is less than p50, 350, and cannot be",
-            "150,300,290,160 | column 'max': 290 is less than p99, 300, and cannot be",
-            "150,300,400,410 | column 'max': 400 is less than mean, 410, and cannot be"})
+            "-150,300,400,160 | column 'p50': invalid election time '-150'. Use a positive number of milliseconds.",
+            "0,300,400,160 | column 'p50': invalid election time '0'. Use a positive number of milliseconds.",
+            "350,300,400,160 | column 'p99': 300 must not be less than p50 (350)",
+            "150,300,290,160 | column 'max': 290 must not be less than p99 (300)",
+            "150,300,400,410 | column 'max': 400 must not be less than mean (410)"})
     void numbersThatNoDistributionHasAreRefused(String numbers, String told) {
         Lines table = Lines.of("t", HEAD + "f,c," + numbers + "\n");
         assertEquals("t, line 2, " + told, assertThrows(BadTable.class, () -> PublishedRow.of(table)).getMessage());
@@ -63,17 +63,18 @@ class PublishedRowTest {
     void theSameCaseTwiceIsRefused() {
         Lines table = Lines.of("t", HEAD + "f,c,1,2,3,2\n#\nf,c,1,2,3,2\n");
         assertEquals(
-                "t, line 4: line 2 has the same figure, case: f, c; only one of the two can be meant",
+                "t, line 4: line 2 has the same figure, case: f, c. Remove one of the two rows.",
                 assertThrows(BadTable.class, () -> PublishedRow.of(table)).getMessage());
     }
 
     @Test
     void aColumnThatIsNoStatisticIsRefused() {
         assertEquals(
-                "t, line 1: there is no statistic 'meen'; did you mean 'mean'? (there are mean, sd, min, median, max and quantiles such as p50 or p99.9; all in ms)",
+                "t, line 1: unknown statistic 'meen'; did you mean 'mean'? (valid values: mean, sd, min, median, "
+                        + "max and quantiles such as p50 or p99.9; all in ms)",
                 assertThrows(BadTable.class, () -> PublishedRow.of(Lines.of("t", "figure,case,meen\nf,c,1\n")))
                         .getMessage());
-        assertEquals("t, line 1: there is no column 'case'; there are figure, mean. Columns are separated by commas",
+        assertEquals("t, line 1: missing column 'case'. Found: figure, mean. Separate columns with commas.",
                 assertThrows(BadTable.class, () -> PublishedRow.of(Lines.of("t", "figure,mean\nf,1\n"))).getMessage());
     }
 }

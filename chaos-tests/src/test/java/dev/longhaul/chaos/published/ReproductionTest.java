@@ -55,8 +55,8 @@ class ReproductionTest {
 
     @Test
     void aFigureThatIsAThousandfoldOffAsksForItsUnit() {
-        assertEquals("; is that in seconds?", Judgement.near("p50", 0.15, 160, 0.02).unit());
-        assertEquals("; is that in microseconds?", Judgement.near("p50", 150_000, 160, 0.02).unit());
+        assertEquals("; the published value may be in seconds", Judgement.near("p50", 0.15, 160, 0.02).unit());
+        assertEquals("; the published value may be in microseconds", Judgement.near("p50", 150_000, 160, 0.02).unit());
         assertEquals("", Judgement.near("p50", 100, 160, 0.02).unit());
         assertEquals("", Judgement.near("p50", 100, Double.POSITIVE_INFINITY, 0.02).unit());
     }
@@ -68,22 +68,22 @@ class ReproductionTest {
         Reproduction one = Reproduction.of(row, source, new Streams(1), 2000, 2).get(0);
         assertEquals("yes", one.verdict());
         assertEquals(
-                List.of("", "no bound is set for such a figure", "it is not known how many elections are behind it",
-                        "no number was published"),
+                List.of("", "no tolerance is defined for this statistic", "the published sample size is unknown",
+                        "no value was published"),
                 one.judgements().stream().map(Judgement::unjudged).toList());
         PublishedPart part = new PublishedPart("t", true, List.of(), List.of(one));
-        assertEquals(List.of("t: 1 of 1 judged figures are within their bounds.",
-                "t: 1 not judged (p99), because it is not known how many elections are behind it.",
-                "t: 1 not judged (p90), because no bound is set for such a figure.",
-                "t: 1 not judged (mean), because no number was published."), part.summary());
+        assertEquals(List.of("t: 1 of 1 checked values are within tolerance.",
+                "t: 1 value is not checked (p90), because no tolerance is defined for this statistic.",
+                "t: 1 value is not checked (mean), because no value was published.",
+                "t: 1 value is not checked (p99), because the published sample size is unknown."), part.summary());
     }
 
     @Test
     void aRowOfWhichNothingIsJudgedIsNeitherReproducedNorMissed() throws InterruptedException {
         Reproduction only = run(row("max,p99", "1468.9,"), 200).get(0);
         assertFalse(only.judged());
-        assertEquals("not judged, because max: no bound is set for such a figure", only.verdict());
-        assertEquals("not judged, because nothing was published", run(row("p50", ""), 200).get(0).verdict());
+        assertEquals("not checked, because max: no tolerance is defined for this statistic", only.verdict());
+        assertEquals("not checked, because nothing was published", run(row("p50", ""), 200).get(0).verdict());
     }
 
     @Test
@@ -98,7 +98,8 @@ class ReproductionTest {
                 List.of(), 100_000, "longhaul published");
         assertFalse(page.within());
         assertEquals(List.of(
-                "t: 1 of 2 judged figures are within their bounds. Outside: fig-9.12, 0 failed, disk 50 ms (p50)."),
+                "t: 1 of 2 checked values are within tolerance. Out of tolerance: fig-9.12, 0 failed, disk 50 ms "
+                        + "(p50)."),
                 page.summary());
     }
 
@@ -111,7 +112,7 @@ class ReproductionTest {
         PublishedPage page = new PublishedPage(List.of(further), List.of(), List.of(), 300, "c");
         assertTrue(page.within());
         assertTrue(page.summary().get(0)
-                .startsWith("Further (they decide nothing): 0 of 1 judged figures are within"),
+                .startsWith("Further (for information only): 0 of 1 checked values are within"),
                 page.summary()::toString);
         PublishedPart main = new PublishedPart("Main", true, List.of(), misses);
         assertFalse(new PublishedPage(List.of(main), List.of(), List.of(), 300, "c").within());
@@ -135,7 +136,7 @@ class ReproductionTest {
             assertTrue(svg(directory, one.row().figure()).contains(one.row().label() + ", published"), one::name);
         }
         assertTrue(text.contains("| " + further.get(0).name() + " |"), text);
-        assertTrue(text.contains("Only 300 elections a row were run"), text);
+        assertTrue(text.contains("Only 300 elections were simulated per row"), text);
     }
 
     private static List<Reproduction> run(PublishedRow row, int trials) throws InterruptedException {

@@ -99,11 +99,18 @@ class SourceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
-            "fig-9.12 | 1 faild | column 'case': no set-up of fig-9.12 fits '1 faild'; did you mean '1 failed'? (there are N failed; MIN, MAX and N stand for numbers)",
-            "fig-9.11 | 150–300 ms | column 'case': no set-up of fig-9.11 fits '150-300 ms'; did you mean '150-300'? (there are 150-150, MIN-MAX, MIN-MAX two writes; MIN, MAX and N stand for numbers)",
-            "fig-9.21 | 0 failed | column 'figure': 'fig-9.21' has no set-up in set-ups.csv; did you mean 'fig-9.11'? (there are fig-9.11, fig-9.12, fig-9.13)",
-            "fig-9.12 | 3 failed | column 'case': '3 failed' cannot be run: set-ups.csv, line 20: 3 of 5 servers down leave no majority that could elect",
-            "fig-9.11 | 300-150 | column 'case': '300-150' cannot be run: set-ups.csv, line 18, column 'timeouts': 300-150 ms and a heartbeat of half: it must be 0 < heartbeat < least timeout <= longest"})
+            "fig-9.12 | 1 faild | column 'case': no setup of fig-9.12 matches '1 faild'; did you mean '1 failed'? "
+                    + "(valid values: N failed; MIN, MAX and N stand for numbers)",
+            "fig-9.11 | 150–300 ms | column 'case': no setup of fig-9.11 matches '150-300 ms'; did you mean "
+                    + "'150-300'? (valid values: 150-150, MIN-MAX, MIN-MAX two writes; MIN, MAX and N stand for "
+                    + "numbers)",
+            "fig-9.21 | 0 failed | column 'figure': 'fig-9.21' has no setup in set-ups.csv; did you mean "
+                    + "'fig-9.11'? (valid values: fig-9.11, fig-9.12, fig-9.13)",
+            "fig-9.12 | 3 failed | column 'case': '3 failed' cannot be run: set-ups.csv, line 20: 3 of 5 servers "
+                    + "are down, which leaves no quorum to elect a leader",
+            "fig-9.11 | 300-150 | column 'case': '300-150' cannot be run: set-ups.csv, line 18, column 'timeouts': "
+                    + "300-150 ms with a heartbeat of half is invalid; use 0 < heartbeat < minimum timeout <= "
+                    + "maximum timeout"})
     void aRowWithoutASetUpIsRefusedWithTheNearestThatThereIs(String figure, String label, String told) {
         String message = assertThrows(BadTable.class, () -> of(figure, label)).getMessage();
         assertEquals("rows.csv, line 2, " + told, message);
@@ -111,15 +118,18 @@ class SourceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
-            "equal | equl | column 'logs': 'equl' cannot be; did you mean 'equal'? (there are distinct, equal)",
-            "fresh | warm | column 'begins': 'warm' cannot be (there are fresh, last-heartbeat, crash)",
-            "simulation | sim | column 'source': 'sim' cannot be (there are simulation, network)",
-            ",10,3, | ,x,3, | column 'n': 'x' is no whole number",
-            ",10,3, | ,0,3, | column 'n': '0' is no number of elections; leave it empty where it is not known",
-            ",3,1, | ,x,1, | column 'servers': 'x' is no whole number",
-            ",3,1, | ,3,x, | column 'down': 'x' is no whole number",
-            "half | 20 | column 'timeouts': 10-20 ms and a heartbeat of 20: it must be 0 < heartbeat < least timeout <= longest",
-            ",1,0, | ,1-2-3,0, | column 'one_way': '1-2-3' is no number of ms and no range such as 150-300",
+            "equal | equl | column 'logs': invalid value 'equl'; did you mean 'equal'? (valid values: distinct, equal)",
+            "fresh | warm | column 'begins': invalid value 'warm' (valid values: fresh, last-heartbeat, crash)",
+            "simulation | sim | column 'source': invalid value 'sim' (valid values: simulation, network)",
+            ",10,3, | ,x,3, | column 'n': 'x' is not a whole number",
+            ",10,3, | ,0,3, | column 'n': invalid number of elections '0'. Use a positive whole number, or leave "
+                    + "the field empty if the number is unknown.",
+            ",3,1, | ,x,1, | column 'servers': 'x' is not a whole number",
+            ",3,1, | ,3,x, | column 'down': 'x' is not a whole number",
+            "half | 20 | column 'timeouts': 10-20 ms with a heartbeat of 20 is invalid; use 0 < heartbeat < minimum "
+                    + "timeout <= maximum timeout",
+            ",1,0, | ,1-2-3,0, | column 'one_way': '1-2-3' is neither a number of milliseconds nor a range such as "
+                    + "150-300",
             ",1,0, | ,1,0.00000001, | column 'disk': 0.00000001 ms is finer than a nanosecond",
             ",1,0, | ,1,9e9, | column 'disk': 9e9 ms is longer than an hour",
             ",1,0, | ,1,1 x, | column 'disk': unknown time unit 'x'; did you mean 's'? (valid units: ms,"
@@ -134,11 +144,11 @@ class SourceTest {
     void aColumnThatIsNoneOfASetUpIsRefused() {
         Lines table = Lines.of("mine.csv", HEAD.replace("disk", "dsk") + LINE);
         assertTrue(assertThrows(BadTable.class, () -> Source.of(row("f", "10-20"), table)).getMessage()
-                .startsWith("mine.csv, line 1: there is no column 'disk'; there are figure, case, source"));
+                .startsWith("mine.csv, line 1: missing column 'disk'. Found: figure, case, source"));
         Lines more = Lines.of("mine.csv", HEAD.replace("disk", "disk,prevotes") + LINE.replace(",0,", ",0,off,"));
         assertTrue(assertThrows(BadTable.class, () -> Source.of(row("f", "10-20"), more)).getMessage()
                 .startsWith(
-                        "mine.csv, line 1: there is no column 'prevotes' in such a table; did you mean 'prevote'?"));
+                        "mine.csv, line 1: unknown column 'prevotes'; did you mean 'prevote'?"));
     }
 
     private static SetUp first(String figure, String label) {

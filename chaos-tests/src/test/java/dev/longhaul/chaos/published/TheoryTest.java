@@ -59,25 +59,27 @@ class TheoryTest {
         Check never = check(Theory.expectedTimes(Lines.of("t", TIMES + "3,1,150,150,300\n")).get(0));
         assertFalse(never.judged());
         assertEquals(0, never.n());
-        assertEquals("every term splits, so that there is no expected time", never.line().unjudged());
+        assertEquals("every term ends in a split vote, so the expected time is infinite", never.line().unjudged());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', value = {
-            "5,1,4,10,0.05 | column 'l': '10' is no share; it is the one-way latency by the timeouts' range, 0 to 1",
-            "5,1,4,10 ms,0.05 | column 'l': '10 ms' is no number",
+            "5,1,4,10,0.05 | column 'l': '10' is not between 0 and 1. Use the one-way latency divided by the width "
+                    + "of the timeout range.",
+            "5,1,4,10 ms,0.05 | column 'l': '10 ms' is not a number",
             "5,1,4,,0.05 | column 'l': a number is missing",
-            "5,1,4,0.1,5.23 | column 'split_vote_prob': '5.23' is no probability, 0 to 1",
-            "5,3,2,0.1,0.05 | column 'failed': 3 of 5 servers down leave no majority that could elect",
+            "5,1,4,0.1,5.23 | column 'split_vote_prob': '5.23' is not a probability between 0 and 1",
+            "5,3,2,0.1,0.05 | column 'failed': 3 of 5 servers are down, which leaves no quorum to elect a leader",
             "5,1,3,0.1,0.05 | column 'available': '3' must be n - failed = 4",
-            "1,0,1,0.1,0.05 | column 'n': '1' servers; a vote can split where there are 2 or more"})
+            "1,0,1,0.1,0.05 | column 'n': a split vote needs at least 2 servers, not '1'"})
     void aRateThatCannotBeIsRefused(String line, String told) {
         assertEquals("t, line 2, " + told, assertThrows(BadTable.class, () -> splits(line)).getMessage());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', value = {
-            "5,1,15,300,150 | column 'T_max_ms': '150' with a least timeout of '300'; it must be 0 < T_min_ms <= T_max_ms",
+            "5,1,15,300,150 | column 'T_max_ms': '150' is invalid with a minimum timeout of '300'; use 0 < T_min_ms "
+                    + "<= T_max_ms",
             "5,1,15 mls,150,300 | column 'one_way_ms': unknown time unit 'mls'; did you mean 'ms'? (valid"
                     + " units: ms, s, min, h, d)"})
     void aTimeThatCannotBeIsRefused(String line, String told) {
@@ -100,7 +102,7 @@ class TheoryTest {
         String same = "5,1,4,0.1,0.0523\n";
         assertEquals(2, Theory.splitVotes(Lines.of("t", RATES + same + same)).size());
         Lines other = Lines.of("t", RATES + same + "5,1,4,0.1,0.0532\n");
-        assertEquals("t, line 3: line 2 has the same n, failed, l: 5, 1, 0.1; only one of the two can be meant",
+        assertEquals("t, line 3: line 2 has the same n, failed, l: 5, 1, 0.1. Remove one of the two rows.",
                 assertThrows(BadTable.class, () -> Theory.splitVotes(other)).getMessage());
     }
 
@@ -111,7 +113,7 @@ class TheoryTest {
         assertEquals(PublishedTable.ELECTIONS, PublishedTable.of(PublishedRow.table()));
         String refusal = assertThrows(BadTable.class, () -> PublishedTable.of(Lines.of("t", "a;b\n1;2\n")))
                 .getMessage();
-        assertTrue(refusal.startsWith("t, line 1: these columns are of no table that can be run: a, b."), refusal);
+        assertTrue(refusal.startsWith("t, line 1: these columns match no supported table: a, b."), refusal);
     }
 
     private static Theory splits(String line) {

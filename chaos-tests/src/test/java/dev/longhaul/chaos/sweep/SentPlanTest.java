@@ -75,6 +75,6 @@ class SentPlanTest {
         SweepPlan plan = SweepPlan.read(sweep);
         Files.writeString(sweep, SWEEP.replace("most: 5", "most: 6"));
         String message = assertThrows(ProfileException.class, () -> SentPlan.of(plan)).getMessage();
-        assertTrue(message.contains("was changed while the sweep began"), message);
+        assertTrue(message.contains("changed while the sweep was starting"), message);
     }
 }

@@ -57,7 +57,7 @@ class SweepRunTest {
             assertEquals(Files.readString(one.resolve(file)), Files.readString(three.resolve(file)), file);
         }
         String page = Files.readString(finished.page());
-        assertTrue(page.contains("Tiny &amp; quick") && page.contains("elections a day"), page);
+        assertTrue(page.contains("Tiny &amp; quick") && page.contains("Elections per day"), page);
         assertEquals(9, Files.readAllLines(one.resolve("sweep.csv")).size());
         String lines = told.toString(StandardCharsets.UTF_8);
         assertTrue(lines.contains("8/8, 0:00 left"), lines);
