@@ -54,6 +54,10 @@ public enum Aliases {
             openbao-far-replica openbao-far-copy
             """);
 
+    /** Released names that are standard terms themselves, so that help and errors keep showing them. */
+    private static final List<String> STANDARD = List.of("regions", "objective.timeToLeader", "kill", "simulated",
+            "TimeToLeader", "ElectionFrequency");
+
     private final Map<String, List<String>> table = new LinkedHashMap<>();
 
     /** Each row is an alias, followed by the released names that it can mean. */
@@ -80,6 +84,11 @@ public enum Aliases {
     public List<String> of(String name, Collection<String> valid) {
         return table.keySet().stream().filter(alias -> !alias.equals(name) && resolve(alias, valid).equals(name))
                 .toList();
+    }
+
+    /** The spelling of {@code name} that help and errors show. */
+    public String preferred(String name, Collection<String> valid) {
+        return STANDARD.contains(name) ? name : of(name, valid).stream().findFirst().orElse(name);
     }
 
     /** The valid names followed by their aliases: the candidates for "did you mean". */

@@ -1,11 +1,13 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.Agreement;
+import dev.longhaul.chaos.experiment.Display;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.Property;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.results.measure.Analysis;
@@ -21,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,8 +33,12 @@ import picocli.CommandLine.Option;
  * {@code longhaul agree}: the same trials on several backends, each compared with each. What is simulated runs anew for each of the others, over the
  * links and on the disks that it measured and by its seed, which has the links drift as they did there; ten lost leaders for each of theirs.
  */
-@Command(name = "agree", description = "Runs the same trials on several backends, and tells whether all measure the same.", mixinStandardHelpOptions = true)
-final class AgreeCommand implements Callable<Integer> {
+@Command(name = "agree", mixinStandardHelpOptions = true, description = {
+        "Runs the same trials on several backends and tests whether the results agree.",
+        "Exit codes: 0 the results agree, 2 too few trials, 3 the results differ."}, footer = {
+                "  longhaul agree --regions three-az --timeouts 150-300 --trials 200",
+                "  longhaul agree --systems etcd --proxy none,longhaul --trials 50"})
+final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final String BACKEND = "cluster";
     private static final String SIMULATED = "simulated";
     private static final String CONTAINERS = "containers";
@@ -41,27 +48,43 @@ final class AgreeCommand implements Callable<Integer> {
     /** Lost leaders for each of another backend. */
     private static final int MORE_SIMULATED = 10;
 
-    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", description = "A property as of 'run', but for -Dcluster.")
+    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
     private final Map<String, String> properties = new LinkedHashMap<>();
 
-    @Option(names = "--backends", paramLabel = "NAME,...", defaultValue = "processes,containers", description = "At least two of simulated, processes, containers (${DEFAULT-VALUE}); simulated is run for each of the others, over the links and on the disks that it measured.")
+    @Option(names = "--backends", paramLabel = "NAME,...", defaultValue = "processes,containers", description = "Backends to compare: two or more of simulated, processes and"
+            + " containers. The simulation runs once per real backend, with the"
+            + " latencies measured there. Default: ${DEFAULT-VALUE}")
     private List<String> backends = List.of();
 
-    @Option(names = "--links", paramLabel = "NAME,...", description = "In place of backends: at least two of none, longhaul, toxiproxy between the containers of one; tells whether links change how a system fails over.")
+    @Option(names = "--links", paramLabel = "NAME,...", description = "Compares proxies instead of backends: two or more of none, longhaul and"
+            + " toxiproxy. Shows whether the proxy affects failover. Also: --proxy")
     private List<String> links = List.of();
 
-    @Option(names = "--done", paramLabel = "DIR,...", description = "Runs of the same trials that are there already: their backends do not run again.")
+    @Option(names = "--done", paramLabel = "DIR,...", description = "Finished runs of the same trials to reuse. Their backends do not run again.")
     private List<String> done = List.of();
 
-    @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/runs", description = "Where run directories are kept (${DEFAULT-VALUE}).")
+    @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/runs", description = "Parent of the new run directories. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/runs");
+
+    @Override
+    public List<Property> properties() {
+        return Property.ALL.stream()
+                .filter(property -> !List.of(BACKEND, "links", "for", "installation").contains(property.name()))
+                .toList();
+    }
 
     @Override
     public Integer call() throws Exception {
         if (properties.containsKey(BACKEND)) {
-            throw new BadChoice(BACKEND, properties.get(BACKEND), "say --backends instead");
+            throw new BadChoice(BACKEND, properties.get(BACKEND),
+                    "'longhaul agree' runs several backends. List them with --backends.");
         }
         Properties.remarks(properties).forEach(remark -> System.err.println("longhaul: " + remark));
+        Optional<String> help = new Properties(properties).help();
+        if (help.isPresent()) {
+            System.out.println(help.get());
+            return 0;
+        }
         Writable.directory("--runs", runs);
         backends = words(backends);
         links = words(links);
@@ -70,22 +93,24 @@ final class AgreeCommand implements Callable<Integer> {
         }
         Set<String> chosen = new LinkedHashSet<>(backends);
         if (chosen.size() < 2) {
-            throw new BadChoice("--backends", String.join(",", backends), "name at least two");
+            throw new BadOption("--backends", String.join(",", backends), "list at least two backends to compare.");
         }
         List<Finished> all = new ArrayList<>();
         for (Path directory : words(done).stream().map(UserPaths::of).toList()) {
             Analysis analysis = Analysis.of(RunReader.read(directory));
             String backend = analysis.run().header().backend();
             if (backend.equals(SIMULATED) || !chosen.remove(backend)) {
-                throw new BadChoice("--done", directory.toString(),
-                        "it ran on " + backend + "; give one run of each of "
-                                + String.join(", ", backends) + ", but for " + SIMULATED);
+                throw new BadOption("--done", directory.toString(),
+                        "this run used the " + backend
+                                + " backend. Pass at most one run for each real backend in --backends "
+                                + String.join(",", backends) + ".");
             }
             all.add(new Finished(directory, directory, analysis, ExitCode.AS_WANTED));
         }
         long seed = System.nanoTime();
         Map<String, Experiment> experiments = new LinkedHashMap<>();
-        chosen.forEach(backend -> experiments.put(backend, new Experiment(selection(backend, seed), System.out)));
+        chosen.forEach(backend -> experiments.put(backend,
+                new Experiment(selection(backend, seed), System.out).showing(display())));
         // a wrong word and a backend that is not to be had are told before anything runs
         experiments.values().forEach(Experiment::rehearse);
         boolean simulated = experiments.remove(SIMULATED) != null;
@@ -103,7 +128,8 @@ final class AgreeCommand implements Callable<Integer> {
             }
             if (simulated) {
                 Selection same = selection(SIMULATED, all.get(second).analysis().run().header().seed());
-                Finished beside = Experiment.simulatedBeside(same, System.out, all.get(second)).run(runs);
+                Finished beside = Experiment.simulatedBeside(same, System.out, all.get(second)).showing(display())
+                        .run(runs);
                 if (failed(beside)) {
                     return beside.exit().code();
                 }
@@ -112,6 +138,10 @@ final class AgreeCommand implements Callable<Integer> {
             }
         }
         return worst.code();
+    }
+
+    private Display display() {
+        return Printable.display(new Properties(properties).verbose());
     }
 
     private static List<String> words(List<String> lists) {
@@ -148,17 +178,19 @@ final class AgreeCommand implements Callable<Integer> {
     private int betweenLinks() throws Exception {
         Set<String> chosen = new LinkedHashSet<>(links);
         if (chosen.size() < 2 || !done.isEmpty()) {
-            throw new BadChoice("--links", String.join(",", links),
-                    done.isEmpty() ? "name at least two" : "all of them run; leave --done out");
+            throw new BadOption("--links", String.join(",", links),
+                    done.isEmpty()
+                            ? "list at least two proxies to compare."
+                            : "a comparison of proxies cannot reuse runs. Remove --done.");
         }
         long seed = System.nanoTime();
         Map<String, Experiment> experiments = new LinkedHashMap<>();
         for (String name : chosen) {
-            Map<String, String> all = new LinkedHashMap<>(properties);
+            Map<String, String> all = Property.released(properties);
             // what all of them can have
             DIRECT.forEach(all::putIfAbsent);
             all.putAll(Map.of(BACKEND, CONTAINERS, "links", name));
-            experiments.put(name, new Experiment(new Properties(all).selection(seed), System.out));
+            experiments.put(name, new Experiment(new Properties(all).selection(seed), System.out).showing(display()));
         }
         experiments.values().forEach(Experiment::rehearse);
         Map<String, Finished> all = new LinkedHashMap<>();
@@ -170,7 +202,7 @@ final class AgreeCommand implements Callable<Integer> {
             }
             for (Map.Entry<String, Finished> before : all.entrySet()) {
                 worst = worse(worst, compare(before.getValue(), finished,
-                        "links " + before.getKey() + " and " + experiment.getKey()));
+                        "proxies " + before.getKey() + " and " + experiment.getKey()));
             }
             all.put(experiment.getKey(), finished);
         }

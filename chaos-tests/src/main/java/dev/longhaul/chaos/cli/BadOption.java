@@ -15,13 +15,13 @@ final class BadOption extends RuntimeException {
     static void refuseThreadsOnSpark(Integer threads) {
         if (threads != null) {
             throw new BadOption("--threads", threads.toString(),
-                    "Spark says how much runs at once; leave it out, or see --total-executor-cores of spark-submit");
+                    "Spark controls parallelism. Remove --threads, and use"
+                            + " --total-executor-cores of spark-submit instead.");
         }
     }
 
     /** A word that is none of the right ones. */
     static BadOption noneOf(String option, String value, List<String> right) {
-        return new BadOption(option, value, "no such choice; did you mean '"
-                + Choices.nearest(value, right).orElse(right.get(0)) + "'? All of them: " + String.join(", ", right));
+        return new BadOption(option, value, Choices.unknown(value, right));
     }
 }

@@ -1,33 +1,37 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.scenario.Properties;
-import java.util.List;
+import dev.longhaul.text.Nearest;
+import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/**
- * Tells what is wrong in a line, where to read more in another, and who wrote a property as an option how it is written. What is no option or
- * command at all is told as ever, with what it may have meant.
- */
-record BadUsage(IParameterExceptionHandler usual) implements IParameterExceptionHandler {
+/** Reports a wrong command line in two lines: the mistake, and where to find help. */
+final class BadUsage implements IParameterExceptionHandler {
     @Override
-    public int handleParseException(ParameterException wrong, String[] arguments) throws Exception {
-        if (!(wrong instanceof UnmatchedArgumentException unmatched)) {
-            wrong.getCommandLine().getErr().println("longhaul: " + wrong.getMessage() + System.lineSeparator() + "'"
-                    + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help' tells what it takes");
-            return ExitCode.UNKNOWN.code();
+    public int handleParseException(ParameterException wrong, String[] arguments) {
+        CommandLine line = wrong.getCommandLine();
+        if (arguments.length == 0 && !line.getSubcommands().isEmpty()) {
+            line.usage(line.getErr());
+        } else {
+            line.getErr().println("longhaul: " + (wrong instanceof UnmatchedArgumentException unmatched
+                    ? unknown(unmatched.getUnmatched().get(0), line.getCommandSpec())
+                    : wrong.getMessage()));
+            line.getErr().println("Run '" + line.getCommandSpec().qualifiedName() + " --help' for usage.");
         }
-        String option = unmatched.getUnmatched().get(0);
-        String[] parts = option.replaceFirst("^--?", "").split("=", 2);
-        if (!option.startsWith("-") || !Properties.all().containsKey(parts[0])) {
-            return usual.handleParseException(wrong, arguments);
-        }
-        int behind = List.of(arguments).indexOf(option) + 1;
-        String value = parts.length == 2 ? parts[1] : behind < arguments.length ? arguments[behind] : "VALUE";
-        wrong.getCommandLine().getErr()
-                .println("longhaul: " + option + " is a property; write it as -D" + parts[0] + "=" + value);
         return ExitCode.UNKNOWN.code();
+    }
+
+    private static String unknown(String argument, CommandSpec command) {
+        if (argument.startsWith("-")) {
+            String flag = argument.split("=", 2)[0];
+            return "unknown option " + flag
+                    + Nearest.hint(flag, Flags.names(command).stream().map(name -> "--" + name).toList());
+        }
+        return command.subcommands().isEmpty()
+                ? "unexpected argument '" + argument + "'"
+                : "unknown command '" + argument + "'" + Nearest.hint(argument, command.subcommands().keySet());
     }
 }

@@ -27,39 +27,49 @@ import picocli.CommandLine.Spec;
  * {@code longhaul check FILE...}: whether recorded histories are linearizable; of any system, in any format that is known. A line a file; of an
  * illegal one the piece that explains it. Exit codes: 0 all are, 1 one is not, 2 of one it is not known or it could not be read.
  */
-@Command(name = "check", description = "Checks whether histories are linearizable.", mixinStandardHelpOptions = true)
+@Command(name = "check", mixinStandardHelpOptions = true, description = {
+        "Checks whether recorded histories are linearizable.",
+        "Exit codes: 0 all histories are linearizable, 1 a history is not, 2 a verdict is"
+                + " unknown or a file is unreadable."}, footer = {
+                        "  longhaul check history.edn",
+                        "  longhaul check --model cas-register --picture violation.svg history.edn"})
 final class CheckCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--format", paramLabel = "FORMAT", description = "longhaul, jepsen, porcupine-etcd or porcupine-kv; told from the file unless given.")
+    @Option(names = "--format", paramLabel = "FORMAT", description = "The file format: longhaul, jepsen, porcupine-etcd or"
+            + " porcupine-kv. Default: detected from the file")
     private String format;
 
-    @Option(names = "--model", paramLabel = "MODEL", description = "register, cas-register, versioned-register, counter, lock, mutex, key-value or list; told from the operations unless given.")
+    @Option(names = "--model", paramLabel = "MODEL", description = "The data model: register, cas-register, versioned-register, counter, lock,"
+            + " mutex, key-value or list. Default: detected from the operations")
     private String model;
 
-    @Option(names = "--initial", paramLabel = "VALUE", description = "The value before the first operation, such as 42; any: each key began with one of its own; nil: each began empty.")
+    @Option(names = "--initial", paramLabel = "VALUE", description = "The value of each key before the first operation, such as 42. Use 'nil' if"
+            + " keys start empty, or 'any' if their initial values are unknown.")
     private String initial;
 
-    @Option(names = "--assume", paramLabel = "QUESTION=ANSWER", description = "Settles how the file is read, such as write-value=invoked; repeatable. An UNKNOWN verdict names the question that is open.")
+    @Option(names = "--assume", paramLabel = "QUESTION=ANSWER", description = "Resolves an ambiguity in the file, such as write-value=invoked."
+            + " Repeatable. An UNKNOWN verdict names the ambiguity.")
     private List<String> assume = new ArrayList<>();
 
-    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "60s", description = "For each file, after which its verdict is UNKNOWN (${DEFAULT-VALUE}).")
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "60s", description = "Time limit per file, after which the verdict is UNKNOWN. Default: ${DEFAULT-VALUE}")
     private Duration budget = Duration.ofSeconds(60);
 
-    @Option(names = "--sequential", description = "Tells of an illegal history whether it is sequentially consistent.")
+    @Option(names = "--sequential", description = "Also checks a non-linearizable history for sequential consistency.")
     private boolean sequential;
 
-    @Option(names = "--picture", paramLabel = "FILE.svg", description = "Draws the explaining piece of the first illegal history.")
+    @Option(names = "--picture", paramLabel = "FILE.svg", description = "Draws the conflicting operations of the first non-linearizable history.")
     private Path picture;
 
-    @Option(names = "--export", paramLabel = "FORMAT:FILE", description = "Writes the history, of one FILE alone, as jepsen, porcupine-etcd or porcupine-kv.")
+    @Option(names = "--export", paramLabel = "FORMAT:FILE", description = "Converts a single history to jepsen, porcupine-etcd or porcupine-kv format.")
     private String export;
 
-    @Option(names = "--key", paramLabel = "KEY", description = "Exports what was done to this key alone, values as numbers where the format knows no others.")
+    @Option(names = "--key", paramLabel = "KEY", description = "Exports only this key's operations. Values become numbers if the format requires it.")
     private String key;
 
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "A history, or a run directory; each is checked by itself, so join the logs of clients of one test.")
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "A history file or a run directory. Each is checked separately,"
+            + " so concatenate the client logs of one test first.")
     private List<Path> files = List.of();
 
     @Override
@@ -104,7 +114,7 @@ final class CheckCommand implements Callable<Integer> {
         int colon = export.indexOf(':');
         if (only == null || colon < 1 || colon == export.length() - 1) {
             throw new BadOption("--export", export,
-                    "it takes one FILE, and a format and a file such as jepsen:out.edn");
+                    "pass exactly one history, and give the target as FORMAT:FILE, such as jepsen:out.edn.");
         }
         HistoryFormat as = format(export.substring(0, colon));
         History history = reading.read(only);

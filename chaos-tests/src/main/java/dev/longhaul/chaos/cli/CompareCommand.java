@@ -15,15 +15,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul compare DIR1 DIR2}: two runs side by side. Exit codes: 0, or 1 where one of them is unsafe. */
-@Command(name = "compare", description = "Shows two runs side by side, with the intervals of their differences.", mixinStandardHelpOptions = true)
+@Command(name = "compare", mixinStandardHelpOptions = true, description = {
+        "Compares two runs, with a confidence interval for each difference."}, footer = {
+                "  longhaul compare results/runs/BEFORE results/runs/AFTER"})
 final class CompareCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "DIR1", description = "The run to compare with.")
+    @Parameters(index = "0", paramLabel = "DIR1", description = "The baseline run.")
     private Path first;
 
-    @Parameters(index = "1", paramLabel = "DIR2", description = "The run to compare.")
+    @Parameters(index = "1", paramLabel = "DIR2", description = "The run to compare with the baseline.")
     private Path second;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "The page to write (default: comparison.html in DIR2).")
+    @Option(names = "--out", paramLabel = "FILE", description = "The page to write. Default: DIR2/comparison.html")
     private Path out;
 
     @Override

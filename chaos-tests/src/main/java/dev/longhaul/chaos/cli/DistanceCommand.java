@@ -6,8 +6,11 @@ import dev.longhaul.chaos.distance.SimulatedDistances.Effort;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Host;
+import dev.longhaul.chaos.experiment.Display;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.Property;
 import dev.longhaul.results.record.SweepDirectory;
 import dev.longhaul.results.report.RoundTripPage;
 import java.io.IOException;
@@ -15,7 +18,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -27,22 +32,39 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code longhaul distance}: what breaks at which round trip between regions, a picture for each system. */
-@Command(name = "distance", description = "Shows what breaks as the regions of a cluster move apart.", mixinStandardHelpOptions = true)
-final class DistanceCommand implements Callable<Integer> {
+@Command(name = "distance", mixinStandardHelpOptions = true, description = {
+        "Shows how failover and write latency change as the RTT between regions grows."}, footer = {
+                "  longhaul distance --systems etcd --cluster simulated",
+                "  longhaul distance --systems etcd,openbao --measured 1,150"})
+final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
             .withZone(ZoneOffset.UTC);
 
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", arity = "0..1", description = "The directory of an earlier call: its page is written again, and nothing else is done.")
+    @Parameters(paramLabel = "DIR", arity = "0..1", description = "An earlier result directory. Longhaul rebuilds its page and runs no trials.")
     private Path earlier;
 
-    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", description = "-Dsystems, -Dtimeouts, -Dseed, -Dcluster, -Dbudget and more as of 'run'; -Ddistances and -Dmeasured: round trips in ms, simulated and with trials on real nodes. VALUE 'help' lists the choices.")
+    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
     private final Map<String, String> properties = new LinkedHashMap<>();
 
-    @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/distance", description = "Where the directories of such calls are kept (${DEFAULT-VALUE}).")
+    @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/distance", description = "Parent of the new result directory. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/distance");
+
+    @Override
+    public List<Property> properties() {
+        List<Property> all = new ArrayList<>(List.of(
+                new Property(DistancePlan.DISTANCES, "LIST", "1,8,18,50,100,150,300", "Distances",
+                        "RTTs to simulate, in whole ms."),
+                new Property(DistancePlan.MEASURED, "LIST", "1,18,150", "Distances",
+                        "RTTs to test on real nodes as well, or 'none'.")));
+        Map<String, String> defaults = Map.of("systems", "etcd,openbao", "timeouts", "default", "seed", "1");
+        Property.only(List.of("systems", "timeouts", "trials", "budget", "seed", "client.rate", "client.keys",
+                "client.timeout", "cluster", "links", "image.node", "image.toxiproxy", "image.jre", Property.VERBOSE))
+                .forEach(one -> all.add(one.withDefault(defaults.getOrDefault(one.name(), one.byDefault()))));
+        return all;
+    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -50,17 +72,23 @@ final class DistanceCommand implements Callable<Integer> {
             if (!properties.isEmpty()) {
                 String name = properties.keySet().iterator().next();
                 throw new BadChoice(name, properties.get(name),
-                        "the page of " + earlier + " has what was chosen then; leave the directory out for a new one");
+                        "properties cannot change the earlier results in " + earlier
+                                + ". Omit the directory to start a new measurement.");
             }
             Writable.input(earlier);
             return told(RoundTripPage.write(earlier));
         }
+        Map<String, String> released = Property.released(properties);
+        properties.clear();
+        properties.putAll(released);
         Optional<String> help = DistancePlan.help(properties);
         if (help.isPresent()) {
             System.out.println(help.get());
             return 0;
         }
         DistancePlan.refuseUnknown(properties);
+        Display display = Printable.display(new Properties(properties).verbose());
+        properties.remove(Property.VERBOSE);
         fallBackToSimulation();
         DistancePlan plan = DistancePlan.of(properties);
         Writable.directory("--runs", runs);
@@ -73,7 +101,7 @@ final class DistanceCommand implements Callable<Integer> {
         boolean safe = SweepDirectory.read(directory).cells().stream().allMatch(cell -> cell.violations().isEmpty());
         int real = 0;
         if (!plan.measured().isEmpty()) {
-            real = RealDistances.run(plan, directory, System.out, spec.commandLine().getErr());
+            real = RealDistances.run(plan, directory, System.out, spec.commandLine().getErr(), display);
             told(RoundTripPage.write(directory));
         }
         return safe ? real : ExitCode.UNSAFE.code();

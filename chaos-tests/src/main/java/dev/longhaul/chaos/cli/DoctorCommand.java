@@ -10,15 +10,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code longhaul doctor}: whether this machine is ready for a run. */
-@Command(name = "doctor", mixinStandardHelpOptions = true, description = DoctorCommand.PURPOSE)
+@Command(name = "doctor", mixinStandardHelpOptions = true, description = {
+        "Checks Java, the container engine, images, permissions, ports and host load.",
+        "The exit code is 2 if a check fails. Warnings leave it at 0."}, footer = {
+                "  longhaul doctor"})
 final class DoctorCommand implements Callable<Integer> {
-    static final String PURPOSE = "Checks Java, the container engine, permissions, images, ports and host load."
-            + " The exit code is 2 if a check fails, and 0 after warnings.";
-
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--runs", paramLabel = "DIR", description = "The directory for runs (${DEFAULT-VALUE}).")
+    @Option(names = "--runs", paramLabel = "DIR", description = "Directory to check. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/runs");
 
     @Override

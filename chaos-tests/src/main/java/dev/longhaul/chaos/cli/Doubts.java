@@ -125,7 +125,7 @@ final class Doubts {
         boolean locks = given.object().named() == null
                 && history.operations().stream().anyMatch(op -> op.function() == Op.Function.RELEASE);
         if (locks) {
-            changes.add(model("May anybody release the lock, or only its holder?", "mutex", "lock"));
+            changes.add(model("May any client release the lock, or only its holder?", "mutex", "lock"));
         } else if (model.equals("versioned-register")) {
             changes.add(model("May versions skip numbers, as the revisions of a store do?", "cas-register", model));
         }

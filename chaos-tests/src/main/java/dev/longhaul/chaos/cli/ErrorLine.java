@@ -31,13 +31,14 @@ final class ErrorLine {
 
     private static String of(IOException lost) {
         if (lost instanceof NoSuchFileException) {
-            return lost.getMessage() + ": there is no such file";
+            return lost.getMessage() + ": no such file or directory. Check the path.";
         }
         if (lost instanceof AccessDeniedException) {
-            return lost.getMessage() + ": there is no permission to read or write it";
+            return lost.getMessage() + ": permission denied. Change the file's permissions, or use another path.";
         }
         if (lost instanceof FileAlreadyExistsException) {
-            return lost.getMessage() + ": this is a file, where a folder has to be; name another, or remove it";
+            return lost.getMessage()
+                    + ": expected a directory, but found a file. Remove the file, or use another path.";
         }
         if (lost instanceof FileSystemException named && named.getReason() != null) {
             return named.getMessage() + cure(named.getReason());
@@ -48,10 +49,10 @@ final class ErrorLine {
     /** As the systems that we run on word it; without one the reason has to do. */
     private static String cure(String reason) {
         return switch (reason) {
-            case "No space left on device", "Disk quota exceeded" -> "; make room, and call it again";
-            case "Is a directory" -> "; a file has to be there";
-            case "Not a directory" -> "; a part of that path is a file; name another place";
-            case "Read-only file system" -> "; name another place";
+            case "No space left on device", "Disk quota exceeded" -> ". Free some disk space and try again.";
+            case "Is a directory" -> ". Use the path of a file.";
+            case "Not a directory" -> ". Part of that path is a file, so use another path.";
+            case "Read-only file system" -> ". Use a writable path.";
             default -> "";
         };
     }

@@ -20,7 +20,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code longhaul fuzz}: plays simulated clusters under faults drawn from seeds, on all cores, and shrinks what is wrong. */
-@Command(name = "fuzz", description = "Looks for violations in simulated clusters under faults drawn from seeds.", mixinStandardHelpOptions = true)
+@Command(name = "fuzz", mixinStandardHelpOptions = true, description = {
+        "Searches for safety violations in simulated clusters under random faults.",
+        "Each seed defines one test case. Longhaul shrinks a failing case and prints the"
+                + " command that replays it."}, footer = {
+                        "  longhaul fuzz --for 10m",
+                        "  longhaul fuzz --protocol paxos --seeds 1000"})
 final class FuzzCommand implements Callable<Integer> {
     /** Up to here a swarm takes less processor time without the optimising compiler. */
     private static final long FEW_SEEDS = 3000;
@@ -31,25 +36,25 @@ final class FuzzCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "How many seeds at most (default: as many as time allows).")
+    @Option(names = "--seeds", paramLabel = "N", description = "Maximum number of seeds. Default: no limit")
     private long seeds = Long.MAX_VALUE;
 
-    @Option(names = "--events", paramLabel = "N", description = "No seed is begun after so many events (default: as many as time allows).")
+    @Option(names = "--events", paramLabel = "N", description = "Starts no new seed after this many simulated events. Default: no limit")
     private long events = Long.MAX_VALUE;
 
-    @Option(names = "--protocol", paramLabel = "NAME", defaultValue = "raft", description = "What the nodes run: raft or paxos (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--protocol", paramLabel = "NAME", defaultValue = "raft", description = "The consensus protocol: raft or paxos. Default: ${DEFAULT-VALUE}")
     private String protocol;
 
-    @Option(names = "--from", paramLabel = "S", description = "The first seed (default: "
-            + Fuzzer.FIRST_SEED + "; those below it draw less. With paxos: " + Fuzzer.FIRST_PAXOS_SEED + ").")
+    @Option(names = "--from", paramLabel = "S", description = "The first seed. Seeds below the default cover fewer kinds of faults. Default: "
+            + Fuzzer.FIRST_SEED + " for raft, " + Fuzzer.FIRST_PAXOS_SEED + " for paxos")
     private Long given;
 
     private long from;
 
-    @Option(names = "--for", paramLabel = "TIME", defaultValue = "10m", description = "How long at most, as 30s, 10m or 2h (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--for", paramLabel = "TIME", defaultValue = "10m", description = "Time limit, such as 30s, 10m or 2h. Default: ${DEFAULT-VALUE}")
     private Duration length;
 
-    @Option(names = "--threads", paramLabel = "N", description = "How many seeds at once (default: the machine's cores).")
+    @Option(names = "--threads", paramLabel = "N", description = "Number of seeds to run in parallel. Default: one per core")
     private Integer threads;
 
     @Override
@@ -67,14 +72,14 @@ final class FuzzCommand implements Callable<Integer> {
         for (Finding found : swarm.findings()) {
             Finding least = Fuzzer.shrink(found);
             out.println("SHRUNK    " + least.text());
-            out.println("  again:  " + least.reproduce());
+            out.println("  replay: " + least.reproduce());
             Fuzzer.steps(least.seed(), least.kept()).forEach(step -> out.println("  " + step));
             out.flush();
         }
         out.println(text(swarm));
         if (swarm.undecided() > 0) {
-            out.println(swarm.undecided()
-                    + " of them had answers that took too much memory to put in order; their other invariants were checked");
+            out.println("The linearizability check ran out of memory for " + swarm.undecided()
+                    + " of these seeds. Their other invariants were checked.");
         }
         out.flush();
         return (swarm.findings().isEmpty() ? ExitCode.AS_WANTED : ExitCode.UNSAFE).code();
@@ -91,7 +96,7 @@ final class FuzzCommand implements Callable<Integer> {
         }
         if (paxos && given < Fuzzer.FIRST_PAXOS_SEED) {
             throw new BadOption("--from", given.toString(),
-                    "with --protocol paxos " + Fuzzer.FIRST_PAXOS_SEED + " is the least");
+                    "with --protocol paxos, the first seed must be at least " + Fuzzer.FIRST_PAXOS_SEED + ".");
         }
         return given;
     }
@@ -109,7 +114,7 @@ final class FuzzCommand implements Callable<Integer> {
         BadOption.refuseThreadsOnSpark(threads);
         try (SparkTasks spark = SparkTasks.open()) {
             return new SparkSwarm(spark, from, bounds, found -> violated(found, out), (soFar, unplayed) -> {
-                out.println("so far " + text(soFar) + "; --from " + unplayed + " goes on there");
+                out.println("so far " + text(soFar) + "; to resume, use --from " + unplayed);
                 out.flush();
             }).run();
         }
@@ -117,20 +122,20 @@ final class FuzzCommand implements Callable<Integer> {
 
     private static void violated(Finding found, PrintWriter out) {
         out.println("VIOLATED  " + found.text());
-        out.println("  again:  " + found.reproduce());
+        out.println("  replay: " + found.reproduce());
         out.flush();
     }
 
     private String text(Swarm swarm) {
         return String.format(Locale.ROOT,
-                "%,d seeds from %d, %,d events in %.1f s (%.2f million a second): %s", swarm.played(), from,
+                "%,d seeds from %d, %,d events in %.1f s (%.2f million per second): %s", swarm.played(), from,
                 swarm.events(), swarm.nanos() / 1e9, swarm.events() * 1e3 / Math.max(1, swarm.nanos()),
-                swarm.violated() == 0 ? "no violation" : swarm.violated() + " violated");
+                swarm.violated() == 0 ? "no violation" : swarm.violated() + " with a violation");
     }
 
     private static void atLeastOne(String option, long value) {
         if (value < 1) {
-            throw new BadOption(option, Long.toString(value), "1 is the least");
+            throw new BadOption(option, Long.toString(value), "the value must be at least 1.");
         }
     }
 }

@@ -60,14 +60,15 @@ final class HistoryCheck {
             }
             if (history.operations().stream().allMatch(Op::pending)) {
                 line(file, Answer.UNKNOWN, history.operations().size(), begin);
-                out.println("    no operation has an end that tells what came of it, so there is nothing to check");
+                out.println("    no operation has a known outcome, so there is nothing to check");
                 return Answer.UNKNOWN;
             }
             return verdict(file, recording, history, begin);
         } catch (OutOfMemoryError e) {
             line(file, Answer.UNKNOWN, 0, begin);
-            out.println("    the history itself does not fit into the heap of "
-                    + (Runtime.getRuntime().maxMemory() >> 20) + " MiB; give more with java -Xmx");
+            out.println("    the history does not fit into the heap of "
+                    + (Runtime.getRuntime().maxMemory() >> 20)
+                    + " MiB. Set a larger heap with JAVA_TOOL_OPTIONS=-XmxSIZE.");
             return Answer.UNKNOWN;
         }
     }
@@ -91,7 +92,7 @@ final class HistoryCheck {
                 illegal(history, model, found, doubts.likelier(), limits);
             } else {
                 open.forEach(doubt -> out.println("    " + doubt));
-                out.println("    The default reading has this contradiction:");
+                out.println("    With the default interpretation, these operations conflict:");
                 explain(history, model, found.contradiction().orElseThrow(), limits);
             }
             return answer;
@@ -111,7 +112,8 @@ final class HistoryCheck {
                 : Linearizability.check(likelier.get().history(), likelier.get().model(), limits).contradiction();
         Contradiction shown = better.or(found::contradiction).orElseThrow();
         if (better.isPresent()) {
-            out.println("    Every plausible reading is illegal. This one fits best: " + likelier.get().options());
+            out.println("    No plausible interpretation of the file is linearizable. These options fit best: "
+                    + likelier.get().options());
             explain(likelier.get().history(), likelier.get().model(), shown, limits);
         } else {
             found.unanswered().stream().limit(3).forEach(key -> out.println("    " + key.text()));
@@ -131,7 +133,7 @@ final class HistoryCheck {
     private static String beside(History history) {
         String leftOut = history.leftOut().text();
         return history.localReads() > 0
-                ? ": " + history.localReads() + " reads of local state promise nothing"
+                ? ": " + history.localReads() + " local reads are not checked, because they do not guarantee freshness"
                 : leftOut.isEmpty() ? ": the file has none" : "; the file has " + leftOut;
     }
 

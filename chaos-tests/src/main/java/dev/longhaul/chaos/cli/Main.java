@@ -8,6 +8,7 @@ import dev.longhaul.text.UserPaths;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -17,13 +18,20 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.TypeConversionException;
 
 /** The {@code longhaul} command. Exit codes: {@link dev.longhaul.chaos.experiment.ExitCode}; 2 also for bad usage. */
-@Command(name = "longhaul", description = "Measures what distance does to a consensus cluster.", mixinStandardHelpOptions = true, version = "longhaul 0.1.0", subcommands = {
-        RunCommand.class, RunCommand.Decision.class, RunCommand.Chaos.class, ReportCommand.class, RecheckCommand.class,
-        CompareCommand.class, ProtocolsCommand.class, PlayCommand.class,
-        AgreeCommand.class, CheckCommand.class, AdviseCommand.class, DistanceCommand.class,
-        DoctorCommand.class, RegionsCommand.class, SystemsCommand.class, StepsCommand.class,
-        FuzzCommand.class, ReplayCommand.class, SweepCommand.class, PublishedCommand.class,
-        HelpCommand.class}, synopsisSubcommandLabel = "COMMAND")
+@Command(name = "longhaul", mixinStandardHelpOptions = true, version = "longhaul 0.1.0", description = {
+        "Longhaul is a chaos and latency testbed for multi-region clusters."}, footer = {
+                "  longhaul run --cluster simulated --regions us-eu-ap    Take a first look, without Docker",
+                "  longhaul run --systems etcd --faults kill,partition    Test etcd in containers",
+                "  longhaul advise --regions us-eu-ap                     Get recommended election timeouts",
+                "  longhaul decision --objective.rto 5s                   Compare products against an RTO",
+                "", "Run 'longhaul COMMAND --help' for the options of a command."}, subcommands = {
+                        RunCommand.class, RunCommand.Decision.class, RunCommand.Chaos.class, ReportCommand.class,
+                        RecheckCommand.class,
+                        CompareCommand.class, ProtocolsCommand.class, PlayCommand.class,
+                        AgreeCommand.class, CheckCommand.class, AdviseCommand.class, DistanceCommand.class,
+                        DoctorCommand.class, RegionsCommand.class, SystemsCommand.class, StepsCommand.class,
+                        FuzzCommand.class, ReplayCommand.class, SweepCommand.class, PublishedCommand.class,
+                        HelpCommand.class}, synopsisSubcommandLabel = "COMMAND")
 public final class Main {
     private Main() {
     }
@@ -44,7 +52,8 @@ public final class Main {
         try {
             return line.execute(command.isEmpty() ? args : Arrays.copyOfRange(args, 1, args.length));
         } catch (OutOfMemoryError full) {
-            line.getErr().println("longhaul: out of memory (" + full.getMessage() + "): call java with a larger -Xmx");
+            line.getErr().println("longhaul: out of memory (" + full.getMessage()
+                    + "). Set a larger heap with JAVA_TOOL_OPTIONS=-XmxSIZE.");
             return ExitCode.UNKNOWN.code();
         } catch (Error broken) {
             broken.printStackTrace(line.getErr());
@@ -67,7 +76,12 @@ public final class Main {
     private static CommandLine dressed(CommandLine line) {
         line.registerConverter(Path.class, text -> read(UserPaths::of, text));
         line.registerConverter(Duration.class, text -> read(Durations::limit, text));
-        line.setParameterExceptionHandler(new BadUsage(line.getParameterExceptionHandler()));
+        line.setParameterExceptionHandler(new BadUsage());
+        HelpText.install(line);
+        for (CommandLine command : line.getSubcommands().isEmpty() ? List.of(line) : line.getSubcommands().values()) {
+            HelpText.install(command);
+            command.getCommandSpec().preprocessor(new Flags());
+        }
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             command.getErr().println("longhaul: " + ErrorLine.of(failure));
             return ErrorLine.code(failure);

@@ -27,7 +27,8 @@ record ObjectOfHistory(Model named, String initial) {
         Model model = named == null ? Model.guess(history) : named;
         if (!model.functions().contains(Function.WRITE) && !model.functions().contains(Function.ADD)
                 && !model.functions().contains(Function.APPEND) || model.name().equals("versioned-register")) {
-            throw new BadOption("--initial", initial, "model " + model.name() + " does not know it; cas-register does");
+            throw new BadOption("--initial", initial, "model " + model.name()
+                    + " does not support unknown initial values. Use --model cas-register, or give the value.");
         }
         // Where no values fit, the likeliest ones let the explanation show the real contradiction.
         return InitialValues.written(history, model, limits).orElseGet(
@@ -39,7 +40,8 @@ record ObjectOfHistory(Model named, String initial) {
         return initial == null || ANY.equals(initial) || value(history) == null
                 ? model
                 : model.beginningWith(value(history)).orElseThrow(() -> new BadOption("--initial", initial,
-                        "model " + model.name() + " does not begin with such a value"));
+                        "model " + model.name()
+                                + " cannot start with this value. Use another value or another --model."));
     }
 
     /** As the history spells it: a word without quotes is a text, and so is a number where values are texts. */

@@ -14,20 +14,27 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul play DIR TRIAL}: a page that plays a trial. */
-@Command(name = "play", description = "Writes a page that plays a trial and says what happens in it.", mixinStandardHelpOptions = true)
+@Command(name = "play", mixinStandardHelpOptions = true, description = {
+        "Writes an HTML animation of one trial."}, footer = {
+                "  longhaul play results/runs/RUN t3",
+                "  longhaul play results/runs/RUN --animations my-animations"})
 final class PlayCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "DIR", description = "A directory under results/runs.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "A run directory.")
     private Path directory;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "TRIAL", description = "A trial of it, for example t3. Without one: the first that lost its leader, else the first.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TRIAL", description = "A trial of that run, such as t3. Default: the first"
+            + " leader failure, or else the first trial")
     private Optional<String> trial = Optional.empty();
 
-    @Option(names = "--stories", paramLabel = "FOLDER", description = "Writes four short stories there instead: an election, a failover, two leaders, and why a write from far away takes so long. The run needs a trial for each. Of a run with longhaul and longhaul-paxos: a write with a leader and without one.")
+    @Option(names = {"--animations",
+            "--stories"}, paramLabel = "FOLDER", description = "Writes four short animations to FOLDER instead: an election, a failover, a stale leader"
+                    + " and a cross-region write. The run needs a trial of each kind. For a run of longhaul"
+                    + " and longhaul-paxos, the animations compare a write with and without a leader.")
     private Optional<Path> stories = Optional.empty();
 
     @Override
     public Integer call() throws Exception {
-        stories.ifPresentOrElse(folder -> Writable.directory("--stories", folder), () -> Writable.input(directory));
+        stories.ifPresentOrElse(folder -> Writable.directory("--animations", folder), () -> Writable.input(directory));
         Optimiser.leaveOut();
         Run run = RunReader.read(directory);
         List<Path> pages = stories.isPresent()

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.experiment.Display;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
@@ -18,6 +19,8 @@ final class Printable extends FilterOutputStream {
     private static final int DELETE = 0x7f;
 
     private static volatile boolean silent;
+    /** Standard output without this filter, for the progress bar's carriage returns; null in an embedded command. */
+    private static volatile PrintStream unfiltered;
 
     Printable(OutputStream out) {
         super(out);
@@ -25,10 +28,16 @@ final class Printable extends FilterOutputStream {
 
     /** All that this process prints from now on. */
     static void everywhere() {
+        unfiltered = System.out;
         System.setOut(new PrintStream(new Printable(System.out), true, charset("stdout.encoding")));
         System.setErr(new PrintStream(new Printable(System.err), true, charset("stderr.encoding")));
         // colours are control characters
         System.setProperty("picocli.ansi", "false");
+    }
+
+    /** How a run of this process shows its progress. */
+    static Display display(boolean verbose) {
+        return unfiltered == null ? verbose ? Display.VERBOSE : Display.LOG : Display.ofCommand(verbose, unfiltered);
     }
 
     /** Prints a last line on standard error. Whatever fails after it only fails because the process is ending. */

@@ -11,7 +11,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul protocols DIR1 DIR2}: systems with a leader beside such without one, for both uses of keys. */
-@Command(name = "protocols", description = "Shows what it costs to have a leader, and to have none, from two runs.", mixinStandardHelpOptions = true)
+@Command(name = "protocols", mixinStandardHelpOptions = true, description = {
+        "Compares leader-based and leaderless systems, using two runs."}, footer = {
+                "  longhaul protocols results/runs/SHARED-KEYS results/runs/OWN-KEYS"})
 final class ProtocolsCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "DIR1", description = "A run in which all regions use the same keys.")
     private Path shared;
@@ -19,7 +21,7 @@ final class ProtocolsCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "DIR2", description = "The same run with -Dclient.keys=own.")
     private Path own;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "The page to write (default: protocols.html in DIR2).")
+    @Option(names = "--out", paramLabel = "FILE", description = "The page to write. Default: DIR2/protocols.html")
     private Path out;
 
     @Override

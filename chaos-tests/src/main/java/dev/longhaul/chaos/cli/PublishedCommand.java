@@ -25,30 +25,35 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code longhaul published}: what others published of Raft's elections, run again in virtual time. */
-@Command(name = "published", description = "Reproduces published election times and closed formulas in simulation, and writes both side by side.", mixinStandardHelpOptions = true)
+@Command(name = "published", mixinStandardHelpOptions = true, description = {
+        "Reproduces published Raft election times and formulas in simulation."}, footer = {
+                "  longhaul published --trials 10000 --out my-results"})
 final class PublishedCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--out", paramLabel = "DIR", defaultValue = "results/published", description = "Where the page and its pictures go (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--out", paramLabel = "DIR", defaultValue = "results/published", description = "Directory for the page and its charts. Default: ${DEFAULT-VALUE}")
     private Path out = Path.of("results/published");
 
-    @Option(names = "--trials", paramLabel = "N", defaultValue = "100000", description = "Elections of each row, a tenth of it behind an expected time (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--trials", paramLabel = "N", defaultValue = "100000", description = "Simulated elections per table row. Rows of expected times"
+            + " use a tenth as many. Default: ${DEFAULT-VALUE}")
     private int trials;
 
-    @Option(names = "--seed", paramLabel = "S", defaultValue = "1", description = "The seed; the same seed gives the same page (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", paramLabel = "S", defaultValue = "1", description = "The random seed. The same seed gives the same page. Default: ${DEFAULT-VALUE}")
     private long seed;
 
-    @Option(names = "--threads", paramLabel = "N", description = "How many elections at once (default: the machine's cores); changes nothing on the page.")
+    @Option(names = "--threads", paramLabel = "N", description = "Number of elections to simulate in parallel. Does not"
+            + " affect the results. Default: one per core")
     private Integer threads;
 
-    @Option(names = "--rows", paramLabel = "FILE", description = "A table of published distributions, split-vote rates or expected times; may be given several times, and then only these are run (default: those that come with Longhaul).")
+    @Option(names = "--rows", paramLabel = "FILE", description = "A table of published distributions, split-vote rates or expected"
+            + " times to use instead of the built-in tables. Repeatable.")
     private List<Path> rows = List.of();
 
-    @Option(names = "--set-ups", paramLabel = "FILE", description = "A table of their set-ups (default: the one that comes with Longhaul).")
+    @Option(names = "--set-ups", paramLabel = "FILE", description = "A table that describes the published experiments. Default: the built-in table")
     private Path setUps;
 
-    @Option(names = "--no-theory", description = "Leaves out the closed formulas that come with Longhaul.")
+    @Option(names = "--no-theory", description = "Skips the built-in closed-form formulas.")
     private boolean noTheory;
 
     @Override
@@ -66,8 +71,8 @@ final class PublishedCommand implements Callable<Integer> {
         }
         Writable.directory("--out", out);
         if (Files.exists(out.resolve(PublishedPage.NAME))) {
-            System.out.println("This writes over " + out.resolve(PublishedPage.NAME)
-                    + " and the pictures beside it; --out DIR names another folder.");
+            System.out.println("Overwriting " + out.resolve(PublishedPage.NAME)
+                    + " and its charts. Use --out DIR to write elsewhere.");
         }
         Streams streams = new Streams(seed);
         List<PublishedPart> parts = new ArrayList<>();

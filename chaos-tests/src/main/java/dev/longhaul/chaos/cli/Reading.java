@@ -30,7 +30,7 @@ record Reading(HistoryFormat format, ObjectOfHistory object, Map<Assumption, Str
                 throw new BadOption("--assume", option, "use " + choices(assumption));
             }
             if (!answer.equals(assumed.getOrDefault(assumption, answer))) {
-                throw new BadOption("--assume", option, assumption.word() + " has two answers; give one");
+                throw new BadOption("--assume", option, assumption.word() + " has two different answers. Remove one.");
             }
             assumed.put(assumption, answer);
         }

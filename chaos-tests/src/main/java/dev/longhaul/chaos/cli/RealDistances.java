@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.distance.DistancePlan;
 import dev.longhaul.chaos.distance.SimulatedDistances;
+import dev.longhaul.chaos.experiment.Display;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
@@ -28,10 +29,11 @@ final class RealDistances {
      * @param err receives the cause of each run that failed or could not begin
      * @return the exit code of the first run that did not end as wanted, an unsafe one before all others
      */
-    static int run(DistancePlan plan, Path directory, PrintStream out, PrintWriter err) throws IOException {
+    static int run(DistancePlan plan, Path directory, PrintStream out, PrintWriter err, Display display)
+            throws IOException {
         int code = ExitCode.AS_WANTED.code();
         for (SystemChoice system : plan.systems()) {
-            int one = run(plan, system, directory, out, err);
+            int one = run(plan, system, directory, out, err, display);
             boolean first = code == ExitCode.AS_WANTED.code() || one == ExitCode.UNSAFE.code();
             code = first ? one : code;
             RoundTripPage.write(directory);
@@ -40,16 +42,17 @@ final class RealDistances {
     }
 
     /** A system that cannot run here leaves its simulated figures, and the others. */
-    private static int run(DistancePlan plan, SystemChoice system, Path directory, PrintStream out, PrintWriter err)
+    private static int run(DistancePlan plan, SystemChoice system, Path directory, PrintStream out, PrintWriter err,
+            Display display)
             throws IOException {
         try {
             Selection selection = plan.real(system, directory.resolve(SimulatedDistances.WORLDS));
             Plan.tooShort(selection).ifPresent(out::println);
-            Finished run = new Experiment(selection, out).run(directory.resolve(RoundTripPage.RUNS));
+            Finished run = new Experiment(selection, out).showing(display).run(directory.resolve(RoundTripPage.RUNS));
             HarnessFailure.summary(run.analysis().run().header()).ifPresent(err::println);
             return run.exit().code();
         } catch (BadChoice impossible) {
-            err.println(system.name() + " was not tried on real nodes: " + impossible.getMessage());
+            err.println(system.name() + " was not tested on real nodes: " + impossible.getMessage());
             return ExitCode.UNKNOWN.code();
         }
     }

@@ -25,17 +25,21 @@ import picocli.CommandLine.Spec;
  * {@code longhaul recheck DIR}: every verdict again, from the run directory alone; also of a run that is still going or whose harness was killed. A line a
  * check, then what was found; {@code verdicts.json} and {@code contradictions/} are written anew. Exit codes: {@link ExitCode}.
  */
-@Command(name = "recheck", description = "Rebuilds every verdict of a run directory, also of an unfinished one.", mixinStandardHelpOptions = true)
+@Command(name = "recheck", mixinStandardHelpOptions = true, description = {
+        "Repeats the safety checks of a run, even an unfinished one.",
+        "Rewrites verdicts.json in the run directory."}, footer = {
+                "  longhaul recheck results/runs/RUN"})
 final class RecheckCommand implements Callable<Integer> {
     private static final int SHOWN = 5;
 
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "40s", description = "For the search for orders, after which a history is UNKNOWN (${DEFAULT-VALUE}).")
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "40s", description = "Time limit for the linearizability check, after which the"
+            + " verdict is UNKNOWN. Default: ${DEFAULT-VALUE}")
     private Duration budget = Duration.ofSeconds(40);
 
-    @Parameters(paramLabel = "DIR", description = "A directory under results/runs.")
+    @Parameters(paramLabel = "DIR", description = "A run directory.")
     private Path directory;
 
     @Override
@@ -45,7 +49,7 @@ final class RecheckCommand implements Callable<Integer> {
         Run run = RunReader.read(directory);
         run.remarks().forEach(remark -> out.println("remark: " + remark));
         if (run.header().exitCode() < 0) {
-            out.println("remark: the run has no recorded end: it is still going, or its harness was killed");
+            out.println("remark: the run has no recorded end. It is still in progress, or Longhaul was killed.");
         }
         Safety safety = Safety.of(run, Limits.ofTime(budget), (check, nanos) -> line(out, check,
                 nanos));

@@ -6,7 +6,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /** {@code longhaul regions}: the worlds there are, one a line. */
-@Command(name = "regions", description = "Lists the worlds that -Dregions takes.", mixinStandardHelpOptions = true)
+@Command(name = "regions", aliases = "topologies", mixinStandardHelpOptions = true, description = {
+        "Lists the built-in topologies.",
+        "Pass their names to --regions."}, footer = {
+                "  longhaul topologies"})
 final class RegionsCommand implements Callable<Integer> {
     @Override
     public Integer call() {

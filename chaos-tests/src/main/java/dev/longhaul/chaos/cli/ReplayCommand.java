@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.simulation.fuzz.Finding;
 import dev.longhaul.chaos.simulation.fuzz.Fuzzer;
 import dev.longhaul.text.WordList;
@@ -16,7 +15,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code longhaul replay SEED}: what the fuzzer's case of a seed does, line by line. */
-@Command(name = "replay", description = "Plays a seed of the fuzzer again and prints all that happens.", mixinStandardHelpOptions = true)
+@Command(name = "replay", mixinStandardHelpOptions = true, description = {
+        "Replays one fuzzer seed and prints every event."}, footer = {
+                "  longhaul replay SEED --keep 0,3"})
 final class ReplayCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -24,10 +25,11 @@ final class ReplayCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "SEED", description = "The seed that the fuzzer printed.")
     private long seed;
 
-    @Option(names = "--keep", paramLabel = "N,N,...", description = "Only these steps of its schedule are done; 'none' for none.")
+    @Option(names = "--keep", paramLabel = "N,N,...", description = "Runs only these steps of the seed's fault schedule, or 'none'.")
     private String kept;
 
-    @Option(names = "--hash", paramLabel = "HASH", description = "The digest that the fuzzer printed: says so when this version does something else.")
+    @Option(names = "--hash", paramLabel = "HASH", description = "The trace hash that the fuzzer printed. The exit"
+            + " code is 2 if the replay has another hash.")
     private String hash;
 
     @Override
@@ -37,8 +39,8 @@ final class ReplayCommand implements Callable<Integer> {
         out.println(found.events() + " events, trace " + found.hash());
         out.println(found.clean() ? "no violation" : "VIOLATED  " + found.text());
         if (hash != null && !hash.equals(found.hash())) {
-            out.println("NOT THE SAME: trace " + hash
-                    + " was recorded; this version of Longhaul does something else with this seed");
+            out.println("NOT THE SAME: the recorded trace was " + hash
+                    + ". This version of Longhaul behaves differently with this seed.");
             return ExitCode.UNKNOWN.code();
         }
         return (found.clean() ? ExitCode.AS_WANTED : ExitCode.UNSAFE).code();
@@ -49,9 +51,9 @@ final class ReplayCommand implements Callable<Integer> {
             return Fuzzer.replay(seed, Optional.ofNullable(kept).map(ReplayCommand::numbers),
                     spec.commandLine().getOut()::println);
         } catch (NumberFormatException wrong) {
-            throw new BadChoice("--keep", kept, "write numbers of steps, as 0,3,4, or none");
+            throw new BadOption("--keep", kept, "invalid list. Use step numbers, such as 0,3,4, or 'none'.");
         } catch (IllegalArgumentException wrong) {
-            throw new BadChoice("--keep", kept, wrong.getMessage());
+            throw new BadOption("--keep", kept, wrong.getMessage());
         }
     }
 

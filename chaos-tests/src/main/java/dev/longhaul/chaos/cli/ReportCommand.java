@@ -3,11 +3,9 @@ package dev.longhaul.chaos.cli;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Optimiser;
 import dev.longhaul.chaos.experiment.Summary;
-import dev.longhaul.chaos.experiment.Unmeasured;
 import dev.longhaul.chaos.scenario.DocumentedFile;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.Report;
 import java.nio.file.Path;
@@ -18,12 +16,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul report DIR}: the report again, from the run directory alone. */
-@Command(name = "report", description = "Rebuilds the report of a run directory.", mixinStandardHelpOptions = true)
+@Command(name = "report", mixinStandardHelpOptions = true, description = {
+        "Rebuilds the report from a run directory."}, footer = {
+                "  longhaul report results/runs/RUN"})
 final class ReportCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "A directory under results/runs.")
+    @Parameters(paramLabel = "DIR", description = "A run directory.")
     private Path directory;
 
-    @Option(names = "--documented", paramLabel = "FILE", description = "What the decision page is to show beside what was measured (YAML).")
+    @Option(names = "--documented", paramLabel = "FILE", description = "A YAML file of vendor-documented figures to add to the decision page.")
     private Optional<Path> documented = Optional.empty();
 
     @Override
@@ -35,10 +35,7 @@ final class ReportCommand implements Callable<Integer> {
         Optimiser.leaveOut();
         Analysis analysis = Analysis.of(RunReader.read(directory));
         Path page = Report.write(analysis, directory);
-        System.out.println(Summary.of(analysis));
-        HarnessFailure.summary(analysis.run().header()).or(() -> Unmeasured.told(analysis))
-                .ifPresent(System.out::println);
-        System.out.println("report: " + page.toAbsolutePath().normalize());
+        System.out.println(Summary.ending(analysis, page));
         return ExitCode.of(analysis, "failed".equals(analysis.run().header().status())).code();
     }
 }

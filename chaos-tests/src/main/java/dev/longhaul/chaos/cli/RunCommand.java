@@ -1,19 +1,34 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.scenario.Property;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul run}: what {@code mvn verify -Pcross-region} runs, with the same properties; or one scenario from a file. */
-@Command(name = "run", description = "Runs trials and writes their report.", mixinStandardHelpOptions = true)
-final class RunCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "A scenario (YAML): world, timeouts, workload and a schedule of faults; properties go before what it says.")
+@Command(name = "run", mixinStandardHelpOptions = true, description = {
+        "Runs fault and latency trials, and writes an HTML report.",
+        "Exit codes: 0 success, 1 safety violation, 2 inconclusive or invalid input, 3"
+                + " objective missed, 4 harness failure."}, footer = {
+                        "  longhaul run --cluster simulated --regions us-eu-ap",
+                        "  longhaul run --systems etcd --regions us-eu-ap --faults kill,partition --trials 10",
+                        "  longhaul run --timeouts 150-300,1000-2000/100 --objective.timeToLeader 2s",
+                        "  longhaul run my-scenario.yaml"})
+final class RunCommand implements Callable<Integer>, Flags.TakesProperties {
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "A scenario file with a topology, timeouts, a workload and a"
+            + " fault schedule. Properties override the file.")
     private Path scenario;
 
     @Mixin
     private RunOptions options;
+
+    @Override
+    public List<Property> properties() {
+        return Property.ALL;
+    }
 
     @Override
     public Integer call() throws Exception {
@@ -23,10 +38,20 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** {@code longhaul decision}: what {@code mvn verify -Pdecision} runs, with the same properties. */
-    @Command(name = "decision", description = "Runs several systems, and writes the page that helps to choose one.", mixinStandardHelpOptions = true)
-    static final class Decision implements Callable<Integer> {
+    @Command(name = "decision", mixinStandardHelpOptions = true, description = {
+            "Compares products or deployments against your RTO and RPO.",
+            "Writes decision.html next to the report. Needs a container engine."}, footer = {
+                    "  longhaul decision --systems etcd,openbao --objective.rto 5s",
+                    "  longhaul decision --deployments all --budget 40m",
+                    "  longhaul decision --existing-cluster my-cluster.yaml"})
+    static final class Decision implements Callable<Integer>, Flags.TakesProperties {
         @Mixin
         private RunOptions options;
+
+        @Override
+        public List<Property> properties() {
+            return Property.ofDecision();
+        }
 
         @Override
         public Integer call() throws Exception {
@@ -35,10 +60,18 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** {@code longhaul chaos}: what {@code mvn verify -Pchaos} runs, with the same properties. */
-    @Command(name = "chaos", description = "Plays schedules of faults, one after the other, for as long as it is told to.", mixinStandardHelpOptions = true)
-    static final class Chaos implements Callable<Integer> {
+    @Command(name = "chaos", mixinStandardHelpOptions = true, description = {
+            "Runs random fault schedules against the built-in node for a set time."}, footer = {
+                    "  longhaul chaos --for 10m",
+                    "  longhaul chaos --cluster simulated --faults pause,partition --for 1h"})
+    static final class Chaos implements Callable<Integer>, Flags.TakesProperties {
         @Mixin
         private RunOptions options;
+
+        @Override
+        public List<Property> properties() {
+            return Property.ofChaos();
+        }
 
         @Override
         public Integer call() throws Exception {

@@ -19,10 +19,10 @@ import picocli.CommandLine.Option;
 
 /** What every command that makes a run takes: the properties of the Maven profiles, and where run directories are kept. */
 final class RunOptions {
-    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", description = "A property, for example -Dregions=us-eu-ap; VALUE 'help' lists the choices.")
+    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
     private final Map<String, String> properties = new LinkedHashMap<>();
 
-    @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/runs", description = "Where run directories are kept (${DEFAULT-VALUE}).")
+    @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/runs", description = "Parent of the new run directory. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/runs");
 
     /** Prints the help that a property asks for, or runs what {@code selection} makes of the properties; the exit code. */
@@ -38,7 +38,8 @@ final class RunOptions {
         Writable.directory("--runs", runs);
         Plan.tooShort(run).ifPresent(remark -> System.err.println("longhaul: " + remark));
         try {
-            return new Experiment(run, System.out, operator(run)).aloneInTheJvm().run(runs).exit().code();
+            return new Experiment(run, System.out, operator(run)).aloneInTheJvm()
+                    .showing(Printable.display(chosen.verbose())).run(runs).exit().code();
         } catch (IOException full) {
             throw FileFailure.at(runs, full);
         }

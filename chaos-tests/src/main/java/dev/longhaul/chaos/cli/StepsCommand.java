@@ -7,9 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul steps}: what people do for a system after a fault, as a script for machines of their own. Runs nothing. */
-@Command(name = "steps", description = "Prints what people have to do for a system after a fault, as a commented script for your own machines.", mixinStandardHelpOptions = true)
+@Command(name = "steps", mixinStandardHelpOptions = true, description = {
+        "Prints a system's manual recovery steps as a commented shell script.",
+        "Runs nothing. Adapt the script to your own hosts."}, footer = {
+                "  longhaul steps openbao-replica"})
 final class StepsCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "SYSTEM", description = "As -Dsystems takes it: a name, or the path of a descriptor.")
+    @Parameters(paramLabel = "SYSTEM", description = "A name from 'longhaul systems', or a descriptor file.")
     private String system = "";
 
     @Override

@@ -16,26 +16,29 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul sweep FILE}: a grid of cells in virtual time, as heat maps. */
-@Command(name = "sweep", description = "Measures a grid of worlds, settings and faults in virtual time and draws heat maps.", mixinStandardHelpOptions = true)
+@Command(name = "sweep", mixinStandardHelpOptions = true, description = {
+        "Simulates a grid of topologies, timeouts and faults, and draws heat maps."}, footer = {
+                "  longhaul sweep chaos-tests/sweeps/example.yaml"})
 final class SweepCommand implements Callable<Integer> {
     private static final int MOST_THREADS = 1024;
     /** Up to here a sweep takes less processor time without the optimising compiler. */
     private static final long FEW_LOSSES = 150_000;
     private static final long FEW_LOSSES_THRIFTY = 60_000;
 
-    @Parameters(paramLabel = "FILE", description = "What is swept; chaos-tests/sweeps/example.yaml is one.")
+    @Parameters(paramLabel = "FILE", description = "A YAML file that defines the grid.")
     private Path file;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where to write (default: a folder of results/sweeps with the file's name and digest). A sweep that was killed goes on where it was.")
+    @Option(names = "--out", paramLabel = "DIR", description = "The output directory. An interrupted sweep resumes from the results there."
+            + " Default: a directory under results/sweeps, named after the file and its hash")
     private Path out;
 
-    @Option(names = "--threads", paramLabel = "N", description = "How many cells at once (default: the machine's cores).")
+    @Option(names = "--threads", paramLabel = "N", description = "Number of configurations to simulate in parallel. Default: one per core")
     private Integer threads;
 
     @Override
     public Integer call() throws Exception {
         if (threads != null && (threads < 1 || threads > MOST_THREADS)) {
-            throw new BadOption("--threads", threads.toString(), "it must be 1 to " + MOST_THREADS);
+            throw new BadOption("--threads", threads.toString(), "the value must be from 1 to " + MOST_THREADS + ".");
         }
         SweepPlan plan = SweepPlan.read(file);
         Writable.directory("--out", folder(plan));

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.experiment.Machine;
 import dev.longhaul.chaos.experiment.SystemTry;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.Property;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
@@ -29,19 +30,26 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul systems}: what can stand in the nodes' place, and whether it can run here. Pulls and starts nothing, unless it is to try one. */
-@Command(name = "systems", description = "Lists the systems that -Dsystems takes, and whether they can run here; or checks a descriptor of your own.", mixinStandardHelpOptions = true)
-final class SystemsCommand implements Callable<Integer> {
+@Command(name = "systems", mixinStandardHelpOptions = true, description = {
+        "Lists the supported systems, or validates your own descriptor.",
+        "Shows whether each system can run on this host. Pulls and starts nothing without"
+                + " --try."}, footer = {
+                        "  longhaul systems",
+                        "  longhaul systems --try my-store.yaml"})
+final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final int CANNOT_RUN = 2;
     private static final List<String> PROPERTIES = List.of("regions", "links", "image.node", "image.jre",
             "image.toxiproxy");
 
-    @Parameters(paramLabel = "SYSTEM", arity = "0..*", description = "Names, or paths of descriptors: these alone are looked at, and the exit status is 2 if one of them cannot run.")
+    @Parameters(paramLabel = "SYSTEM", arity = "0..*", description = "Names or descriptor files to check. The exit code is 2 if one"
+            + " of them cannot run. Default: all supported systems")
     private List<String> named = List.of();
 
-    @Option(names = "--try", description = "Also starts each in containers, writes, reads, kills its leader, and says line by line what fits: a minute or two.")
+    @Option(names = "--try", description = "Starts each system in containers, writes, reads and kills the"
+            + " leader. Prints one line per step, and takes a minute or two.")
     private boolean tries;
 
-    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", description = "-Dregions (one world), -Dlinks, -Dimage.node, -Dimage.jre and -Dimage.toxiproxy, as of 'run'.")
+    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
     private final Map<String, String> properties = new LinkedHashMap<>();
 
     private Optional<Engine> engine = Optional.empty();
@@ -51,11 +59,28 @@ final class SystemsCommand implements Callable<Integer> {
     private List<String> commonSteps;
 
     @Override
+    public List<Property> properties() {
+        return Property.only(PROPERTIES).stream().map(property -> switch (property.name()) {
+            case "regions" -> new Property("regions", "NAME", "single-zone", property.group(),
+                    "The topology for --try. A system that spans regions uses three-az unless you set this.");
+            case "links" -> property.withDefault("longhaul");
+            default -> property;
+        }).toList();
+    }
+
+    @Override
     public Integer call() {
-        properties.keySet().stream().filter(name -> !PROPERTIES.contains(name)).findFirst().ifPresent(name -> {
-            throw new BadChoice(name, properties.get(name),
-                    "'systems' takes only -D" + String.join(", -D", PROPERTIES));
-        });
+        properties.keySet().stream().filter(name -> !PROPERTIES.contains(Property.released(name))).findFirst()
+                .ifPresent(name -> {
+                    throw new BadChoice(name, properties.get(name),
+                            "'longhaul systems' takes only -Dregions, -Dproxy,"
+                                    + " -Dimage.node, -Dimage.jre and -Dimage.toxiproxy.");
+                });
+        Optional<String> help = new Properties(properties).help();
+        if (help.isPresent()) {
+            System.out.println(help.get());
+            return 0;
+        }
         // etcd stands for any product: the choice of images is the same for all of them.
         images = selection("etcd", "single-zone").images();
         try {
@@ -67,12 +92,12 @@ final class SystemsCommand implements Callable<Integer> {
             return named.stream().filter(name -> !check(name)).count() == 0 ? 0 : CANNOT_RUN;
         }
         if (tries) {
-            throw new IllegalArgumentException(
-                    "--try needs the name or the path of what is to be tried: longhaul systems --try my-store.yaml");
+            throw new BadOption("--try", "SYSTEM",
+                    "name the system to try, for example: longhaul systems --try my-store.yaml");
         }
-        tell(Cell.OWN, "Longhaul's own node, on Raft, version " + Machine.versions().get("longhaul") + ", Apache-2.0",
-                "timeouts as shipped " + SystemChoice.OWN_SHIPPED.label() + " ms; tried",
-                "can run here, in virtual time too");
+        tell(Cell.OWN, "Built-in Raft node, version " + Machine.versions().get("longhaul") + ", Apache-2.0",
+                "default election timeout " + SystemChoice.OWN_SHIPPED.label() + " ms; tested with Longhaul",
+                "can run here, and in simulation");
         SystemFiles.names().forEach(name -> {
             try {
                 tell(name, DescribedSystem.load(name));
@@ -89,7 +114,7 @@ final class SystemsCommand implements Callable<Integer> {
         try {
             system = DescribedSystem.load(name);
         } catch (ProfileException wrong) {
-            System.out.println("wrong: " + wrong.getMessage());
+            System.out.println("invalid descriptor: " + wrong.getMessage());
             return false;
         }
         tell(system.name(), system);
@@ -97,7 +122,7 @@ final class SystemsCommand implements Callable<Integer> {
     }
 
     private Selection selection(String system, String world) {
-        Map<String, String> chosen = new LinkedHashMap<>(properties);
+        Map<String, String> chosen = Property.released(properties);
         chosen.putIfAbsent("regions", world);
         chosen.putAll(Map.of("systems", system, "cluster", "containers"));
         return new Properties(chosen).selection(1);
@@ -124,21 +149,22 @@ final class SystemsCommand implements Callable<Integer> {
         Selection selection = selection(name, placed ? "three-az" : "single-zone");
         Optional<String> missing = provide(selection.images(), system);
         if (missing.isPresent()) {
-            System.out.println("    was not tried: " + missing.get());
+            System.out.println("    not tested: " + missing.get());
             return false;
         }
-        Optional<String> wrong = new SystemTry(selection, line -> System.out.println("    fits: " + line)).run();
+        Optional<String> wrong = new SystemTry(selection, line -> System.out.println("    ok: " + line)).run();
         System.out.println("    "
-                + wrong.map(what -> "does not fit: " + what).orElse("all fits: measure it with -Dsystems=" + name));
+                + wrong.map(what -> "FAILED: " + what)
+                        .orElse("All checks passed. Measure the system with: longhaul run -Dsystems=" + name));
         return wrong.isEmpty();
     }
 
     private void tell(String name, DescribedSystem system) {
         SystemDescriptor told = system.descriptor();
         tell(name, told.title() + ", version " + told.version() + ", " + told.licence(),
-                "timeouts as shipped "
-                        + system.usual().map(usual -> usual.label() + " ms").orElse("are not in its descriptor")
-                        + (told.tried() ? "; tried" : "; not tried")
+                "default election timeout "
+                        + system.usual().map(usual -> usual.label() + " ms").orElse("not given in the descriptor")
+                        + (told.tried() ? "; tested with Longhaul" : "; not yet tested with Longhaul")
                         + told.timing().filter(timing -> timing.timer() != FollowerTimer.RESET)
                                 .map(timing -> "; " + timing.timer().text(timing.usual())).orElse(""),
                 here(system));
@@ -161,7 +187,7 @@ final class SystemsCommand implements Callable<Integer> {
         for (ProcessKind kind : kinds) {
             Images.there(engine.get(), kind.images()).ifPresentOrElse(image -> present.add(image.text()),
                     () -> lines
-                            .add("no image of " + kind.name() + " here yet; where no registry has it, " + cure(kind)));
+                            .add("no local image of " + kind.name() + "; if no registry is reachable, " + cure(kind)));
         }
         List<String> steps = steps(kinds);
         lines.add(0, steps.isEmpty()
@@ -184,7 +210,7 @@ final class SystemsCommand implements Callable<Integer> {
 
     private static String cure(ProcessKind kind) {
         return kind.build().map(build -> "build one with chaos-tests/images/build " + build)
-                .orElse("name one that is there under 'images' of its descriptor");
+                .orElse("list a local image under 'images' in the descriptor");
     }
 
     private static void tell(String name, String... lines) {

@@ -11,19 +11,19 @@ final class Writable {
 
     /** Checks the directory that an option names, or its default. */
     static void directory(String option, Path directory) {
-        check(option, directory, directory, "name another directory with " + option + " DIR");
+        check(option, directory, directory, "choose another directory with " + option + " DIR");
     }
 
     /** Checks the file that an option names, or its default. */
     static void file(String option, Path file) {
         Path parent = file.toAbsolutePath().getParent();
-        check(option, file, parent == null ? file : parent, "name another file with " + option + " FILE");
+        check(option, file, parent == null ? file : parent, "choose another file with " + option + " FILE");
     }
 
     /** Checks a directory that a command reads and adds files to. Whoever reads it reports one that is missing. */
     static void input(Path directory) {
         if (Files.isDirectory(directory)) {
-            check("DIR", directory, directory, "copy it to a writable place and name the copy");
+            check("DIR", directory, directory, "copy the directory to a writable location and use the copy");
         }
     }
 

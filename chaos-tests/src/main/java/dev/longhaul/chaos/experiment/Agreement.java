@@ -30,16 +30,16 @@ public final class Agreement {
             }
             for (Distance distance : cell.distances()) {
                 text.append(String.format(Locale.ROOT,
-                        "%-32s %-8s Kolmogorov-Smirnov distance %.3f (critical at 5 %%: %.3f)%n",
+                        "%-32s %-8s Kolmogorov-Smirnov distance %.3f (critical value at the 5%% level: %.3f)%n",
                         cell.cell().label(), distance.about(), distance.distance(), distance.critical()));
             }
         }
-        return text.isEmpty() ? "nothing was measured in both runs" : text.toString().stripTrailing();
+        return text.isEmpty() ? "The two runs have no measurement in common." : text.toString().stripTrailing();
     }
 
     private static String told(CellComparison cell, Difference difference) {
         String ratio = difference.ratio().bounded()
-                ? String.format(Locale.ROOT, "%.3f (%.3f..%.3f)", difference.after() / difference.before(),
+                ? String.format(Locale.ROOT, "%.3f (95%% CI %.3f to %.3f)", difference.after() / difference.before(),
                         difference.ratio().low(), difference.ratio().high())
                 : "-";
         return String.format(Locale.ROOT, "%-32s %-8s %-6s %9s %9s  ratio %s n=%d/%d  %s", cell.cell().label(),

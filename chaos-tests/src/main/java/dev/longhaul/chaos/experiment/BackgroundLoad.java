@@ -55,7 +55,7 @@ record BackgroundLoad(int cores, double others, Lag lag) {
     String told() {
         return (others < 0
                 ? ""
-                : String.format(Locale.ROOT, "other programs keep %.1f of its %d cores busy, and ", others, cores))
-                + "links take up to " + lag.told() + " too long";
+                : String.format(Locale.ROOT, "other programs use %.1f of %d cores, and ", others, cores))
+                + "link latency is up to " + lag.told() + " above target";
     }
 }

@@ -51,7 +51,7 @@ final class CellTrials {
     /** So many times a median needs for its interval; who asks for fewer wants a look, not a figure. */
     static final int FOR_AN_INTERVAL = 6;
     private static final long SECOND = 1_000_000_000;
-    private static final String NO_LEADER = HOPELESS + " trials in a row had no leader within the cap";
+    private static final String NO_LEADER = HOPELESS + " consecutive trials ended without a leader";
     static final String NO_TIME = "no time left";
     private static final List<TrialKind> RARER = List.of(TrialKind.DEAF, TrialKind.MUTE, TrialKind.BRIDGE);
 
@@ -111,8 +111,9 @@ final class CellTrials {
     void run(long opened) {
         if (!plan.cell().own() && !isSeenToLead()) {
             log.notMeasured(plan.cell(),
-                    "never seen to lead: either nobody did within " + trials.cap(TrialKind.KILL) / SECOND
-                            + " s, or no line of its log is one for 'role: Leader' in its descriptor");
+                    "no leader was detected within " + trials.cap(TrialKind.KILL) / SECOND
+                            + " s. Either no node was elected, or no log line matches"
+                            + " the descriptor's 'role: Leader' pattern");
             return;
         }
         if (plan.count(TrialKind.COLD_START) > 0) {
@@ -345,7 +346,7 @@ final class CellTrials {
     /** A node of another system may end by itself, or not start again: that is a result, and what came after it would be none. */
     private void refuseRemains(TrialResult result) {
         if (!plan.cell().own() && result.outcome() == Outcome.NOT_HEALED && !cluster.view().allUp()) {
-            throw new ClusterFailure("a node of " + plan.cell().system() + " ended by itself, or did not start again: "
+            throw new ClusterFailure("a node of " + plan.cell().system() + " exited unexpectedly or did not restart: "
                     + cluster.view().nodes().stream().filter(node -> !node.up()).map(this::named)
                             .collect(Collectors.joining(", ")));
         }

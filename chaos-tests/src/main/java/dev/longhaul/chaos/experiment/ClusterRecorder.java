@@ -125,7 +125,7 @@ final class ClusterRecorder implements RunSink {
         Run run = Run.of(writer.directory(), header).withTrials(List.of(trial)).withEvents(events).withFaults(faults);
         latest = crowded ? Optional.empty() : Analysis.of(run, Safety.quick(run)).trials().stream().findFirst();
         String told = crowded
-                ? "more than " + MOST_EVENTS + " events, which the report measures"
+                ? "more than " + MOST_EVENTS + " events; see the report for the result"
                 : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");
         writes.clear();
         accesses.clear();
@@ -171,11 +171,11 @@ final class ClusterRecorder implements RunSink {
                 case COLD_START, KILL, CUT_OFF, DEAF, MUTE, PAUSE, POWER_CUT, REGION_LOSS, REFUSE ->
                     isLeaderless(trial)
                             ? served(trial, result.fault(), own)
-                            : result.takeover().map(ClusterRecorder::takeover).orElse("no takeover") + error(result);
+                            : result.takeover().map(ClusterRecorder::takeover).orElse("no failover") + error(result);
             });
         }
         result.dualLeaders().stream().mapToLong(DualLeader::length).max()
-                .ifPresent(longest -> parts.add("two leaders for " + Console.time(longest)));
+                .ifPresent(longest -> parts.add("two nodes acted as leader for " + Console.time(longest)));
         if (!trial.reason().isEmpty()) {
             parts.add(trial.reason());
         }
@@ -188,28 +188,28 @@ final class ClusterRecorder implements RunSink {
                 .filter(one -> one.name().equals(result.trial().cell().world())).findFirst().orElseThrow();
         return Withdrawn.of(world, accesses, Map.of(result.trial().trial(), result)).stream()
                 .max(Comparator.comparingLong(ClusterRecorder::honoured))
-                .map(longest -> longest.thing() + " honoured for "
+                .map(longest -> longest.thing() + " still accepted for "
                         + (longest.honoured().censoredCount() > 0 ? "over " : "") + Console.time(honoured(longest))
                         + " in " + longest.client() + switch (longest.meanwhile()) {
                             case NOTHING -> "";
-                            case CUT_OFF -> ", which is cut off";
-                            case REGION_LOST -> ", with the active region lost";
+                            case CUT_OFF -> ", which is partitioned";
+                            case REGION_LOST -> ", after the loss of the leader's region";
                         })
-                .orElse("nobody answered");
+                .orElse("no node responded");
     }
 
     private static long honoured(Withdrawn withdrawn) {
         return withdrawn.honoured().observed().max().orElse(0L) + withdrawn.honoured().censored().max().orElse(0L);
     }
 
-    private boolean isLeaderless(TrialRecord trial) {
+    boolean isLeaderless(TrialRecord trial) {
         return header.system(trial.cell()).filter(SystemRecord::leaderless).isPresent();
     }
 
     /** Where nobody leads: when the clients of the last region had a write acknowledged that began after the fault; nobody can serve those it cuts off. */
     private String served(TrialRecord trial, Optional<FaultRecord> hit, List<Write> own) {
         if (own.size() == MOST_WRITES) {
-            return "more than " + MOST_WRITES + " writes, which the report measures";
+            return "more than " + MOST_WRITES + " writes; see the report for the result";
         }
         long fault = trial.phases().from();
         Map<String, Long> first = new LinkedHashMap<>();
@@ -223,24 +223,25 @@ final class ClusterRecorder implements RunSink {
                         (client, before) -> Math.min(before, write.t() + write.latency() - fault)));
         return first.entrySet().stream().max(Map.Entry.comparingByValue())
                 .map(last -> last.getValue() == Long.MAX_VALUE
-                        ? last.getKey() + " not served in " + Console.time(trial.phases().to() - fault)
-                        : all + " served after " + Console.time(last.getValue()))
-                .orElse(world.clients().isEmpty() ? "no clients" : "all clients were cut off with it");
+                        ? "no write from " + last.getKey() + " succeeded in "
+                                + Console.time(trial.phases().to() - fault)
+                        : "writes resumed in " + all + " after " + Console.time(last.getValue()))
+                .orElse(world.clients().isEmpty() ? "no clients" : "all clients were isolated with the failed node");
     }
 
     private static String takeover(Takeover takeover) {
         if (takeover.censored()) {
-            return "leader after > " + Console.time(takeover.total());
+            return "no leader within " + Console.time(takeover.total());
         }
         if (takeover.total() <= 0) {
-            return "a leader before the last node was up";
+            return "leader elected before the last node started";
         }
         String whole = "leader n" + takeover.leader() + " after " + Console.time(takeover.total());
         return takeover.candidacy() == 0
                 ? whole
                 : whole + " (detect " + Console.time(takeover.detection()) + ", elect "
                         + Console.time(takeover.election())
-                        + ", recognise " + Console.time(takeover.recognition()) + ")";
+                        + ", recognize " + Console.time(takeover.recognition()) + ")";
     }
 
     /** " ± 104 ms" where that is more than 1 % of the time; and why, where it is too much. */
@@ -260,7 +261,7 @@ final class ClusterRecorder implements RunSink {
         long leaderless = result.leaderless().stream().mapToLong(window::overlap).sum();
         long elections = result.elections().stream().filter(election -> window.contains(election.from())).count();
         return elections + " elections in " + Console.time(window.length()) + ", "
-                + Math.round(100.0 * leaderless / Math.max(1, window.length())) + " % without a leader";
+                + Math.round(100.0 * leaderless / Math.max(1, window.length())) + "% of the time without a leader";
     }
 
     private static String writes(TrialRecord trial, List<Write> own) {
@@ -270,7 +271,7 @@ final class ClusterRecorder implements RunSink {
         return latencies.length == 0
                 ? "no write acknowledged"
                 : (own.size() < MOST_WRITES ? "" : "the last ") + latencies.length + " writes"
-                        + (trial.leader() == RunEvent.NO_LEADER ? "" : " under n" + trial.leader()) + ", median "
+                        + (trial.leader() == RunEvent.NO_LEADER ? "" : " with leader n" + trial.leader()) + ", median "
                         + Console.time(latencies[latencies.length / 2]);
     }
 }

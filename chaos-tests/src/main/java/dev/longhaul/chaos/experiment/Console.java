@@ -4,28 +4,116 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Locale;
+import java.util.function.Supplier;
 
-/** What a person sees while a run goes on: whole lines, each with the time since the start. Used by all worlds' threads. */
+/**
+ * The output of a run, shared by all its threads: whole lines, and on a terminal a progress bar below them. The bar
+ * is redrawn with carriage returns, so the output never contains escape codes.
+ */
 final class Console {
+    private static final long REDRAW_MILLIS = 500;
+    /** Some CI services end a job that prints nothing for a few minutes. */
+    private static final long LONGEST_SILENCE = 120_000_000_000L;
+    /** The terminal echoes Ctrl-C as two characters behind the bar. */
+    private static final int ECHO = 2;
+
     private final PrintStream out;
     private final long begun = System.nanoTime();
+    private Display display = Display.LOG;
+    /** The phase under way; null between phases. */
+    private Supplier<Progress> phase;
+    private int drawn;
+    private long lastLine = begun;
     private boolean ended;
 
     Console(PrintStream out) {
         this.out = out;
     }
 
+    /** Chooses the display; returns itself. */
+    synchronized Console showing(Display chosen) {
+        display = chosen;
+        return this;
+    }
+
+    synchronized boolean verbose() {
+        return display.verbose();
+    }
+
+    /** Shows the progress of a phase until {@link #endPhase()}. */
+    synchronized void beginPhase(Supplier<Progress> progress) {
+        phase = progress;
+        Thread ticker = new Thread(() -> follow(progress), "longhaul-progress");
+        ticker.setDaemon(true);
+        ticker.start();
+    }
+
+    synchronized void endPhase() {
+        erase();
+        phase = null;
+        notifyAll();
+    }
+
+    private synchronized void follow(Supplier<Progress> progress) {
+        try {
+            while (phase == progress && !ended) {
+                tick(System.nanoTime());
+                wait(REDRAW_MILLIS);
+            }
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Redraws the bar, or breaks a long silence in a log. */
+    synchronized void tick(long now) {
+        if (display.terminal().isPresent()) {
+            draw();
+        } else if (phase != null && now - lastLine > LONGEST_SILENCE) {
+            line("Still running: " + phase.get().text() + ".");
+        }
+    }
+
+    private void draw() {
+        if (phase != null && !ended) {
+            display.terminal().ifPresent(terminal -> {
+                String bar = phase.get().bar();
+                terminal.print("\r" + bar + " ".repeat(Math.max(0, drawn - bar.length())));
+                terminal.flush();
+                drawn = Math.max(drawn, bar.length());
+            });
+        }
+    }
+
+    private void erase() {
+        if (drawn > 0) {
+            PrintStream terminal = display.terminal().orElseThrow();
+            terminal.print("\r" + " ".repeat(drawn + ECHO) + "\r");
+            terminal.flush();
+            drawn = 0;
+        }
+    }
+
     /** A line with the time since the start. */
     synchronized void line(String text) {
-        long seconds = (System.nanoTime() - begun) / 1_000_000_000L;
-        block(String.format(Locale.ROOT, "[%d:%02d] %s", seconds / 60, seconds % 60, text));
+        block("[" + Progress.clock(System.nanoTime() - begun) + "] " + text);
+    }
+
+    /** A line that only a verbose run shows. */
+    synchronized void detail(String text) {
+        if (verbose()) {
+            line(text);
+        }
     }
 
     /** A block as it is. */
     synchronized void block(String text) {
         if (!ended) {
+            erase();
             out.println(text);
             out.flush();
+            lastLine = System.nanoTime();
+            draw();
         }
     }
 
@@ -38,6 +126,7 @@ final class Console {
 
     /** A block after which nothing is told: what fails from then on fails because the run is being stopped. */
     synchronized void last(String text) {
+        endPhase();
         block(text);
         ended = true;
     }

@@ -54,9 +54,9 @@ public final class Doctor {
         };
         report.accept(java(ModuleFinder.ofSystem().find("jdk.compiler").isPresent()));
         engine(Doctor::findEngine, ENGINE_TIMEOUT).forEach(report);
-        report.accept(directory("runs", runs, "name another directory with --runs DIR"));
+        report.accept(directory("runs", runs, "choose another directory with --runs DIR"));
         report.accept(directory("temp", Path.of(System.getProperty("java.io.tmpdir")),
-                "name another directory with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR"));
+                "choose another directory with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR"));
         report.accept(Host.isLinux()
                 ? ports(PortRange.countFree(PORTS_NEEDED), Host.readProc("sys/net/ipv4/ip_local_port_range"))
                 : new Check(Status.SKIP, "ports", "not checked, because only Linux runs nodes as local processes"));

@@ -157,7 +157,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
     /** For people. */
     String told() {
         Function<Cell, String> label = Cell::label;
-        return "adds to the trials of run " + header.id() + ": "
+        return "Including the trials of run " + header.id() + ": "
                 + String.join(", ", header.cells().stream().map(PlannedCell::cell).map(label).toList());
     }
 }

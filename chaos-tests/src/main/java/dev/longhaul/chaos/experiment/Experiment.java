@@ -18,7 +18,6 @@ import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.record.RunHeader;
@@ -29,12 +28,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /** A whole run: plan, trials in all worlds side by side, run directory, report. */
 public final class Experiment {
@@ -97,6 +96,15 @@ public final class Experiment {
     /** Says that nothing else runs in this JVM, whose optimising compiler may then rest during trials in real time; returns itself. */
     public Experiment aloneInTheJvm() {
         hasTheJvm = true;
+        return this;
+    }
+
+    /** Chooses how progress is shown, by default {@link Display#LOG}; returns itself. */
+    @API(status = API.Status.INTERNAL)
+    public Experiment showing(Display display) {
+        // A progress bar would overwrite the prompts for manual steps.
+        console.showing(
+                selection.installation().isPresent() ? new Display(display.verbose(), Optional.empty()) : display);
         return this;
     }
 
@@ -193,9 +201,10 @@ public final class Experiment {
         ExitCode exit = failed ? ExitCode.HARNESS_FAILED : ExitCode.UNKNOWN;
         RunHeader ended = header.ended(exit);
         stop.header(ended);
-        console.block("UNKNOWN: the run is too large to be judged in " + (Runtime.getRuntime().maxMemory() >> 20)
-                + " MiB of memory. All of it is in " + directory + "; call 'recheck " + directory + "' and 'report "
-                + directory + "' with a larger java -Xmx.");
+        console.block("UNKNOWN: the run is too large to analyze in " + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MiB of heap. All data is saved in " + directory
+                + ". Set a larger heap with JAVA_TOOL_OPTIONS=-XmxSIZE, then run 'longhaul recheck " + directory
+                + "' and 'longhaul report " + directory + "'.");
         return new Finished(directory, directory, Analysis.of(Run.of(directory, ended)), exit);
     }
 
@@ -207,12 +216,12 @@ public final class Experiment {
         try {
             stop.header(header.cutShort(exit));
         } catch (IOException full) {
-            end = " Its run.json does not say so: there is no room for that either.";
+            end = " Longhaul could not record this failure in run.json either.";
         }
-        console.block(Summary.of(analysis));
-        console.block("cut short: " + directory + " takes no more (" + writer.failure().orElseThrow().getMessage()
-                + "). What it has can be read; make room and run again, or make room and call 'report " + directory
-                + "'." + end);
+        console.block(System.lineSeparator() + Summary.of(analysis));
+        console.block("Run cut short: cannot write to " + directory + " (" + writer.failure().orElseThrow().getMessage()
+                + "). The data written so far is readable. Free some disk"
+                + " space, then repeat the run or run 'longhaul report " + directory + "'." + end);
         return new Finished(directory, directory, analysis, exit);
     }
 
@@ -226,14 +235,14 @@ public final class Experiment {
             return backends.get();
         } catch (IllegalArgumentException unattended) {
             throw selection.installation().isPresent()
-                    ? new BadChoice("installation", selection.installation().get().name(), unattended.getMessage())
+                    ? new BadChoice("existing-cluster", selection.installation().get().name(), unattended.getMessage())
                     : unattended;
         } catch (EngineException missing) {
             List<String> others = selection.others().stream().map(DescribedSystem::name).toList();
             throw others.isEmpty() || Host.isWindows()
                     ? new BadChoice("cluster", selection.backend(), missing.getMessage())
                     : new BadChoice("systems", String.join(",", others),
-                            "this needs containers: " + missing.getMessage());
+                            "products need containers: " + missing.getMessage());
         }
     }
 
@@ -246,15 +255,16 @@ public final class Experiment {
     private void refuseUnsupported(Backend backend) {
         selection.notSimulated().filter(lacking -> fellBack(backend)).ifPresent(lacking -> {
             throw new BadChoice("cluster", selection.backend(),
-                    lacking + " cannot be simulated, and the simulation is the " + backend.reason());
+                    lacking + " cannot be simulated, and this host cannot run real nodes (" + backend.reason() + ")");
         });
         for (Plan.CellPlan cell : plan.cells()) {
             for (Schedule schedule : cell.rounds().round(0)) {
                 for (Schedule.Step step : schedule.steps()) {
                     if (!backend.supports().contains(step.fault().kind())) {
-                        throw new BadChoice("cluster", selection.backend(), "this is " + backend.name()
-                                + " here, which cannot have " + step.fault().kind().text() + " of schedule "
-                                + schedule.name());
+                        throw new BadChoice("cluster", selection.backend(),
+                                "the " + backend.name() + " backend does not support the fault "
+                                        + step.fault().kind().text() + " in schedule " + schedule.name()
+                                        + ". Select another backend with -Dcluster.");
                     }
                 }
             }
@@ -264,7 +274,7 @@ public final class Experiment {
     /** @param named how many trials the run has already */
     private boolean trials(Backend backend, SharedMachine machine, RunSystems systems, RunWriter writer, Header header,
             int named, ShutdownHook stop) throws IOException {
-        console.block(header.told());
+        console.block(header.told(console.verbose()));
         selection.systems().forEach(system -> system.warnings().forEach(console::line));
         long budget = machine.left(selection.budget());
         long deadline = selection.budget() == Selection.NO_BUDGET
@@ -276,8 +286,18 @@ public final class Experiment {
         log.goOn(named);
         long begun = backend.now();
         stop.trialsBegin(() -> stopping(writer.directory()), () -> interrupt(backend, writer, header, begun, log));
-        boolean failed = new WorldThreads(selection, plan, backend, systems, writer, header.running(), log)
-                .run(machine.time(backend, deadline));
+        if (backend.name().equals("simulated")) {
+            progress.simulated();
+        }
+        boolean failed;
+        console.beginPhase(progress::now);
+        try {
+            failed = new WorldThreads(selection, plan, backend, systems, writer, header.running(), log)
+                    .run(machine.time(backend, deadline));
+        } finally {
+            console.endPhase();
+        }
+        log.allEnded();
         boolean late = machine.isLate();
         machine.trialsEnded();
         header.trialsEnded(backend.now(), begun, log);
@@ -295,8 +315,8 @@ public final class Experiment {
 
     /** Told once, and nothing of what then fails in this process's threads and in the hooks of libraries. */
     private void stopping(Path directory) {
-        console.last("stopped: what was measured until now is in " + directory + "; call 'report " + directory
-                + "' for its page");
+        console.last("stopped: the results so far are in " + directory + ". Run 'longhaul report " + directory
+                + "' to write the report.");
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {});
     }
 
@@ -313,7 +333,7 @@ public final class Experiment {
             }
             writer.close();
         } catch (IOException lost) {
-            System.err.println("the run directory could not be closed: " + lost.getMessage());
+            System.err.println("longhaul: cannot close the run directory: " + lost.getMessage());
         }
     }
 
@@ -333,13 +353,7 @@ public final class Experiment {
             writer.fail(full);
             return cutShort(writer, header, analysis, stop);
         }
-        console.block(Summary.of(analysis));
-        HarnessFailure.summary(ended).or(() -> Unmeasured.told(analysis)).ifPresent(console::block);
-        Path decision = report.resolveSibling(Report.DECISION);
-        if (Files.exists(decision)) {
-            console.block("to decide: " + decision.toAbsolutePath().normalize());
-        }
-        console.block("report: " + report.toAbsolutePath().normalize());
+        console.block(System.lineSeparator() + Summary.ending(analysis.with(ended), report));
         return new Finished(writer.directory(), report, analysis, exit);
     }
 }

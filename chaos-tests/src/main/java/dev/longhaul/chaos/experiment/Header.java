@@ -2,7 +2,6 @@ package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.chaos.scenario.WorldRecords;
@@ -13,9 +12,11 @@ import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.report.page.Words;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,23 +109,46 @@ final class Header {
         return earlier.map(before -> before.with(own)).orElse(own);
     }
 
-    /** What will run, before it does: backend, seed, and the planned number of trials of each cell. */
-    String told() {
-        StringBuilder text = new StringBuilder("Longhaul: ").append(backend.name()).append(" (")
-                .append(backend.reason())
-                .append("), seed ").append(selection.seed());
-        if (selection.budget() != Selection.NO_BUDGET) {
-            text.append(", ").append(selection.budget() / 1_000_000_000L)
-                    .append(" s for the trials: where they do not suffice, fewer run");
+    /**
+     * What will run, before it does.
+     *
+     * @param verbose whether to list the planned trials of each configuration
+     */
+    String told(boolean verbose) {
+        List<String> lines = new ArrayList<>(List.of(backendLine(), "Seed: " + selection.seed()));
+        long seconds = selection.budget() / 1_000_000_000L;
+        boolean simulated = backend.name().equals("simulated");
+        if (plan.endless()) {
+            lines.add("Duration: " + seconds + " s" + (simulated ? " of simulated time" : ""));
+        } else if (selection.budget() != Selection.NO_BUDGET && !simulated) {
+            lines.add("Time budget: " + seconds + " s. Trials that do not fit are skipped.");
         }
-        for (CellPlan cell : plan.cells()) {
-            text.append(System.lineSeparator()).append("  planned: ").append(cell.cell().label()).append(": ")
-                    .append(cell.trials().entrySet().stream()
-                            .map(entry -> (entry.getValue() == 0 ? "as many as time allows:" : entry.getValue()) + " "
-                                    + TrialLog.word(entry.getKey()))
-                            .collect(Collectors.joining(", ")));
+        int trials = plan.cells().stream().mapToInt(cell -> TrialWords.total(cell.trials())).sum();
+        lines.add("Plan: " + (plan.endless() ? "fault schedules" : TrialWords.count(trials, "trial")) + " in "
+                + TrialWords.count(plan.cells().size(), "configuration") + " ("
+                + worlds.stream().map(WorldRecord::name).collect(Collectors.joining(", ")) + ")");
+        if (verbose && !plan.endless()) {
+            plan.cells().forEach(
+                    cell -> lines.add("  planned: " + cell.cell().label() + ": " + TrialWords.byKind(cell.trials())));
         }
-        earlier.ifPresent(before -> text.append(System.lineSeparator()).append("  ").append(before.told()));
-        return text.toString();
+        earlier.ifPresent(before -> lines.add(before.told()));
+        return String.join(System.lineSeparator(), lines);
+    }
+
+    /** The reason matters only where Longhaul chose the backend. */
+    private String backendLine() {
+        String name = switch (backend.name()) {
+            case "processes" -> "local processes";
+            case "simulated" -> "simulation";
+            case "installation" -> "existing cluster";
+            default -> backend.name();
+        };
+        if (!selection.backend().equals("auto")) {
+            return "Backend: " + name;
+        }
+        return "Backend: " + name + (name.equals("containers")
+                ? " (" + backend.reason() + ")"
+                : System.lineSeparator()
+                        + TerminalText.paragraph(Words.sentence(backend.reason().replaceFirst("[.]?$", "."))));
     }
 }

@@ -28,24 +28,24 @@ final class MachineCheck {
         BackgroundLoad load = look.load();
         if (load.busy()) {
             if (patience > 0) {
-                told.accept("the machine is busy: " + load.told() + "; waiting up to " + 2 * patience
-                        + " s for quiet, which is no part of the budget");
+                told.accept("The host is busy: " + load.told() + ". Waiting up to " + 2 * patience
+                        + " s for it to become idle (not counted in the time budget).");
             }
             for (int i = 0; i < patience && load.busy(); i++) {
                 load = look.load();
             }
         }
         int carries = Math.min(worlds, load.carries());
-        told.accept((load.busy() ? "the machine is still busy: " : "the machine is quiet: ") + load.told()
+        told.accept((load.busy() ? "The host is busy: " : "The host is idle: ") + load.told()
                 + cost(load, carries, worlds));
         return carries;
     }
 
     private static String cost(BackgroundLoad load, int carries, int worlds) {
         if (carries < worlds) {
-            return ". " + (carries == 1 ? "One world runs" : carries + " worlds run") + " at a time instead of "
-                    + worlds + ", with fewer trials each";
+            return ". Testing " + (carries == 1 ? "one topology" : carries + " topologies") + " at a time instead of "
+                    + worlds + ", so fewer trials will run.";
         }
-        return load.busy() ? ". Times are less exact, and trials may not count" : "";
+        return load.busy() ? ". Timings will be less precise, and trials may be discarded." : ".";
     }
 }

@@ -14,19 +14,19 @@ final class NotCounted {
 
     /** @param trial that is not valid */
     static String told(TrialRecord trial) {
-        return "not counted: " + links(trial).orElseGet(() -> other(trial.reason()));
+        return "discarded: " + links(trial).orElseGet(() -> other(trial.reason()));
     }
 
     /** Why a valid trial tells no time to a leader. */
     static String inexact(TrialRecord trial) {
-        return "not exact enough: " + links(trial).orElse("the fault took too long, or processes stood still");
+        return "timing discarded: " + links(trial).orElse("the fault took too long to inject, or processes stalled");
     }
 
     /** The link that was furthest from what it should be. */
     private static Optional<String> links(TrialRecord trial) {
         return error(trial).map(error -> error > 0
-                ? "the machine was busy, links took up to " + Console.time(error) + " too long"
-                : "links took up to " + Console.time(-error) + " less than they should");
+                ? "the host was busy, and link latency was up to " + Console.time(error) + " above target"
+                : "link latency was up to " + Console.time(-error) + " below target");
     }
 
     /** Whether links were late in it, which are as they were set. */
@@ -42,6 +42,8 @@ final class NotCounted {
 
     /** The first reason; a pair of nodes that did not answer is one of several that say the same. */
     private static String other(String reason) {
-        return reason.startsWith(CALIBRATION) ? "some nodes did not answer each other" : reason.split("; ", 2)[0];
+        return reason.startsWith(CALIBRATION)
+                ? "some nodes did not respond to latency probes"
+                : reason.split("; ", 2)[0];
     }
 }

@@ -7,7 +7,6 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -28,6 +27,8 @@ final class RunProgress {
     private final long end;
     private final boolean endless;
     private final Map<Cell, Left> cells = new HashMap<>();
+    private final long begun = System.nanoTime();
+    private boolean simulated;
     private int over;
 
     /** @param end when the budget ends, ns of {@link System#nanoTime()}; {@link Long#MAX_VALUE}: there is none */
@@ -71,17 +72,25 @@ final class RunProgress {
         return left;
     }
 
-    /** For example "41/117, 1:50 left"; where only time ends the run, the number of trials and the time left. */
-    synchronized String told() {
-        if (endless && end == Long.MAX_VALUE) {
-            return Integer.toString(over);
+    /** How many configurations the run has. */
+    int configurations() {
+        return cells.size();
+    }
+
+    /** The trials are simulated, so their planned lengths say nothing about the time left. */
+    synchronized void simulated() {
+        simulated = true;
+    }
+
+    /** The progress at this moment. */
+    synchronized Progress now() {
+        long now = System.nanoTime();
+        int total = endless ? 0 : over + cells.values().stream().mapToInt(Left::all).sum();
+        if (simulated || endless && end == Long.MAX_VALUE) {
+            return Progress.byPace("trials", over, total, now - begun);
         }
-        long expected = cells.values().stream().mapToLong(Left::length).sum();
-        long left = Math.max(0, Math.min(endless ? Long.MAX_VALUE : expected / worlds,
-                end == Long.MAX_VALUE ? Long.MAX_VALUE : end - System.nanoTime()));
-        long seconds = left / 1_000_000_000L;
-        int all = over + cells.values().stream().mapToInt(Left::all).sum();
-        return String.format(Locale.ROOT, "%s, %d:%02d left", endless ? Integer.toString(over) : over + "/" + all,
-                seconds / 60, seconds % 60);
+        long expected = endless ? Long.MAX_VALUE : cells.values().stream().mapToLong(Left::length).sum() / worlds;
+        long left = Math.max(0, Math.min(expected, end == Long.MAX_VALUE ? Long.MAX_VALUE : end - now));
+        return new Progress("trials", over, total, now - begun, left);
     }
 }

@@ -32,6 +32,8 @@ import java.util.stream.Collectors;
 
 /** The systems of a run as they can be had on a backend: what stands in the nodes' place of each cell. */
 public final class RunSystems {
+    static final String OWN_TITLE = "Built-in Raft node";
+
     private final Backend backend;
     private final List<String> nodeFlags;
     private final String chosenProtection;
@@ -60,8 +62,8 @@ public final class RunSystems {
     }
 
     private void own() {
-        records.add(new SystemRecord(Cell.OWN, "Longhaul's own node, on Raft"
-                + (nodeFlags.isEmpty() ? "" : ", with " + String.join(" ", nodeFlags)),
+        records.add(new SystemRecord(Cell.OWN,
+                OWN_TITLE + (nodeFlags.isEmpty() ? "" : ", with " + String.join(" ", nodeFlags)),
                 Machine.versions().get("longhaul"),
                 "Apache-2.0",
                 backend.facts().getOrDefault("node_image", ""), backend.links(true), SystemChoice.OWN_SHIPPED, false,
@@ -103,9 +105,8 @@ public final class RunSystems {
     /** Empty if there is none: the other systems run all the same. */
     private Optional<Image> image(SystemDescriptor system, ProcessKind kind) {
         String cure = kind.build()
-                .map(name -> "build one with chaos-tests/images/build " + name + ", or name one that is there")
-                .orElse("pull it where a registry answers, or name one that is there")
-                + " under 'images' of its descriptor";
+                .map(name -> "build one with chaos-tests/images/build " + name).orElse("pull the image from a registry")
+                + ", or list a local image under 'images' in the descriptor";
         try {
             return Optional.of(backend.image(kind.images(), cure));
         } catch (EngineException none) {

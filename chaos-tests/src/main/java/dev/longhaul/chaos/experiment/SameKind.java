@@ -30,13 +30,13 @@ final class SameKind {
     /** What the later run would do otherwise, and what helps; empty if nothing. It may do less than the earlier one. */
     static Optional<String> difference(RunHeader before, RunHeader later) {
         if (!before.backend().equals(later.backend())) {
-            return Optional.of("that run was one of " + before.backend() + ", this is one of " + later.backend()
-                    + "; take -Dcluster=" + before.backend());
+            return Optional.of("the earlier run used the " + before.backend() + " backend, but this run uses "
+                    + later.backend() + ". Use -Dcluster=" + before.backend() + ".");
         }
         if (Stream.concat(Stream.of(before.seed()), before.earlierRuns().stream().map(RunHeader.EarlierRun::seed))
                 .anyMatch(seed -> seed == later.seed())) {
-            return Optional.of("its trials were drawn from the same seed " + later.seed()
-                    + " and would only be repeated; leave -Dseed out");
+            return Optional.of("the earlier run used the same seed " + later.seed()
+                    + ", so this run would repeat its trials. Remove -Dseed.");
         }
         boolean own = later.cells().stream().anyMatch(cell -> cell.cell().own());
         List<String> images = IMAGES.stream().filter(image -> own || !image.equals(NODE_IMAGE)).toList();
@@ -53,25 +53,28 @@ final class SameKind {
         Optional<WorldRecord> there = before.worlds().stream().filter(world -> world.name().equals(now.name()))
                 .findFirst();
         if (there.isEmpty()) {
-            return Optional.of("that run has no world " + now.name() + "; take -Dregions="
+            return Optional.of("the earlier run has no topology " + now.name() + ". Use -Dregions="
                     + before.worlds().stream().map(WorldRecord::name).collect(Collectors.joining(",")));
         }
         WorldRecord old = there.get();
         if (!old.nodes().equals(now.nodes()) || !old.clients().equals(now.clients())) {
-            return Optional.of("world " + now.name() + " had nodes in " + String.join(", ", old.nodes())
-                    + " and clients in " + String.join(", ", old.clients()) + "; it has changed since then");
+            return Optional.of("topology " + now.name() + " has changed. In the earlier run, it had nodes in "
+                    + String.join(", ", old.nodes())
+                    + " and clients in " + String.join(", ", old.clients())
+                    + ". Restore that topology, or remove -Dadd.");
         }
         Stream<String> links = now.links().stream().filter(link -> !old.links().contains(link))
                 .map(link -> "the link from node " + link.from() + " to " + link.to() + delay(old, link));
         Stream<String> clients = now.clientLinks().stream().filter(link -> !old.clientLinks().contains(link))
-                .map(ClientLinkRecord::client).map(client -> "the way of clients in " + client);
+                .map(ClientLinkRecord::client).map(client -> "the latency of the clients in " + client);
         return Stream.concat(links, clients).findFirst()
-                .map(what -> "in world " + now.name() + " " + what + " was another; run all anew, or take that world");
+                .map(what -> "in topology " + now.name() + ", " + what
+                        + " has changed since the earlier run. Restore that topology, or remove -Dadd.");
     }
 
     private static String delay(WorldRecord old, LinkRecord now) {
         return old.links().stream().filter(link -> link.from() == now.from() && link.to() == now.to()).findFirst()
-                .map(link -> " (" + Console.time(link.delay()) + " there, " + Console.time(now.delay()) + " now)")
+                .map(link -> " (" + Console.time(link.delay()) + " before, " + Console.time(now.delay()) + " now)")
                 .orElse("");
     }
 
@@ -82,14 +85,17 @@ final class SameKind {
             return other(now.name() + "'s version", before.versions().get(Cell.OWN), now.version());
         }
         if (there.isEmpty()) {
-            return Optional.of("that run has no system " + now.name() + "; take -Dsystems="
+            return Optional.of("the earlier run has no system " + now.name() + ". Use -Dsystems="
                     + before.systems().stream().map(SystemRecord::name).collect(Collectors.joining(",")));
         }
         return Stream.<Map.Entry<String, Function<SystemRecord, Object>>>of(
-                Map.entry("kind", system -> EarlierText.title(system.title())),
+                Map.entry("kind",
+                        system -> EarlierText
+                                .title(system.title().replace("Longhaul's own node, on Raft", RunSystems.OWN_TITLE))),
                 Map.entry("version", SystemRecord::version),
                 Map.entry("image", SystemRecord::image),
-                Map.entry("links", SystemRecord::links), Map.entry("own timeouts", system -> system.shipped().label()))
+                Map.entry("proxy", SystemRecord::links),
+                Map.entry("default election timeout", system -> system.shipped().label()))
                 .flatMap(part -> other(now.name() + "'s " + part.getKey(), part.getValue().apply(there.get()),
                         part.getValue().apply(now)).stream())
                 .findFirst();
@@ -99,8 +105,11 @@ final class SameKind {
         List<Cell> cells = before.cells().stream().map(PlannedCell::cell).toList();
         return cells.contains(now)
                 ? Optional.empty()
-                : Optional.of("that run has no cell " + now.label() + " but " + cells.stream().map(Cell::label)
-                        .collect(Collectors.joining(", ")) + "; take the same -Dtimeouts and -Dprotection");
+                : Optional
+                        .of("the earlier run has no configuration " + now.label() + ". It has "
+                                + cells.stream().map(Cell::label)
+                                        .collect(Collectors.joining(", "))
+                                + ". Use the same -Dtimeouts and -Dprotection.");
     }
 
     private static Optional<String> facts(Map<String, String> before, Map<String, String> now, List<String> names) {
@@ -111,6 +120,7 @@ final class SameKind {
     private static Optional<String> other(String what, Object before, Object now) {
         return Objects.equals(before, now)
                 ? Optional.empty()
-                : Optional.of(what + " was " + before + " and is " + now + " now; figures of both are no one sample");
+                : Optional.of(what + " was " + before + " and is " + now
+                        + " now, so the two runs cannot be combined. Remove -Dadd.");
     }
 }

@@ -95,10 +95,10 @@ final class SharedMachine implements AutoCloseable {
         }
         watch.close();
         optimiser.run();
-        console.line("the trials took " + Console.time(System.nanoTime() - begun) + spoilt.longest()
-                .map(longest -> "; the machine is too busy for real ones at " + longest.text()
-                        + ": what is missing is left to virtual time")
-                .orElse(""));
+        console.line("Trials finished in " + Console.time(System.nanoTime() - begun) + spoilt.longest()
+                .map(longest -> ". The host was too busy for real trials with election timeouts of " + longest.text()
+                        + ".")
+                .orElse("."));
     }
 
     @Override

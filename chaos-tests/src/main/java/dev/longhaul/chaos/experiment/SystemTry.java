@@ -72,7 +72,7 @@ public final class SystemTry {
         try (Cluster cluster = systems.open(new Cell(world.name(), system.name(), timeouts, selection.protection()),
                 world, random, line -> {})) {
             told.accept(
-                    "its " + world.nodes().size() + " nodes started, were set up, took a value and gave it back: "
+                    world.nodes().size() + " nodes started, completed setup, and served a write and a read in "
                             + Numbers.duration(backend.now() - begun));
             return lose(cluster, new Trials(timeouts, world, true).cap(TrialKind.KILL));
         }
@@ -86,11 +86,12 @@ public final class SystemTry {
             if (!cluster.await(asked + cap, view -> load.everyClientAcknowledgedSince(asked)
                     && service.isThere(view, Optional.of(load), asked))) {
                 return Optional
-                        .of("within " + cap / SECOND + " s not every client had a write acknowledged, or there was "
-                                + service.wanting());
+                        .of("the cluster was not ready within " + cap / SECOND
+                                + " s: a client had no write acknowledged, or there was " + service.wanting());
             }
             ClusterView before = cluster.view();
-            told.accept("clients are served" + (before.isLeaderless() ? "" : ", and n" + before.leader() + " leads"));
+            told.accept("every client can write"
+                    + (before.isLeaderless() ? "" : ", and n" + before.leader() + " is leader"));
             Effect kill = cluster.apply(new Fault.Kill(Target.LEADER));
             if (!kill.tookEffect()) {
                 return Optional.of("no node could be killed: " + kill.proof());
@@ -99,14 +100,13 @@ public final class SystemTry {
             if (!cluster.await(kill.inEffect() + cap,
                     view -> service.isBack(view, before, Optional.of(load), kill))) {
                 return Optional
-                        .of("within " + cap / SECOND + " s after n" + kill.nodes().get(0) + " was killed there was "
-                                + service.wanting());
+                        .of("there was " + service.wanting() + " within " + cap / SECOND + " s after n"
+                                + kill.nodes().get(0) + " was killed");
             }
             told.accept("n" + kill.nodes().get(0) + " was killed: " + (before.isLeaderless()
-                    ? "all clients are served"
-                    : "n" + cluster.view().leader() + " leads") + " "
-                    + Numbers.duration(cluster.now() - kill.inEffect())
-                    + " later, at most");
+                    ? "every client could write again"
+                    : "n" + cluster.view().leader() + " became leader") + " within "
+                    + Numbers.duration(cluster.now() - kill.inEffect()));
             return heal(cluster, kill);
         } finally {
             load.close();
@@ -117,11 +117,11 @@ public final class SystemTry {
         Effect healed = cluster.heal(kill);
         Optional<String> undone = cluster.attend(kill, Purpose.RETURN);
         if (healed.healed() == 0 || undone.isPresent()) {
-            return Optional.of("n" + kill.nodes().get(0) + " did not come back: "
+            return Optional.of("n" + kill.nodes().get(0) + " did not restart: "
                     + undone.orElseGet(healed::proof));
         }
         cluster.compareLeaders();
-        told.accept("n" + kill.nodes().get(0) + " came back with its data");
+        told.accept("n" + kill.nodes().get(0) + " restarted with its data");
         return Optional.empty();
     }
 }

@@ -14,6 +14,7 @@ import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.Words;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,7 +32,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Names trials, writes them to the run directory and tells of each in one line. Used by all worlds' threads. */
 final class TrialLog {
@@ -40,6 +39,7 @@ final class TrialLog {
     private final Console console;
     private final Set<Suite> suites;
     private final RunProgress progress;
+    private final ProgressLines lines;
     private final AtomicInteger names = new AtomicInteger();
     private final List<Span> inside = new ArrayList<>();
     private final Map<Cell, List<LeftOut>> leftOut = new HashMap<>();
@@ -53,6 +53,7 @@ final class TrialLog {
         this.console = console;
         this.suites = suites;
         this.progress = progress;
+        this.lines = new ProgressLines(console, progress);
     }
 
     /** So many names are taken. */
@@ -94,7 +95,7 @@ final class TrialLog {
             ScheduleWriter.write(schedule, writer.directory().resolve("schedules"));
         } catch (IOException lost) {
             writer.fail(lost);
-            throw new UncheckedIOException("schedule " + schedule.name() + " could not be kept", lost);
+            throw new UncheckedIOException("cannot save schedule " + schedule.name(), lost);
         }
     }
 
@@ -114,8 +115,8 @@ final class TrialLog {
             counted.computeIfAbsent(cell, of -> new ConcurrentHashMap<>()).merge(kind, 1, Integer::sum);
         }
         progress.done(cell, kind, result.phases().end() - result.begun());
-        console.line(String.format(Locale.ROOT, "%-4s %-32s %-10s %s  (%s)", name, cell.label(), word(kind),
-                flight.told(trial, faults), progress.told()));
+        lines.trial(trial, Words.kind(kind, flight.isLeaderless(trial)), flight.told(trial, faults),
+                flight.latest().filter(measured -> !measured.exact()).isPresent());
         first.countDown();
     }
 
@@ -134,10 +135,20 @@ final class TrialLog {
         return progress.toCome(cell);
     }
 
+    /** A configuration has released its cluster, or could not begin. */
+    void released(Cell cell) {
+        lines.configuration(cell);
+    }
+
+    /** No further trial will run. */
+    void allEnded() {
+        lines.skippedForTime();
+    }
+
     /** Says which invariant ended a cell in virtual time. */
     void violated(Cell cell, String what) {
-        console.line(String.format(Locale.ROOT, "     %-32s VIOLATED: %s", cell.label(), what));
-        ended(cell, "an invariant does not hold: " + what);
+        console.line(cell.label() + ": VIOLATED: " + what);
+        ended(cell, "an invariant was violated: " + what);
     }
 
     /** Says which trials of a cell were planned and will not run, if any, and why, and keeps that for the run directory. */
@@ -157,17 +168,14 @@ final class TrialLog {
                 .computeIfAbsent(why.apply(kind), reason -> new EnumMap<>(TrialKind.class)).put(kind, count));
         reasons.forEach((reason, left) -> {
             leftOut(cell, left, reason);
-            console.line(String.format(Locale.ROOT, "     %-32s %s left out: %s  (%s)", cell.label(),
-                    left.entrySet().stream().map(kind -> kind.getValue() + " " + word(kind.getKey()))
-                            .collect(Collectors.joining(", ")),
-                    reason, progress.told()));
+            lines.skipped(cell, left, reason);
         });
     }
 
     /** Says that what only time was to end did end before, and why. */
     void brokenOff(Cell cell, String why) {
         leftOut(cell, Map.of(TrialKind.SCHEDULE, 0), why);
-        console.line(String.format(Locale.ROOT, "     %-32s all further trials left out: %s", cell.label(), why));
+        console.line(cell.label() + ": skipped all further trials: " + why);
     }
 
     /** Records and announces a retry on a new cluster; false if this configuration has had its one retry. */
@@ -177,8 +185,7 @@ final class TrialLog {
         }
         HarnessFailure failure = new HarnessFailure(cell.label(), why, true);
         failures.add(failure);
-        console.line(String.format(Locale.ROOT, "     %-32s retrying on a new cluster after a harness failure: %s",
-                cell.label(), failure.cause()));
+        console.line(cell.label() + ": retrying on a new cluster after a harness failure: " + failure.cause());
         return true;
     }
 
@@ -194,15 +201,14 @@ final class TrialLog {
 
     /** What went wrong in the harness keeps the rest of the cell from being run. */
     void failed(Cell cell, String why) {
-        console.line(String.format(Locale.ROOT, "     %-32s HARNESS FAILED: %s", cell.label(), why));
+        console.line(cell.label() + ": HARNESS FAILED: " + why);
         failures.add(new HarnessFailure(cell.label(), why, false));
         ended(cell, HarnessFailure.LEFT_OUT + why);
     }
 
     /** Another system than Longhaul's own did not do what it has to: what was measured of it stays, and the run goes on. */
     void notMeasured(Cell cell, String why) {
-        console.line(String.format(Locale.ROOT, "     %-32s NOT MEASURED: %s", cell.label(),
-                why.strip().replaceAll("\\R", "\n            ")));
+        console.line(cell.label() + ": NOT MEASURED: " + why.strip().replaceAll("\\R", "\n            "));
         unmeasured = true;
         ended(cell, oneLine(why));
     }
@@ -234,7 +240,4 @@ final class TrialLog {
         return copy;
     }
 
-    static String word(TrialKind kind) {
-        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
 }

@@ -66,7 +66,7 @@ final class Turns {
             holders.add(own);
         } catch (InterruptedException stop) {
             own.interrupt();
-            throw new ClusterFailure("interrupted while other worlds had their turn", stop);
+            throw new ClusterFailure("interrupted while waiting for other topologies", stop);
         } finally {
             waiting.remove(own);
             notifyAll();
@@ -120,8 +120,8 @@ final class Turns {
     private void change(int next, Lag lag) {
         most = Math.max(1, next);
         changed = clock.getAsLong();
-        told.accept("links take up to " + lag.told() + " too long: "
-                + (most == 1 ? "one world at a time" : most + " worlds at a time") + " from now on");
+        told.accept("Link latency is up to " + lag.told() + " above target. Now testing "
+                + (most == 1 ? "one topology" : most + " topologies") + " at a time.");
         notifyAll();
     }
 

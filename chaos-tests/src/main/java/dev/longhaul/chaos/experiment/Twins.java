@@ -17,6 +17,7 @@ import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TwinRecord;
+import dev.longhaul.results.report.page.Words;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The simulated twin of each cell of a run: after its real trials, never beside them, on all cores. */
 final class Twins {
@@ -45,6 +47,7 @@ final class Twins {
     private final Console console;
     private final ElectionTimer timer;
     private final Hurry hurry = new Hurry(A_CELL);
+    private final AtomicInteger simulated = new AtomicInteger();
     private int written;
 
     /**
@@ -94,15 +97,23 @@ final class Twins {
                     measured.add(cores.submit(() -> measure(world.world(), place, cell)));
                 }
             }
+            if (measured.isEmpty()) {
+                return;
+            }
+            console.line(
+                    "Simulating " + TrialWords.count(measured.size(), "configuration") + " to collect larger samples.");
+            console.beginPhase(
+                    () -> Progress.byPace("simulations", simulated.get(), measured.size(), System.nanoTime() - begun));
             for (Future<Result> cell : measured) {
                 write(cell.get(), now);
             }
-            console.line("the simulated twins took " + Console.time(System.nanoTime() - begun));
+            console.line("Simulations finished in " + Console.time(System.nanoTime() - begun) + ".");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException failed) {
-            throw new IllegalStateException("a twin could not be simulated: " + failed.getCause(), failed.getCause());
+            throw new IllegalStateException("a simulation failed: " + failed.getCause(), failed.getCause());
         } finally {
+            console.endPhase();
             cores.shutdownNow();
         }
     }
@@ -110,10 +121,11 @@ final class Twins {
     private Result measure(World world, Measured place, CellPlan cell) {
         long begun = System.nanoTime();
         int failovers = hurry.next(begun) ? FEWER : FAILOVERS;
-        SimulatedCell simulated = cell.system().own()
+        SimulatedCell result = cell.system().own()
                 ? Twin.measure(world, place, cell.cell(), extent(cell, quiet, failovers).timedBy(timer), seed)
                 : Twin.measure(world, place, cell, extent(cell, 0, failovers), seed);
-        return new Result(simulated, place, System.nanoTime() - begun);
+        simulated.incrementAndGet();
+        return new Result(result, place, System.nanoTime() - begun);
     }
 
     /** Of what the real trials of the cell do, more: clients that work reset the timers of followers as theirs do. */
@@ -129,31 +141,32 @@ final class Twins {
         measured.place().links().forEach((link, delay) -> writer.accept(new DelayChange(now, twin.cluster(), "",
                 link.from().index(), link.to().index(), delay, DelayChange.MEASURED)));
         writer.accept(twin);
-        console.line(told(twin, measured.cell().violations()));
+        console.detail(told(twin));
+        measured.cell().violations()
+                .forEach(violation -> console.line(twin.cell().label() + ": VIOLATED in simulation: " + violation));
     }
 
-    private static String told(TwinRecord twin, List<String> violations) {
-        StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "twin %-32s ", twin.cell().label()));
+    private static String told(TwinRecord twin) {
+        StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "simulated %-32s ", twin.cell().label()));
         for (TwinRecord.Loss loss : twin.losses()) {
-            text.append(TrialLog.word(loss.kind())).append(": ").append(loss(loss)).append("; ");
+            text.append(Words.kind(loss.kind())).append(": ").append(loss(loss)).append("; ");
         }
         if (twin.quiet() > 0) {
-            text.append(String.format(Locale.ROOT, "%d elections in %.1f days, %.1f %% without a leader ",
+            text.append(String.format(Locale.ROOT, "%d elections in %.1f days, %.1f%% of the time without a leader ",
                     twin.elections(), twin.quiet() / 8.64e13, 100.0 * twin.leaderless() / twin.quiet()));
         }
         text.append(String.format(Locale.ROOT, "(%.1f s)", twin.wall() / 1e9));
-        violations.forEach(violation -> text.append(System.lineSeparator()).append("     VIOLATED ").append(violation));
         return text.toString();
     }
 
     private static String loss(TwinRecord.Loss loss) {
         List<Long> times = loss.times();
         if (loss.n() == 0) {
-            return "all served again, 99 % within " + Console.time(loss.firstWriteP99());
+            return "writes resumed, p99 " + Console.time(loss.firstWriteP99());
         }
         return times.size() <= loss.censored()
                 ? "no leader in " + loss.censored() + " of " + loss.n()
-                : "median " + Console.time(times.get(times.size() / 2)) + ", 99 % within "
+                : "median " + Console.time(times.get(times.size() / 2)) + ", p99 "
                         + Console.time(times.get((int) Math.min(times.size() - 1L, Math.round(0.99 * times.size()))))
                         + ", n = " + loss.n();
     }

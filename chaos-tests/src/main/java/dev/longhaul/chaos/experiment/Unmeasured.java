@@ -57,11 +57,11 @@ public final class Unmeasured {
         }
         String which = "Not measured: " + String.join(", ", worlds) + ". ";
         return Optional.of(which + (wasBusy(analysis)
-                ? "This machine was too busy for real trials"
-                        + (analysis.run().twins().isEmpty() ? "." : "; what is told of them was simulated.")
-                        + " Close other programs, take another machine, or give more time with -Dbudget=20m;"
-                        + " -Dcluster=simulated needs none of these."
-                : "No trial there counts, for the reasons above."));
+                ? "The host was too busy for real trials"
+                        + (analysis.run().twins().isEmpty() ? "." : ", so the report shows simulated results instead.")
+                        + " Close other programs, use another host, or allow more time with"
+                        + " -Dbudget=20m. A run with -Dcluster=simulated does not need an idle host."
+                : "Required trials were skipped or discarded. The report gives the reasons."));
     }
 
     private static boolean wasBusy(Analysis analysis) {

@@ -66,6 +66,7 @@ final class WorldRunner {
         try {
             time.turns().take();
             obstacle(next).ifPresentOrElse(why -> log.ended(next.cell().cell(), why), () -> runOrTell(next));
+            log.released(next.cell().cell());
         } finally {
             waiting.ended(next);
         }
@@ -96,7 +97,7 @@ final class WorldRunner {
     private Optional<String> obstacle(Due next) {
         CellPlan cell = next.cell();
         if (!next.first() && cell.system().option().isPresent() && !time.has(backend.now(), next.least())) {
-            return Optional.of("the budget has no room for its first trials");
+            return Optional.of("the time budget was too short for the first trials");
         }
         if (!time.begins(backend.now(), next.first() ? 0 : next.opening())) {
             return Optional.of(CellTrials.NO_TIME);
@@ -113,7 +114,7 @@ final class WorldRunner {
             run(next);
         } catch (ClusterFailure | SystemFailure | EngineException | LinkException | IllegalStateException failure) {
             if (time.isOver(backend.now()) && !(failure instanceof DescriptorFailure)) {
-                log.ended(cell, "the time was over, and the trial under way was ended");
+                log.ended(cell, "the time budget ran out during a trial");
             } else if (failure.getCause() instanceof LateLinks && time.turns().isLate()) {
                 time.spoilt().add(cell.timeouts());
                 log.ended(cell, Spoilt.WHY);

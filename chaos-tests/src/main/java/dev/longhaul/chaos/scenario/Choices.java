@@ -22,8 +22,21 @@ public final class Choices {
                 ? WordList.onOrOff(word)
                 : Aliases.WORDS.resolve(word, right);
         return right.stream().filter(choice -> plain(choice).equals(plain(meant))).findFirst()
-                .orElseThrow(() -> new BadChoice(property, word, "no such choice; did you mean '"
-                        + nearest(word, right).orElse(right.get(0)) + "'? All of them: " + String.join(", ", right)));
+                .orElseThrow(() -> new BadChoice(property, word, unknown(word, right)));
+    }
+
+    /** The error for a value that is not valid, with a suggestion if one is close. */
+    public static String unknown(String word, List<String> right) {
+        String hint = Nearest.hint(word, right);
+        return "unknown value" + (hint.isEmpty() ? "." : hint) + " " + listed(right);
+    }
+
+    static String listed(List<String> values) {
+        return "Valid values: " + String.join(", ", preferred(values)) + ".";
+    }
+
+    static List<String> preferred(List<String> values) {
+        return values.stream().map(value -> Aliases.WORDS.preferred(value, values)).toList();
     }
 
     /** Whether a switch is on. */

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.workload.KeyDistribution;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.text.NumberText;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -57,15 +56,6 @@ final class ClientChoices {
                 : Workload.Kind.MIXED;
     }
 
-    /** What stands behind the names of the properties in help. */
-    static List<String> help(String name) {
-        return List.of(switch (name) {
-            case RATE -> "requests a second of each client, 0.1 to 1000";
-            case KEYS -> "how many keys the clients share, 1 to 1000; or own: each region has 4 that no other uses";
-            default -> "how long a client waits for an answer, for example 2s; at most 60s";
-        });
-    }
-
     /** The same with another workload. */
     static Workload usual(Workload.Kind kind) {
         return workload(kind, USUAL_RATE, USUAL_KEYS, USUAL_TIMEOUT);
@@ -78,7 +68,7 @@ final class ClientChoices {
     private static double rate(String value) {
         double rate = NumberText.decimal(value).orElse(0);
         if (rate < LEAST_RATE || rate > MOST_RATE) {
-            throw new BadChoice(RATE, value, "a number of requests a second is needed, 0.1 to 1000");
+            throw new BadChoice(RATE, value, "invalid rate. Use 0.1 to 1000 requests per second.");
         }
         return rate;
     }
@@ -86,7 +76,8 @@ final class ClientChoices {
     private static int keys(String value) {
         OptionalLong keys = NumberText.whole(value);
         if (keys.isEmpty() || keys.getAsLong() < 1 || keys.getAsLong() > MOST_KEYS) {
-            throw new BadChoice(KEYS, value, "a whole number from 1 to 1000 is needed, or '" + OWN_KEYS + "'");
+            throw new BadChoice(KEYS, value,
+                    "invalid number of keys. Use a whole number from 1 to 1000, or '" + OWN_KEYS + "'.");
         }
         return (int) keys.getAsLong();
     }
@@ -94,7 +85,7 @@ final class ClientChoices {
     private static long timeout(String value) {
         long nanos = GivenProperties.duration(TIMEOUT, value);
         if (nanos > MOST_TIMEOUT) {
-            throw new BadChoice(TIMEOUT, value, "at most 60s can be waited for");
+            throw new BadChoice(TIMEOUT, value, "the client timeout can be at most 60s.");
         }
         return nanos;
     }

@@ -17,7 +17,8 @@ final class DirectLinks {
     /** A machine adds about as much by itself, one way, ns. */
     private static final long NO_DISTANCE = 500_000;
     private static final Set<TrialKind> POSSIBLE = EnumSet.of(TrialKind.COLD_START, TrialKind.KILL);
-    private static final String WITHOUT = "nothing stands between the nodes with -Dlinks=" + LinkServer.NONE.text();
+    private static final String WITHOUT = "-Dproxy=" + LinkServer.NONE.text()
+            + " connects the nodes directly, so Longhaul cannot ";
 
     private DirectLinks() {
     }
@@ -27,18 +28,18 @@ final class DirectLinks {
         for (World world : worlds) {
             if (world.nodeLinks().stream().anyMatch(link -> world.delay(link) > NO_DISTANCE)) {
                 throw new BadChoice("regions", world.name(),
-                        WITHOUT + ", so that they are in one place; take single-zone");
+                        WITHOUT + "add latency. Use -Dregions=single-zone.");
             }
         }
         faults.stream().filter(kind -> !POSSIBLE.contains(kind)).findFirst().ifPresent(kind -> {
             throw new BadChoice("faults", kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                    WITHOUT + " that could be cut; take -Dfaults=kill");
+                    WITHOUT + "inject network faults. Use -Dfaults=kill.");
         });
         if (!schedules.isEmpty()) {
-            throw new BadChoice("faults", "of a schedule", WITHOUT + " that could be cut; take -Dfaults=kill");
+            throw new BadChoice("faults", "SCHEDULE", WITHOUT + "inject network faults. Use -Dfaults=kill.");
         }
         if (suites.contains(Suite.REVOCATION)) {
-            throw new BadChoice("suites", Suite.REVOCATION.text(), WITHOUT + " that could be cut");
+            throw new BadChoice("suites", Suite.REVOCATION.text(), WITHOUT + "partition a region. Remove this suite.");
         }
     }
 }

@@ -86,7 +86,7 @@ final class FaultChoices {
     }
 
     /** Kinds of trials first: {@code kill} is one. */
-    private static List<String> words() {
+    static List<String> words() {
         List<String> words = new ArrayList<>(KINDS.keySet());
         words.add(EACH);
         words.add(ScheduleChoice.RANDOM);
@@ -94,10 +94,4 @@ final class FaultChoices {
         return words;
     }
 
-    /** For people. */
-    static List<String> help() {
-        List<String> help = words();
-        help.add("the path of a schedule (YAML)");
-        return help;
-    }
 }

@@ -24,7 +24,7 @@ record GivenProperties(Map<String, String> all) {
     String command(String begin, long seed) {
         StringBuilder line = new StringBuilder(begin);
         all.forEach((name, value) -> {
-            if (!name.equals("seed")) {
+            if (!name.equals("seed") && !name.equals(Property.VERBOSE)) {
                 line.append(" -D").append(name).append('=').append(value);
             }
         });
@@ -48,7 +48,8 @@ record GivenProperties(Map<String, String> all) {
         List<String> words = WordList.list(value);
         if (words.contains("")) {
             throw new BadChoice(name, value,
-                    "a word is missing between the commas; -D" + name + "=help lists the choices");
+                    "the list has an empty entry. Remove the extra comma, or see the valid values with -D" + name
+                            + "=help.");
         }
         return words;
     }
@@ -59,7 +60,8 @@ record GivenProperties(Map<String, String> all) {
         if (number.isPresent() && number.getAsLong() >= least && number.getAsLong() <= most) {
             return number.getAsLong();
         }
-        throw new BadChoice(name, value(name), "a whole number from " + least + " to " + most + " is needed");
+        throw new BadChoice(name, value(name), "invalid number. Use a whole number"
+                + (least == Long.MIN_VALUE ? "" : " from " + least + " to " + most) + ".");
     }
 
     /** A time above 0, in nanoseconds. */
@@ -71,7 +73,7 @@ record GivenProperties(Map<String, String> all) {
             throw new BadChoice(property, value, wrong.getMessage());
         }
         if (nanos == 0) {
-            throw new BadChoice(property, value, "a time above 0 is needed");
+            throw new BadChoice(property, value, "the duration must be above 0.");
         }
         return nanos;
     }
@@ -80,7 +82,8 @@ record GivenProperties(Map<String, String> all) {
     static void refuseTwice(String property, List<String> names) {
         for (int i = 0; i < names.size(); i++) {
             if (names.indexOf(names.get(i)) < i) {
-                throw new BadChoice(property, String.join(",", names), "'" + names.get(i) + "' stands there twice");
+                throw new BadChoice(property, String.join(",", names),
+                        "'" + names.get(i) + "' is listed twice. Remove one entry.");
             }
         }
     }

@@ -26,8 +26,8 @@ final class InstalledFaults {
         for (String word : words) {
             if (there.isEmpty()) {
                 throw new BadChoice("faults", word,
-                        "the file of " + system.name() + " has no 'faults'; add what brings "
-                                + word + " about, or leave -Dfaults out");
+                        "the file for " + system.name()
+                                + " has no 'faults' key. Add the commands that inject this fault, or remove -Dfaults.");
             }
             String right = Choices.oneOf("faults", word, there);
             system.supports().stream().filter(kind -> InstallationFile.name(kind).equals(right))

@@ -64,10 +64,10 @@ final class NodeSettings {
                         .collect(Collectors.joining(","));
             case PREFERRED_LEADERS :
                 String ids = String.join(",", WordList.list(value));
-                require(name, ids, IDS, "ids of nodes are needed, from 0, for example 0,1");
+                require(name, ids, IDS, "invalid list. Use node IDs, which start at 0, for example 0,1.");
                 return ids;
             default :
-                require(name, value, BYTES, "a number of bytes is needed, for example 1048576");
+                require(name, value, BYTES, "invalid size. Use a number of bytes, for example 1048576.");
                 return value;
         }
     }
@@ -78,7 +78,8 @@ final class NodeSettings {
             Matcher of = OF_NODE.matcher(word);
             if (!of.matches()) {
                 throw new BadChoice(TIMEOUTS, value,
-                        "write NODE:MIN-MAX or NODE:MIN-MAX/HEARTBEAT in ms, for example 2:5000-10000/500; nodes count from 0");
+                        "invalid format. Use NODE:MIN-MAX or NODE:MIN-MAX/HEARTBEAT in ms,"
+                                + " for example 2:5000-10000/500. Node IDs start at 0.");
             }
             Timeouts timeouts;
             try {
@@ -87,10 +88,11 @@ final class NodeSettings {
                 throw new BadChoice(TIMEOUTS, value, "node " + of.group(1) + ": " + wrong.getMessage());
             }
             if (timeouts.adaptive()) {
-                throw new BadChoice(TIMEOUTS, value, "'adaptive' is for all nodes; give it to -Dtimeouts");
+                throw new BadChoice(TIMEOUTS, value,
+                        "'adaptive' cannot be set for a single node. Use -Dtimeouts=adaptive.");
             }
             if (own.put(Integer.valueOf(of.group(1)), timeouts) != null) {
-                throw new BadChoice(TIMEOUTS, value, "node " + of.group(1) + " stands there twice");
+                throw new BadChoice(TIMEOUTS, value, "node " + of.group(1) + " is listed twice. Remove one entry.");
             }
         }
         return own;
@@ -104,15 +106,16 @@ final class NodeSettings {
     static void checkNodes(String value, List<World> worlds, List<Timeouts> others) {
         ofNodes(value).forEach((node, own) -> {
             worlds.stream().filter(world -> node >= world.nodes().size()).findFirst().ifPresent(world -> {
-                throw new BadChoice(TIMEOUTS, value, "there is no node " + node + "; " + world.name()
-                        + " has the nodes 0 to " + (world.nodes().size() - 1));
+                throw new BadChoice(TIMEOUTS, value, "there is no node " + node + ". Topology " + world.name()
+                        + " has nodes 0 to " + (world.nodes().size() - 1) + ".");
             });
             others.stream().filter(usual -> usual.adaptive() || own.max() > usual.max()).findFirst()
                     .ifPresent(usual -> {
                         throw new BadChoice(TIMEOUTS, value, usual.adaptive()
-                                ? "it needs fixed timeouts; leave it out, or 'adaptive' of -Dtimeouts"
-                                : "a run waits for leaders by -Dtimeouts, which is " + usual.label()
-                                        + "; give that the slowest setting, and the others here to their nodes");
+                                ? "this setting needs fixed timeouts. Remove it, or remove 'adaptive' from -Dtimeouts."
+                                : "node " + node + " would have a longer timeout than -Dtimeouts=" + usual.label()
+                                        + ", which sets how long Longhaul waits for a leader. Put the"
+                                        + " longest timeouts in -Dtimeouts and the shorter ones here.");
                     });
         });
     }

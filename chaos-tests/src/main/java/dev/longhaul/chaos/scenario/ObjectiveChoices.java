@@ -42,7 +42,7 @@ final class ObjectiveChoices {
             if (property.startsWith(PropertyWords.OBJECTIVE_PREFIX)) {
                 String name = property.substring(PropertyWords.OBJECTIVE_PREFIX.length());
                 if (!names().contains(name)) {
-                    throw new BadChoice(property, value, "no such objective; did you mean 'objective."
+                    throw new BadChoice(property, value, "unknown objective; did you mean 'objective."
                             + Choices.nearest(name, names()).orElseThrow() + "'?");
                 }
                 objectives.put(name, limit(property, name, value.strip()));
@@ -64,7 +64,7 @@ final class ObjectiveChoices {
             if (number.isPresent() && number.getAsLong() >= 1 && number.getAsLong() <= MOST) {
                 return number.getAsLong();
             }
-            throw new BadChoice(property, value, "a whole number from 1 to " + MOST + " is needed");
+            throw new BadChoice(property, value, "invalid number. Use a whole number from 1 to " + MOST + ".");
         }
         boolean mayBeNone = Goals.names().contains(name);
         long nanos;
@@ -74,7 +74,7 @@ final class ObjectiveChoices {
             throw new BadChoice(property, value, wrong.getMessage());
         }
         if (nanos == 0 && !mayBeNone) {
-            throw new BadChoice(property, value, "a time above 0 is needed");
+            throw new BadChoice(property, value, "the duration must be above 0.");
         }
         return nanos;
     }

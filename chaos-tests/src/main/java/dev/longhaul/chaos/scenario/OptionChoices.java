@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What {@code -Doptions} takes: files that say which system, with which settings, in which regions; explained in {@code chaos-tests/OPTIONS.md}. */
+/** What {@code -Doptions} takes: files that say which system, with which settings, in which regions; explained in {@code docs/guides/compare-systems.md}. */
 final class OptionChoices {
     static final String PROPERTY = "options";
     private static final String ALL = "all";
@@ -26,14 +26,6 @@ final class OptionChoices {
     /** What can be named without a path. */
     static List<String> names() {
         return ProjectFiles.OPTIONS.names();
-    }
-
-    /** For people. */
-    static List<String> help() {
-        List<String> help = new ArrayList<>(names());
-        help.add(ALL);
-        help.add("the path of an option (YAML)");
-        return help;
     }
 
     /**
@@ -65,8 +57,8 @@ final class OptionChoices {
         Fields fields = Fields.of(file, "", document, KEYS);
         String wanted = fields.text("system");
         if (wanted.equals(Cell.OWN)) {
-            throw fields.error("system", "an option is of a system other than Longhaul's own node;"
-                    + " where that one's nodes are is said by a world of your own, a region profile");
+            throw fields.error("system", "a deployment cannot use the built-in node. To place built-in"
+                    + " nodes, define a topology and pass it with -Dregions.");
         }
         DescribedSystem system = DescribedSystem
                 .load(UserPaths.isPath(wanted)

@@ -112,7 +112,8 @@ public record Plan(List<WorldPlan> worlds) {
                 selection.worlds().stream().flatMap(world -> placed(selection, world).stream()).toList());
         if (plan.cells().isEmpty()) {
             throw new BadChoice("suites", selection.suites().stream().map(Suite::text).collect(Collectors.joining(",")),
-                    "none of the chosen faults and trials feeds it; choose others, for example -Dfaults=each for Safety");
+                    "the selected faults and suites leave no trial to run. Select other"
+                            + " faults, for example -Dfaults=each for the Safety suite.");
         }
         return plan;
     }
@@ -128,10 +129,10 @@ public record Plan(List<WorldPlan> worlds) {
                 .max().orElse(0);
         return least <= selection.budget()
                 ? Optional.empty()
-                : Optional.of("-Dbudget=" + selection.budget() / SECOND + "s is too short for the first trials"
-                        + (plan.cells().size() == 1 ? "" : " of all " + plan.cells().size() + " cells")
-                        + ", which take about " + least / SECOND
-                        + " s; choose fewer -Dsystems, -Dregions or -Dtimeouts, or give more time");
+                : Optional.of("-Dbudget=" + selection.budget() / SECOND + "s is too short: the first trials"
+                        + (plan.cells().size() == 1 ? "" : " of all " + plan.cells().size() + " configurations")
+                        + " take about " + least / SECOND
+                        + " s. Increase -Dbudget, or select fewer systems, topologies or timeouts.");
     }
 
     /** Nanoseconds that all of it takes, worlds side by side; a guess. */
@@ -204,7 +205,7 @@ public record Plan(List<WorldPlan> worlds) {
             withoutLeader(selection, world, system, counts, never);
         } else if (selection.wants(TrialKind.COLD_START)) {
             never.add(new LeftOut(TrialKind.COLD_START, counts.get(TrialKind.COLD_START),
-                    system.name() + " leads before it counts as started: how long that takes is no matter of its own"));
+                    system.name() + " elects a leader during setup, so its cold start cannot be timed"));
         }
         counts.remove(TrialKind.COLD_START);
         Rounds all = rounds(selection, world, timeouts, selection.rounds());
@@ -245,7 +246,7 @@ public record Plan(List<WorldPlan> worlds) {
                 : List.<TrialKind>of()) {
             int count = counts.remove(kind);
             if (selection.wants(kind)) {
-                never.add(new LeftOut(kind, count, "its world has no clients"));
+                never.add(new LeftOut(kind, count, "the topology has no clients"));
             }
         }
         return never;

@@ -30,6 +30,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,6 +51,9 @@ public final class Properties {
             text -> cured(Properties::timeouts, text), text -> cured(word -> protection(word), text));
 
     private final GivenProperties given;
+    /** Released name to the name that the user typed, for error messages. */
+    private final Map<String, String> spellings = new TreeMap<>();
+    private final boolean verbose;
 
     /**
      * @param all properties of any origin; those that are not ours are left alone unless one is a slip of ours
@@ -57,7 +61,8 @@ public final class Properties {
      */
     public Properties(Map<String, String> all) {
         Map<String, String> ours = new TreeMap<>();
-        all.forEach((name, value) -> {
+        all.keySet().forEach(name -> spellings.put(Property.released(name), name));
+        Property.released(all).forEach((name, value) -> {
             if (name.equals(PropertyWords.OBJECTIVE) && value.strip().equals("help")) {
                 ours.put(name, value);
             } else if (PropertyWords.DEFAULTS.containsKey(name) || name.startsWith(PropertyWords.OBJECTIVE_PREFIX)) {
@@ -66,7 +71,24 @@ public final class Properties {
                 PropertyWords.refuseSlip(name, value);
             }
         });
+        String loud = ours.getOrDefault(Property.VERBOSE, "off").strip();
+        verbose = !loud.equals("help") && (loud.isEmpty() || Choices.isOn(Property.VERBOSE, loud));
         given = new GivenProperties(ours);
+    }
+
+    /** Whether the user asked for one line per trial. */
+    public boolean verbose() {
+        return verbose;
+    }
+
+    /** Reads a selection; an error names the property as the user typed it. */
+    private Selection asTyped(Supplier<Selection> reading) {
+        try {
+            return reading.get();
+        } catch (BadChoice wrong) {
+            String typed = spellings.getOrDefault(wrong.property(), wrong.property());
+            throw typed.equals(wrong.property()) ? wrong : new BadChoice(typed, wrong.value(), wrong.cure());
+        }
     }
 
     /** What is to be said of properties where all are meant for this program; a line each. */
@@ -76,7 +98,7 @@ public final class Properties {
 
     /** What is to be said of properties that are not ours, where all are meant for this program; a line each. */
     static List<String> unknown(Map<String, String> all) {
-        return all.keySet().stream()
+        return all.keySet().stream().map(Property::released)
                 .filter(name -> !PropertyWords.DEFAULTS.containsKey(name)
                         && !name.startsWith(PropertyWords.OBJECTIVE_PREFIX))
                 .map(PropertyWords::unknown).toList();
@@ -105,7 +127,7 @@ public final class Properties {
      */
     public Selection selection(long freshSeed) {
         long seed = seed(freshSeed);
-        return selection(seed, given.command("mvn verify -Pcross-region", seed));
+        return asTyped(() -> selection(seed, given.command("mvn verify -Pcross-region", seed)));
     }
 
     /**
@@ -124,9 +146,10 @@ public final class Properties {
             all.putAll(PropertyWords.OF_OPTIONS);
         }
         all.putAll(given.all());
-        return new Properties(all).selection(seed, given.command(given.has(INSTALLATION)
+        String command = given.command(given.has(INSTALLATION)
                 ? "java -jar chaos-tests/target/longhaul.jar decision"
-                : "mvn verify -Pdecision", seed));
+                : "mvn verify -Pdecision", seed);
+        return asTyped(() -> new Properties(all).selection(seed, command));
     }
 
     /** A system that already runs: it stands where it stands, and alone in its run. */
@@ -134,20 +157,22 @@ public final class Properties {
         for (String other : List.of(SystemChoices.PROPERTY, OptionChoices.PROPERTY, "regions", TIMEOUTS, "protection",
                 "cluster", PropertyWords.LINKS)) {
             given.refuse(other,
-                    "the system of -Dinstallation runs already, alone and with its own settings; leave it out");
+                    "cannot be combined with -Dexisting-cluster, because that cluster"
+                            + " has its own nodes and settings. Remove this property.");
         }
         InstalledSystem system = InstallationFile.read(file(INSTALLATION),
                 variable -> Optional.ofNullable(System.getenv(variable)));
         Set<Suite> suites = suites();
         if (suites.contains(Suite.REGION_LOSS)) {
             throw new BadChoice("suites", given.value("suites"),
-                    "of an installation only the leader's region is lost; take"
-                            + " -Dfaults=region in place of " + Suite.REGION_LOSS.text());
+                    "on an existing cluster, Longhaul can only fail the leader's region."
+                            + " Use -Dfaults=region instead of the RegionLoss suite.");
         }
         List<SystemChoice> systems = List
                 .of(new SystemChoice(Optional.of(system.described()), List.of(system.described().usual()
                         .orElseThrow(() -> new BadChoice(INSTALLATION, given.value(INSTALLATION),
-                                "the descriptor that it is like has no 'timeouts', by which a run plans how long it waits")))));
+                                "the descriptor named by 'like' has no 'timeouts' key. Add one, so"
+                                        + " that Longhaul knows how long to wait for a leader.")))));
         Set<TrialKind> faults = InstalledFaults.of(system,
                 given.has("faults") ? Optional.of(given.words("faults")) : Optional.empty());
         return measuring(List.of(system.installation().world()), systems, INSTALLATION, images(List.of()), suites)
@@ -166,11 +191,12 @@ public final class Properties {
         if (given.has(INSTALLATION)) {
             return installed(seed, command);
         }
-        given.refuse("for", "it is the length of -Pchaos; the main job takes -Dbudget");
+        given.refuse("for", "only chaos mode uses this property. Use -Dbudget to limit the time of this run.");
         List<World> worlds = worlds();
         List<SystemChoice> systems = systems();
         if (systems.stream().noneMatch(SystemChoice::own)) {
-            given.refuse("protection", "it is a setting of Longhaul's own node, which is not among -Dsystems");
+            given.refuse("protection",
+                    "this setting applies only to the built-in node. Remove it, or add longhaul to -Dsystems.");
         }
         Set<Suite> suites = suites();
         List<String> faults = faults(suites);
@@ -204,14 +230,19 @@ public final class Properties {
      * @throws BadChoice naming the property, the value and what would be right
      */
     public Selection chaos(long freshSeed) {
+        return asTyped(() -> readChaos(freshSeed));
+    }
+
+    private Selection readChaos(long freshSeed) {
         for (String other : List.of("budget", "trials", "suites", "load")) {
-            given.refuse(other, "a run of -Pchaos takes -Dfor in its place, and plays schedules only");
+            given.refuse(other, "chaos mode does not use this property. Set the duration"
+                    + " with -Dfor and select schedules with -Dfaults.");
         }
-        refuseOthers("-Pchaos");
+        refuseOthers("chaos mode");
         if (!given.words(SystemChoices.PROPERTY).equals(List.of(Cell.OWN))) {
-            throw new BadChoice(SystemChoices.PROPERTY, given.value(SystemChoices.PROPERTY), "-Pchaos"
-                    + " has faults that only Longhaul's own node lets be done to it; take -Pcross-region, or 'run',"
-                    + " and choose by -Dfaults");
+            throw new BadChoice(SystemChoices.PROPERTY, given.value(SystemChoices.PROPERTY),
+                    "chaos mode uses faults that only the built-in node supports. Use"
+                            + " 'longhaul run' or -Pcross-region, and select faults with -Dfaults.");
         }
         long seed = seed(freshSeed);
         List<World> worlds = worlds();
@@ -230,11 +261,15 @@ public final class Properties {
      * @throws ProfileException naming the place in the file, and what would be right
      */
     public Selection scenario(Path file, long freshSeed) {
-        refuseOthers("a scenario's file");
+        return asTyped(() -> readScenario(file, freshSeed));
+    }
+
+    private Selection readScenario(Path file, long freshSeed) {
+        refuseOthers("a scenario");
         List<World> chosen = given.has("regions") ? worlds() : List.of();
         Scenario scenario = ScheduleReader.read(file, backend(), chosen, SETTINGS);
         if (chosen.isEmpty() && scenario.world().isEmpty()) {
-            throw missing(file, "world: is missing; name one, or give -Dregions");
+            throw missing(file, "the scenario has no topology. Add a 'topology' key or pass -Dregions.");
         }
         Map<String, String> all = new TreeMap<>();
         scenario.properties().forEach((name, said) -> all.put(name, said.value()));
@@ -257,7 +292,8 @@ public final class Properties {
     private SelectionBuilder played(Path file, Scenario scenario, List<World> worlds) {
         List<SystemChoice> systems = systems();
         if (!given.has(TIMEOUTS) && systems.stream().anyMatch(SystemChoice::own)) {
-            throw missing(file, "timeouts: is missing, for example 150-300/50; or give -Dtimeouts");
+            throw missing(file, "the scenario has no election timeouts. Add a key such as"
+                    + " 'timeouts: 150-300/50' or pass -Dtimeouts.");
         }
         return playing(worlds, systems,
                 given.has("protection") ? protection() : scenario.protection().orElseGet(this::protection),
@@ -279,10 +315,11 @@ public final class Properties {
 
     private void refuseOthers(String what) {
         given.refuse(INSTALLATION,
-                what + " starts nodes of its own; a system that runs already is measured by 'decision', or"
-                        + " 'run' without a file");
+                what + " starts its own nodes. To test an existing cluster, use 'longhaul"
+                        + " decision', or 'longhaul run' without a scenario file.");
         given.refuse("add",
-                what + " stands for itself; trials are added by -Pcross-region, -Pdecision, or 'run' without a file");
+                what + " cannot include the trials of an earlier run. Use 'longhaul"
+                        + " decision', or 'longhaul run' without a scenario file.");
     }
 
     /** A workload that is named stands in schedules of chance, too. */
@@ -363,7 +400,7 @@ public final class Properties {
             return chosen.get(0);
         }
         if (chosen.contains("all") || chosen.contains("none")) {
-            throw new BadChoice("protection", value, "'all' and 'none' stand alone");
+            throw new BadChoice("protection", value, "'all' and 'none' cannot be combined with other values.");
         }
         return Protection.of(chosen);
     }
@@ -372,10 +409,12 @@ public final class Properties {
     private List<String> nodeFlags(List<SystemChoice> systems, List<World> worlds) {
         for (String name : NodeSettings.NAMES) {
             if (systems.stream().noneMatch(SystemChoice::own)) {
-                given.refuse(name, "it is a setting of Longhaul's own node, which is not among -Dsystems");
+                given.refuse(name,
+                        "this setting applies only to the built-in node. Remove it, or add longhaul to -Dsystems.");
             }
             if (backend().equals("simulated") && NodeSettings.REAL.contains(name)) {
-                given.refuse(name, "simulated nodes have no such setting; take -Dcluster=processes or containers");
+                given.refuse(name, "simulated nodes do not support this setting. Use"
+                        + " -Dcluster=processes or -Dcluster=containers.");
             }
         }
         List<String> flags = NodeSettings.flags(given.all());
@@ -393,7 +432,8 @@ public final class Properties {
 
     private static void refuseBesideAdaptive(String name, String value, List<String> flags) {
         if (flags.contains(value)) {
-            throw new BadChoice(name, value, "it needs fixed timeouts; leave it out, or 'adaptive' of -D" + TIMEOUTS);
+            throw new BadChoice(name, value,
+                    "this setting needs fixed timeouts. Remove it, or remove 'adaptive' from -Dtimeouts.");
         }
     }
 
@@ -423,7 +463,7 @@ public final class Properties {
     private Workload workload(List<SystemChoice> systems) {
         Workload.Kind chosen = ClientChoices.kind(given.all());
         systems.stream().flatMap(system -> system.lacks(chosen.mix()).stream()).findFirst().ifPresent(lack -> {
-            throw new BadChoice("workload", chosen.text(), lack + "; all chosen systems have "
+            throw new BadChoice("workload", chosen.text(), lack + ". Workloads that all selected systems support: "
                     + Stream.of(Workload.Kind.values())
                             .filter(kind -> systems.stream().allMatch(system -> system.lacks(kind.mix()).isEmpty()))
                             .map(Workload.Kind::text).collect(Collectors.joining(", ")));
@@ -452,7 +492,7 @@ public final class Properties {
             systems.stream().filter(system -> system.isOwnNode() && !system.isSimulated()).findFirst()
                     .ifPresent(real -> {
                         throw new BadChoice("cluster", chosen,
-                                real.name() + " runs in real time alone; take -Dcluster=processes");
+                                real.name() + " cannot be simulated. Use -Dcluster=processes.");
                     });
         }
         Optional<SystemChoice> other = systems.stream().filter(system -> !system.isOwnNode()).findFirst();
@@ -460,8 +500,8 @@ public final class Properties {
             return chosen;
         }
         if (!chosen.equals("auto")) {
-            throw new BadChoice("cluster", chosen, other.get().name() + " needs containers; leave -Dcluster out, or"
-                    + " take -Dsystems=" + Cell.OWN + " alone");
+            throw new BadChoice("cluster", chosen,
+                    other.get().name() + " needs containers. Use -Dcluster=containers.");
         }
         return CONTAINERS;
     }
@@ -486,7 +526,8 @@ public final class Properties {
                     .of(Choices.oneOf(PropertyWords.LINKS, given.value(PropertyWords.LINKS), LinkServer.names())));
             if (!List.of("auto", CONTAINERS).contains(backend())) {
                 throw new BadChoice(PropertyWords.LINKS, given.value(PropertyWords.LINKS),
-                        "it chooses what stands between containers; take -Dcluster=containers, or leave it out");
+                        "this property selects the proxy between containers. Use"
+                                + " -Dcluster=containers, or remove the property.");
             }
         } else if (systems.stream().anyMatch(system -> !system.isOwnNode())) {
             links = Optional.of(given.has("image.toxiproxy") ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL);
@@ -498,7 +539,7 @@ public final class Properties {
         Optional<String> chosen = Optional.ofNullable(given.all().get(name)).map(String::strip);
         chosen.filter(image -> !IMAGE.matcher(image).matches()).ifPresent(wrong -> {
             throw new BadChoice(name, wrong,
-                    "the name of an image is needed, for example " + PropertyWords.DEFAULTS.get(name));
+                    "invalid image name. Use a name such as " + PropertyWords.DEFAULTS.get(name) + ".");
         });
         return chosen;
     }

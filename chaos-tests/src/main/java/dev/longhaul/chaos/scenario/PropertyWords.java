@@ -1,12 +1,8 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.chaos.cluster.Backend;
-import dev.longhaul.chaos.engine.ImageNames;
-import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
-import dev.longhaul.raft.ElectionTimer;
-import dev.longhaul.results.record.Cell;
+import dev.longhaul.text.Aliases;
 import dev.longhaul.text.Nearest;
 import java.util.Arrays;
 import java.util.Collections;
@@ -28,9 +24,9 @@ final class PropertyWords {
     static final Map<String, Long> TWINS = new TreeMap<>(Map.of("off", 0L, "on", 4 * DAY, "month", 30 * DAY));
 
     /** What others call it, and how it is said here. */
-    private static final Map<String, String> ELSEWHERE = Map.of("world", "-Dregions=WORLD", "worlds",
-            "-Dregions=WORLDS",
-            "nodes", "-Dregions=FILE.yaml, a world with as many nodes", "heartbeat", "-Dtimeouts=MIN-MAX/HEARTBEAT",
+    private static final Map<String, String> ELSEWHERE = Map.of("world", "-Dregions=NAME", "worlds",
+            "-Dregions=NAMES",
+            "nodes", "-Dregions=FILE.yaml with a topology of that size", "heartbeat", "-Dtimeouts=MIN-MAX/HEARTBEAT",
             "backend", "-Dcluster=NAME", "duration", "-Dbudget=TIME", "time", "-Dbudget=TIME", "schedule",
             "-Dfaults=FILE.yaml", "clients", "-Dworkload=KIND", "products",
             "-Dsystems=NAMES");
@@ -55,9 +51,9 @@ final class PropertyWords {
 
     /** @throws BadChoice if the name is a misspelling of one of ours: one edit away, or two letters changed places */
     static void refuseSlip(String name, String value) {
-        for (String ours : DEFAULTS.keySet()) {
+        for (String ours : Aliases.NAMES.with(DEFAULTS.keySet())) {
             if (ours.length() > 3 && (Nearest.distance(name, ours) == 1 || changedPlaces(name, ours))) {
-                throw new BadChoice(name, value, "no such property; did you mean -D" + ours + "?");
+                throw new BadChoice(name, value, "unknown property; did you mean -D" + ours + "?");
             }
         }
     }
@@ -65,8 +61,11 @@ final class PropertyWords {
     /** Of a property that is not ours. */
     static String unknown(String name) {
         String said = ELSEWHERE.get(name.toLowerCase(Locale.ROOT));
-        return "-D" + name + " is no property of this command and changes nothing"
-                + (said == null ? Nearest.hint(name, DEFAULTS.keySet()) : "; here it is " + said);
+        String hint = Nearest.hint(name, Aliases.NAMES.with(DEFAULTS.keySet()));
+        return "ignoring unknown property -D" + name
+                + (said != null
+                        ? ". Use " + said + " instead."
+                        : hint.isEmpty() ? ". 'longhaul run --help' lists all properties." : hint);
     }
 
     private static boolean changedPlaces(String name, String ours) {
@@ -74,44 +73,25 @@ final class PropertyWords {
                 ours.chars().sorted().toArray());
     }
 
-    /** The words that the property takes, in a line. */
+    /** What the property is for and which values it takes. */
     static String help(String name) {
-        List<String> right = switch (name) {
+        List<Property> described = Property.only(List.of(name));
+        if (described.isEmpty()) {
+            return "Objectives, with example values: " + String.join(", ", ObjectiveChoices.examples());
+        }
+        List<String> values = switch (name) {
             case "regions" -> World.names();
-            case "systems" -> SystemChoices.help();
-            case "options" -> OptionChoices.help();
-            case "timeouts" -> List.of("MIN-MAX or MIN-MAX/HEARTBEAT in ms, any numbers",
-                    "adaptive (Longhaul's own node measures its links, and follows them)",
-                    "or 'default' for what a system is shipped with", DEFAULTS.get("timeouts"));
-            case LINKS -> List.of("toxiproxy (the real one), longhaul (its own, where other systems stand)",
-                    "none (nodes reach each other directly; kills alone)");
-            case "load" -> Choices.SWITCH;
+            case "systems" -> SystemChoices.names();
+            case "options" -> OptionChoices.names();
             case ClientChoices.KIND -> Workload.Kind.names();
-            case ClientChoices.RATE, ClientChoices.KEYS, ClientChoices.TIMEOUT -> ClientChoices.help(name);
-            case "twin" -> List.copyOf(TWINS.keySet());
-            case "cluster" -> Backend.names();
-            case "image.node", "image.toxiproxy", "image.jre" ->
-                List.of("the name of an image, for example " + DEFAULTS.get(name));
-            case "faults" -> FaultChoices.help();
+            case "faults" -> FaultChoices.words();
             case "suites" -> suites();
-            case "protection" -> List.of("all", "none", "or a list of " + String.join(",", Protection.NAMES));
-            case NodeSettings.READS -> NodeSettings.KINDS_OF_READS;
-            case NodeSettings.ELECTION_TIMER -> ElectionTimer.texts();
-            case NodeSettings.PREFERRED_LEADERS -> List.of("ids of nodes, from 0, for example 0,1");
-            case NodeSettings.TIMEOUTS ->
-                List.of("timeouts of single nodes, counted from 0, for example 0:1000-2000/100,1:1000-2000/100");
-            case NodeSettings.SEGMENT_BYTES -> List.of("a number of bytes, for example 1048576");
-            case "budget", "for" -> List.of("a time such as 90s or 4m");
-            case "documented" ->
-                List.of("a YAML file of what cannot be measured, for the decision page; chaos-tests/README.md has one");
-            case "add" -> List.of("the directory of an earlier run, whose trials the new one is to have as well");
-            case "installation" ->
-                List.of("a YAML file of a system that already runs; chaos-tests/INSTALLATION.md explains it");
-            case "trials" -> List.of("kills and cut-offs per cell, a whole number");
-            case "seed" -> List.of("a whole number");
-            default -> ObjectiveChoices.examples();
+            default -> List.of();
         };
-        return "-D" + name + ": " + String.join(", ", right);
+        Property property = described.get(0);
+        return "-D" + property.spellings().get(0) + ": " + property.description() + " Default: "
+                + property.shownDefault() + "."
+                + (values.isEmpty() ? "" : System.lineSeparator() + Choices.listed(values));
     }
 
     /** Names of all suites. */
@@ -121,36 +101,8 @@ final class PropertyWords {
 
     private static Map<String, String> defaults() {
         Map<String, String> defaults = new LinkedHashMap<>();
-        defaults.put("regions", "single-zone,three-az,us-eu-ap");
-        defaults.put("systems", Cell.OWN);
-        defaults.put("options", "none");
-        defaults.put("timeouts", "50-100,150-300,800-1200");
-        defaults.put("cluster", "auto");
-        defaults.put(LINKS, LinkServer.TOXIPROXY.text());
-        defaults.put("image.node", "longhaul/node");
-        defaults.put("image.toxiproxy", ImageNames.TOXIPROXY);
-        defaults.put("image.jre", ImageNames.JRE);
-        defaults.put("trials", "6");
-        defaults.put("seed", "fresh");
-        defaults.put("faults", "cold-start,kill,cut-off,one-way,bridge");
-        defaults.put("suites", "ElectionFrequency,TimeToLeader,SplitBrain,WriteLatency,Safety");
-        defaults.put("protection", "all");
-        defaults.put(NodeSettings.READS, "log");
-        defaults.put(NodeSettings.PREFERRED_LEADERS, "none");
-        defaults.put(NodeSettings.SEGMENT_BYTES, "16777216");
-        defaults.put(NodeSettings.ELECTION_TIMER, ElectionTimer.RESET.text());
-        defaults.put(NodeSettings.TIMEOUTS, "none");
-        defaults.put("load", "on");
-        defaults.put(ClientChoices.KIND, Workload.Kind.MIXED.text());
-        defaults.put(ClientChoices.RATE, "20");
-        defaults.put(ClientChoices.KEYS, "4");
-        defaults.put(ClientChoices.TIMEOUT, "2s");
-        defaults.put("twin", "on");
-        defaults.put("documented", "none");
-        defaults.put("add", "none");
-        defaults.put("installation", "none");
-        defaults.put("budget", "290s");
-        defaults.put("for", "30m");
+        Property.ALL.stream().filter(property -> !property.name().startsWith(OBJECTIVE_PREFIX))
+                .forEach(property -> defaults.put(property.name(), property.byDefault()));
         return Collections.unmodifiableMap(defaults);
     }
 }

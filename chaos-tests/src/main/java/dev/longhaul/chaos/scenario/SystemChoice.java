@@ -141,12 +141,12 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
      */
     Optional<String> refusal(ScheduleChoice choice, Schedule schedule) {
         if (described.isPresent() && choice instanceof ScheduleChoice.Drawn) {
-            return Optional.of("schedules of chance have faults of clocks and disks, which " + name() + " cannot have");
+            return Optional.of("random schedules include clock and disk faults, which " + name() + " does not support");
         }
         return described.flatMap(system -> schedule.steps().stream().map(step -> step.fault().kind())
                 .filter(kind -> !system.supports().contains(kind)).findFirst()
-                .map(kind -> system.name() + " cannot have " + kind.text()
-                        + ": its clock and its disk are not Longhaul's to bend"))
+                .map(kind -> system.name() + " does not support " + kind.text()
+                        + ", because Longhaul does not control its clock or disk"))
                 .or(() -> schedule.workload().flatMap(workload -> lacks(workload.mix())));
     }
 }

@@ -29,13 +29,6 @@ final class SystemChoices {
         return names;
     }
 
-    /** For people. */
-    static List<String> help() {
-        List<String> help = names();
-        help.add("the path of a descriptor (YAML)");
-        return help;
-    }
-
     /**
      * Reads the choice.
      *
@@ -66,13 +59,13 @@ final class SystemChoices {
     private static DescribedSystem load(String word, String name) {
         DescribedSystem system = DescribedSystem.load(name);
         if (system.name().equals(Cell.OWN)) {
-            throw new BadChoice(PROPERTY, word, "'" + Cell.OWN
-                    + "' is the name of Longhaul's own node, and a system has that of its file: give the file another");
+            throw new BadChoice(PROPERTY, word, "the system name '" + Cell.OWN
+                    + "' is reserved for the built-in node. Rename the descriptor file.");
         }
         if (system.usual().isEmpty()) {
             throw new BadChoice(PROPERTY, word,
-                    "its descriptor has no 'timeouts', by which a run plans how long it waits;"
-                            + " say at least how long a node waits for its leader, for example timeouts: {usual: 1 s}");
+                    "the descriptor has no 'timeouts' key, so Longhaul does not know how long to wait for"
+                            + " a leader. Add the election timeout, for example timeouts: {usual: 1 s}");
         }
         return system;
     }
@@ -96,13 +89,14 @@ final class SystemChoices {
         }
         Timeouts wanted = Properties.timeouts(word);
         if (wanted.adaptive()) {
-            throw new BadChoice(TIMEOUTS, word, "only Longhaul's own node on Raft follows its links; give "
-                    + system.name() + " MIN-MAX, or '" + SHIPPED + "' as it is shipped");
+            throw new BadChoice(TIMEOUTS, word, "only the built-in Raft node supports adaptive timeouts. For "
+                    + system.name() + ", use MIN-MAX or '" + SHIPPED + "'.");
         }
         try {
             return timing.of(system.name(), wanted);
         } catch (IllegalArgumentException impossible) {
-            throw new BadChoice(TIMEOUTS, word, impossible.getMessage() + ", or '" + SHIPPED + "' as it is shipped");
+            throw new BadChoice(TIMEOUTS, word, impossible.getMessage().replaceFirst("[.]$", "")
+                    + ", or '" + SHIPPED + "' for the vendor's settings.");
         }
     }
 }

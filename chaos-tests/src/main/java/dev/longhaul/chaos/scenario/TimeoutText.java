@@ -27,12 +27,14 @@ public final class TimeoutText {
             heartbeat = parts.length == 1 ? ends.get(0) / 2 : Durations.nanos(parts[1], MILLISECONDS);
         } catch (IllegalArgumentException wrong) {
             throw new IllegalArgumentException(
-                    "write MIN-MAX or MIN-MAX/HEARTBEAT in milliseconds, for example 150-300/50; or adaptive", wrong);
+                    "invalid election timeout. Use MIN-MAX or MIN-MAX/HEARTBEAT in"
+                            + " milliseconds, for example 150-300/50, or 'adaptive'.",
+                    wrong);
         }
         try {
             return new Timeouts(ends.get(0), ends.get(1), heartbeat);
         } catch (IllegalArgumentException impossible) {
-            throw new IllegalArgumentException("it must be 0 < HEARTBEAT < MIN <= MAX", impossible);
+            throw new IllegalArgumentException("the values must satisfy 0 < HEARTBEAT < MIN <= MAX.", impossible);
         }
     }
 }

@@ -77,7 +77,7 @@ final class TrialSteps {
 
     private void judge(Calibration calibration, String when) {
         if (!calibration.silent().isEmpty()) {
-            invalid("no echo " + when + " the trial between " + calibration.silent());
+            invalid("the latency probe " + when + " the trial got no response between nodes " + calibration.silent());
         }
     }
 
@@ -92,7 +92,7 @@ final class TrialSteps {
         warm = cluster.now();
         if (!ready) {
             outcome = Outcome.FAILED_TO_START;
-            reason(service.wanting() + " and acknowledged write within " + seconds(limits.cap()));
+            reason(service.wanting() + " or no acknowledged write within " + seconds(limits.cap()));
         }
         return ready;
     }
@@ -139,7 +139,7 @@ final class TrialSteps {
             cluster.advanceTo(cluster.now() + limits.heartbeat());
             waiting = cluster.notVotingYet();
         }
-        waiting.forEach(node -> invalid("node " + node + " had begun without data, and did not vote within "
+        waiting.forEach(node -> invalid("node " + node + " started without data and did not become a voter within "
                 + seconds(limits.cap())));
         return waiting.isEmpty();
     }
@@ -268,8 +268,8 @@ final class TrialSteps {
             boolean node = effects.stream()
                     .anyMatch(effect -> effect.healed() == 0 && !effect.fault().kind().nature().onLinks());
             reason(up
-                    ? node ? "a node was not steady again in time" : "a link did not come back"
-                    : "a node did not come back");
+                    ? node ? "a node did not recover in time" : "a link was not restored"
+                    : "a node did not restart");
         }
         return healedNow;
     }
@@ -305,7 +305,8 @@ final class TrialSteps {
             live = cluster.now();
         } else if (outcome == Outcome.OK) {
             outcome = Outcome.NOT_RECOVERED;
-            reason("healed, yet " + service.wanting() + " and acknowledged write within " + seconds(limits.recovery()));
+            reason("after the fault was healed, there was " + service.wanting() + " or no acknowledged write within "
+                    + seconds(limits.recovery()));
         }
     }
 
@@ -316,7 +317,8 @@ final class TrialSteps {
             live = cluster.now();
         } else if (outcome == Outcome.OK) {
             outcome = Outcome.NOT_RECOVERED;
-            reason("healed, yet " + service.wanting() + " within " + seconds(limits.recovery()));
+            reason("after the fault was healed, there was " + service.wanting() + " within "
+                    + seconds(limits.recovery()));
         }
     }
 

@@ -49,7 +49,7 @@ final class WithdrawalTrial implements Trial {
                 course.live();
             }
         } else {
-            course.invalid("nothing can be withdrawn here");
+            course.invalid("the system has no token or secret to revoke");
         }
         course.calibrateAfter();
         return course.result();
@@ -58,7 +58,7 @@ final class WithdrawalTrial implements Trial {
     private void withdraw(Cluster cluster, TrialSteps course, Withdrawals things) {
         int leader = cluster.view().leader();
         if (!things.grant(leader, cluster.now() + limits.cap())) {
-            course.invalid("the leader did not make what was to be withdrawn");
+            course.invalid("the leader did not create the token or secret to revoke");
             return;
         }
         cluster.advanceTo(cluster.now() + (meanwhile == Meanwhile.REGION_LOST ? SHIPPED : USED));
@@ -68,7 +68,7 @@ final class WithdrawalTrial implements Trial {
             return;
         }
         if (!things.withdraw(leader, cluster.now() + limits.cap())) {
-            course.invalid("the leader did not acknowledge the withdrawal");
+            course.invalid("the leader did not acknowledge the revocation");
         } else if (meanwhile == Meanwhile.REGION_LOST && !recovered(cluster, course)) {
             return;
         }

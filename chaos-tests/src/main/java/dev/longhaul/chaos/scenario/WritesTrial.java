@@ -61,7 +61,7 @@ final class WritesTrial implements Trial {
                 cluster.advanceTo(cluster.now() + length);
                 course.end();
                 if (!leads(cluster)) {
-                    course.invalid("node " + leader + " did not lead throughout");
+                    course.invalid("node " + leader + " lost leadership during the measurement");
                 }
             }
         } finally {
@@ -91,7 +91,7 @@ final class WritesTrial implements Trial {
         }
         if (!leads(cluster)) {
             course.reason("not measured: node " + leader + " could not be made leader in " + attempts + " of "
-                    + most + " attempts" + (attempts < most ? ", for there was no time for more" : ""));
+                    + most + " attempts" + (attempts < most ? " before the time ran out" : ""));
             return false;
         }
         return true;

@@ -61,6 +61,6 @@ class AgreeCommandTest {
     void whatIsSimulatedAlwaysRunsAnew() throws IOException {
         Path run = simulated();
         assertEquals(2, longhaul("agree", "--backends", "simulated,processes", "--done", run.toString()));
-        assertTrue(err.contains("it ran on simulated; give one run of each of"), err);
+        assertTrue(err.contains("this run used the simulated backend. Pass at most one run"), err);
     }
 }

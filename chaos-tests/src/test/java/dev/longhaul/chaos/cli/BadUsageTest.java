@@ -1,37 +1,41 @@
 package dev.longhaul.chaos.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BadUsageTest {
     @ParameterizedTest
-    @ValueSource(strings = {"--regions us-eu-ap", "--regions=us-eu-ap"})
-    void aPropertyThatWasWrittenAsAnOptionIsToldWithItsRightForm(String written) {
-        assertEquals("longhaul: " + written.split(" ")[0] + " is a property; write it as -Dregions=us-eu-ap",
-                told("run " + written));
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"fuzz --seeds many | --seeds",
+            "run --regoins us-eu-ap | '--regions'?", "run --topolgy=us-eu-ap | '--topology'?",
+            "run --regions | --regions needs a value", "run --regions --verbose | --regions needs a value",
+            "report DIR --regions us-eu-ap | unknown option --regions", "regions extra | unexpected argument 'extra'"})
+    void aMistakeTakesOneLineAndPointsToTheHelpOfItsCommand(String arguments, String mistake) {
+        List<String> lines = errors(arguments.split(" "));
+
+        assertThat(lines).hasSize(2);
+        assertThat(lines.get(0)).startsWith("longhaul: ").contains(mistake);
+        assertThat(lines.get(1)).contains("'longhaul " + arguments.split(" ")[0] + " --help'");
     }
 
     @Test
-    void aValueThatCannotBeIsToldWithoutTheWholeHelp() {
-        List<String> told = told("fuzz --seeds many").lines().toList();
-        assertEquals(2, told.size(), told::toString);
-        assertTrue(told.get(0).startsWith("longhaul: ") && told.get(0).contains("--seeds")
-                && told.get(0).contains("many"), told::toString);
-        assertEquals("'longhaul fuzz --help' tells what it takes", told.get(1));
+    void anUnknownCommandGetsASuggestion() {
+        assertThat(errors("topologis").get(0)).contains("unknown command 'topologis'", "'topologies'?");
     }
 
-    private static String told(String arguments) {
-        StringWriter told = new StringWriter();
-        CommandLine line = Main.line().setErr(new PrintWriter(told, true));
-        assertEquals(2, line.execute(arguments.split(" ")));
-        return told.toString().strip();
+    @Test
+    void noCommandShowsTheCommands() {
+        assertThat(errors()).contains("Test a cluster:");
+    }
+
+    static List<String> errors(String... arguments) {
+        StringWriter errors = new StringWriter();
+        assertThat(Main.line().setErr(new PrintWriter(errors, true)).execute(arguments)).isEqualTo(2);
+        return errors.toString().lines().toList();
     }
 }

@@ -76,9 +76,9 @@ class CheckCommandTest {
     @Test
     void aMisspeltWordIsRefusedWithTheNearestRightOne() {
         assertEquals(2, check("--format", "jepson", legal.toString()));
-        assertTrue(err.contains("--format jepson: no such choice; did you mean 'jepsen'?"), err);
+        assertTrue(err.contains("--format jepson: unknown value; did you mean 'jepsen'?"), err);
         assertEquals(2, check("--model", "cas-registr", legal.toString()));
-        assertTrue(err.contains("--model cas-registr: no such choice; did you mean 'cas-register'?"), err);
+        assertTrue(err.contains("--model cas-registr: unknown value; did you mean 'cas-register'?"), err);
         assertEquals(2, check("--budget", "1 fortnight", legal.toString()));
         assertTrue(err.contains("'--budget': unknown time unit 'fortnight' (valid units: ms, s, min, h, d)"), err);
     }
@@ -131,7 +131,7 @@ class CheckCommandTest {
     void operationsOfWhichNoneEndedAreNoneThatCouldBeChecked() throws IOException {
         assertEquals(2, check(file("begun.edn", "{:process 0, :type :invoke, :f :write, :value 1}\n")));
         assertTrue(out.contains("begun.edn UNKNOWN 1 operations"), out);
-        assertTrue(out.contains("no operation has an end"), out);
+        assertTrue(out.contains("no operation has a known outcome"), out);
     }
 
     @Test
@@ -157,7 +157,7 @@ class CheckCommandTest {
         assertEquals(0, check("--initial", "free", file("word.edn",
                 LEGAL.replace(":write, :value 1", ":cas, :value [\"free\" 1]"))));
         assertEquals(2, check("--initial", "42", "--model", "lock", began));
-        assertTrue(err.contains("--initial 42: model lock does not begin with such a value"), err);
+        assertTrue(err.contains("--initial 42: model lock cannot start with this value"), err);
     }
 
     @Test

@@ -92,7 +92,7 @@ class CheckReadingsTest {
     void aViolationInAMisreadFileIsExplainedByTheReadingThatFitsBest() throws IOException {
         String swapped = "0 write 0 0; 0 cas [1,0] true; 0 cas [2,1] true; 0 cas [3,2] true; 0 cas [4,3] true";
         assertEquals(1, check("", file("swapped.json", json(swapped + "; 0 cas [5,4] true; 1 read null 4"))), out);
-        assertTrue(out.contains("This one fits best: --assume cas=new-first"), out);
+        assertTrue(out.contains("These options fit best: --assume cas=new-first"), out);
         assertTrue(out.contains("no valid order of operations explains process 1's read -> 4 (line 13)"), out);
     }
 

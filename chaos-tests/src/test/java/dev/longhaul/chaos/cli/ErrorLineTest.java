@@ -34,7 +34,7 @@ class ErrorLineTest {
     @Test
     void aFileInPlaceOfTheFolderOfRuns() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
-        assertTold(file + " is not a directory; name another directory with --runs DIR", "run", "--runs=" + file,
+        assertTold(file + " is not a directory; choose another directory with --runs DIR", "run", "--runs=" + file,
                 "-Dcluster=simulated",
                 "-Dregions=single-zone", "-Dtrials=1", "-Dtwin=off", "-Dtimeouts=800-1200");
     }
@@ -43,7 +43,7 @@ class ErrorLineTest {
     @EnabledOnOs(OS.LINUX)
     void aFullDisk() throws IOException {
         Path history = Files.writeString(folder.resolve("history.edn"), HISTORY);
-        assertTold("/dev/full: No space left on device; make room, and call it again", "check", "--export",
+        assertTold("/dev/full: No space left on device. Free some disk space and try again.", "check", "--export",
                 "jepsen:/dev/full", history.toString());
     }
 
@@ -61,6 +61,7 @@ class ErrorLineTest {
         }
         Files.delete(run.resolve("events.ndjson"));
         Files.createDirectory(run.resolve("events.ndjson"));
-        assertTold(run.resolve("events.ndjson") + ": Is a directory; a file has to be there", "report", run.toString());
+        assertTold(run.resolve("events.ndjson") + ": Is a directory. Use the path of a file.", "report",
+                run.toString());
     }
 }

@@ -45,7 +45,8 @@ class FuzzCommandTest {
         assertEquals(0, fuzz("fuzz", "--protocol", "paxos", "--seeds", "3"), () -> out + err);
         assertTrue(out.startsWith("3 seeds from 1000000000000000, "), out);
         assertEquals(2, fuzz("fuzz", "--protocol", "paxos", "--from", "4"));
-        assertTrue(err.contains("--from 4: with --protocol paxos 1000000000000000 is the least"), err);
+        assertTrue(err.contains("--from 4: with --protocol paxos, the first seed must be at least 1000000000000000"),
+                err);
         assertEquals(2, fuzz("fuzz", "--protocol", "paxso"));
         assertTrue(err.contains("did you mean 'paxos'?"), err);
     }
@@ -54,7 +55,7 @@ class FuzzCommandTest {
     @CsvSource({"--threads, 0", "--seeds, -3", "--events, 0"})
     void nothingToPlayIsRefused(String option, String value) {
         assertEquals(2, fuzz("fuzz", option, value));
-        assertTrue(err.contains(option + " " + value + ": 1 is the least"), err);
+        assertTrue(err.contains(option + " " + value + ": the value must be at least 1"), err);
     }
 
     @Tag("long")
@@ -66,7 +67,7 @@ class FuzzCommandTest {
         assertEquals(0, fuzz("replay", "3", "--keep", kept), () -> err);
         assertEquals(same, out);
         assertEquals(2, fuzz("replay", "3", "--keep", "0;2"));
-        assertTrue(err.contains("write numbers of steps, as 0,3,4, or none"), err);
+        assertTrue(err.contains("Use step numbers, such as 0,3,4"), err);
     }
 
     @Test

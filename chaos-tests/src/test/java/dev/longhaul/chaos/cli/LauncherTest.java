@@ -67,8 +67,8 @@ class LauncherTest {
         Path link = Files.createSymbolicLink(temporary.resolve("link"), command);
         assertEquals(expected, told(0, Files.createSymbolicLink(temporary.resolve("link of it"), link.getFileName())));
         Files.delete(jar);
-        assertEquals("longhaul: there is no longhaul.jar yet; build it in the root of the checkout:"
-                + " mvn package -DskipTests", told(2, command));
+        assertEquals("longhaul: longhaul.jar not found. Build it by running 'mvn"
+                + " package -DskipTests' in the root of the checkout.", told(2, command));
     }
 
     @Test
@@ -161,7 +161,7 @@ class LauncherTest {
         for (String old : new String[]{"1.8.0_402", "11.0.22"}) {
             Files.writeString(java.resolve("release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"" + old + "\"\n");
             assertEquals("longhaul: " + java.resolve("bin/java")
-                    + " is too old; install a JRE of version 17 or newer, or set JAVA_HOME to one", told(2, command));
+                    + " is too old. Install Java 17 or later, or point JAVA_HOME at such a version.", told(2, command));
         }
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25\"\n");
         told(0, command);

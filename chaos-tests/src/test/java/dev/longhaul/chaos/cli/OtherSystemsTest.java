@@ -40,7 +40,8 @@ class OtherSystemsTest {
         String why = "fallback, because real nodes need Linux or containers";
         String printed = run(NOT_LINUX, 0);
 
-        assertThat(printed).startsWith("Longhaul: simulated (" + why).doesNotContain("the machine is", "twin");
+        assertThat(printed).startsWith("Backend: simulation").containsIgnoringCase(why)
+                .doesNotContain("The host is", "Simulating");
         List<String> lines = printed.lines().toList();
         assertThat(Files.readString(Path.of(lines.get(lines.size() - 1).replace("report: ", "")))).contains(why);
     }

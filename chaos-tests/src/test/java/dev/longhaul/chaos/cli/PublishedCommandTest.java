@@ -40,9 +40,9 @@ class PublishedCommandTest {
     @Test
     void whatIsWrittenOverIsNamedBeforeAnythingRuns() throws IOException {
         String row = "fig-9.12,1 failed,,,423.3,,,,";
-        assertFalse(told(row).contains("writes over"));
-        assertTrue(told(row).startsWith("This writes over " + directory.resolve("README.md")
-                + " and the pictures beside it; --out DIR names another folder."));
+        assertFalse(told(row).contains("Overwriting"));
+        assertTrue(told(row).startsWith("Overwriting " + directory.resolve("README.md")
+                + " and its charts. Use --out DIR to write elsewhere."));
     }
 
     private String told(String row) throws IOException {

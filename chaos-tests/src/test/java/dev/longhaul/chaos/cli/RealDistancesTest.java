@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.distance.DistancePlan;
 import dev.longhaul.chaos.distance.SimulatedDistances;
 import dev.longhaul.chaos.distance.SimulatedDistances.Effort;
+import dev.longhaul.chaos.experiment.Display;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.results.record.RunDirectories;
@@ -58,7 +59,7 @@ class RealDistancesTest {
         ByteArrayOutputStream told = new ByteArrayOutputStream();
 
         int code = RealDistances.run(plan(), directory, new PrintStream(told, true, StandardCharsets.UTF_8),
-                new PrintWriter(told, true, StandardCharsets.UTF_8));
+                new PrintWriter(told, true, StandardCharsets.UTF_8), Display.LOG);
 
         assertEquals(0, code, told.toString(StandardCharsets.UTF_8));
         String run = new RunDirectories(directory.resolve(RoundTripPage.RUNS)).latest().orElseThrow().getFileName()

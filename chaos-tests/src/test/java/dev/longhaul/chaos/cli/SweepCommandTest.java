@@ -153,7 +153,7 @@ class SweepCommandTest {
             "timeouts:|timeuots:|3:1: timeuots: unknown key; did you mean 'timeouts'?",
             "[three-az,|[three-zones,|2:10: worlds: unknown topology 'three-zones'",
             "20 ms,|20 mz,|2:48: worlds.roundTrip: unknown time unit 'mz'; did you mean 'ms'?",
-            "150-300|300-150|3:12: timeouts: '300-150': it must be 0 < HEARTBEAT < MIN <= MAX",
+            "150-300|300-150|3:12: timeouts: '300-150': the values must satisfy 0 < HEARTBEAT < MIN <= MAX",
             "50 ms]|500 ms]|4:18: heartbeat: 500 ms is impossible with the timeouts 150-300",
             "pause|puase|6:16: faults: unknown value 'puase'; did you mean 'pause'?",
             "bridge|swizzle|6:23: faults: swizzle needs 5 nodes, and three-az has 3",
@@ -177,7 +177,7 @@ class SweepCommandTest {
     void badUsageIsRefused() throws IOException {
         Path file = file(GRID);
         assertEquals(2, sweep(file.toString(), "--threads", "0", "--out", folder.resolve("x").toString()));
-        assertTrue(told.toString().contains("--threads 0: it must be 1 to 1024"), told::toString);
+        assertTrue(told.toString().contains("--threads 0: the value must be from 1 to 1024"), told::toString);
         assertEquals(2, sweep(folder.resolve("nowhere.yaml").toString()));
         assertTrue(told.toString().contains("no such file"), told::toString);
         assertEquals(2, sweep());

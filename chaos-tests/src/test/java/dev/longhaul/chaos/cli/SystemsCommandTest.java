@@ -27,7 +27,8 @@ class SystemsCommandTest {
         assertTrue(text.contains("etcd: etcd, a key-value store on Raft, version 3.6.17, Apache-2.0"), text);
         assertTrue(
                 text.contains(
-                        "timeouts as shipped 5000-10000/500 ms; tried; followers wait 5 to 15 s before"
+                        "default election timeout 5000-10000/500 ms; tested with"
+                                + " Longhaul; followers wait 5 to 15 s before"
                                 + " starting an election"),
                 text);
         assertEquals(!SystemFiles.load("galera").toFetch().isEmpty(),

@@ -36,7 +36,7 @@ class SystemsImagesIT {
         }
         String text = printed.toString(StandardCharsets.UTF_8);
         assertTrue(text.contains("needs images: a run fails without longhaul/absent:1"), text);
-        assertTrue(text.contains("was not tried: the container engine has no image longhaul/absent:1"), text);
-        assertFalse(text.contains("can run here") || text.contains("does not fit"), text);
+        assertTrue(text.contains("not tested: the container engine has no image longhaul/absent:1"), text);
+        assertFalse(text.contains("can run here") || text.contains("FAILED"), text);
     }
 }

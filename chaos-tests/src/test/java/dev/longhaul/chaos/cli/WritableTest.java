@@ -30,7 +30,7 @@ class WritableTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"run --runs", "decision --runs", "chaos --runs", "agree --runs", "distance --runs",
-            "sweep sweeps/example.yaml --out", "published --out", "play " + RUN + " --stories",
+            "sweep sweeps/example.yaml --out", "published --out", "play " + RUN + " --animations",
             "check " + RUN + " --picture",
             "compare " + RUN + " " + RUN + " --out", "protocols " + RUN + " " + RUN + " --out"})
     void aPlaceThatCannotBeCreatedIsRefusedWithItsOption(String command) throws IOException {
@@ -38,7 +38,8 @@ class WritableTest {
         String option = command.substring(command.lastIndexOf(' ') + 1);
 
         assertThat(refusal(command, file.resolve("below"))).startsWith(
-                "longhaul: " + option + " " + file.resolve("below") + ": " + file + " is not a directory; name another")
+                "longhaul: " + option + " " + file.resolve("below") + ": " + file
+                        + " is not a directory; choose another")
                 .contains(" with " + option + " ").hasLineCount(1);
     }
 
@@ -50,6 +51,6 @@ class WritableTest {
         assumeFalse(Files.isWritable(directory), "root can write everywhere");
 
         assertThat(refusal(command, directory)).contains(" cannot write to " + directory + "; ")
-                .endsWith(command.endsWith("--runs") ? "with --runs DIR" : "name the copy").hasLineCount(1);
+                .endsWith(command.endsWith("--runs") ? "with --runs DIR" : "use the copy").hasLineCount(1);
     }
 }

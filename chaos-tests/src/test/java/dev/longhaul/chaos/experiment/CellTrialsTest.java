@@ -88,7 +88,7 @@ class CellTrialsTest {
         try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS)) {
             Header header = new Header(selection, plan, backend, List.of(), "run", Instant.EPOCH);
             RunWriter writer = new RunWriter(runs.resolve("run"), header.running());
-            Console console = new Console(new PrintStream(told, true, StandardCharsets.UTF_8));
+            Console console = new Console(new PrintStream(told, true, StandardCharsets.UTF_8)).showing(Display.VERBOSE);
             TrialLog log = new TrialLog(writer, console, selection.suites(), new RunProgress(plan, Long.MAX_VALUE));
             ClusterRecorder flight = new ClusterRecorder(writer, header.running());
             long opened = backend.now();
@@ -130,7 +130,7 @@ class CellTrialsTest {
     /** Numbers of trials that are over, and of all that will be, of each line that has them. */
     private List<List<Integer>> progress() {
         List<List<Integer>> progress = new ArrayList<>();
-        Matcher matcher = Pattern.compile("\\((\\d+)/(\\d+), ").matcher(told.toString(StandardCharsets.UTF_8));
+        Matcher matcher = Pattern.compile("\\((\\d+)/(\\d+) trials, ").matcher(told.toString(StandardCharsets.UTF_8));
         while (matcher.find()) {
             progress.add(List.of(Integer.valueOf(matcher.group(1)), Integer.valueOf(matcher.group(2))));
         }
@@ -183,7 +183,7 @@ class CellTrialsTest {
             }
         };
         String why = assertThrows(ClusterFailure.class, () -> run(LOSSES, Long.MAX_VALUE, staysDown)).getMessage();
-        assertTrue(why.matches("a node of .* ended by itself, or did not start again: "
+        assertTrue(why.matches("a node of .* exited unexpectedly or did not restart: "
                 + "n\\d with status 1; it printed: no database"), why);
     }
 
@@ -236,7 +236,7 @@ class CellTrialsTest {
     void noFaultBeginsWhileANodeDoesNotVoteAndATrialThatWaitsInVainDoesNotCount() throws IOException {
         long voting = 20_000_000_000L;
         Run run = run(LOSSES, Long.MAX_VALUE, votingFrom(voting));
-        assertEquals(List.of("node 2 had begun without data, and did not vote within 10.0 s"),
+        assertEquals(List.of("node 2 started without data and did not become a voter within 10.0 s"),
                 run.trials().stream().filter(trial -> !trial.valid()).map(trial -> trial.reason()).toList());
         assertEquals(4, run.faults().size());
         assertTrue(run.faults().stream().allMatch(fault -> fault.t() >= voting));
@@ -306,7 +306,7 @@ class CellTrialsTest {
                 AS_IT_IS);
         assertTrue(!leftOut(run).isEmpty()
                 && leftOut(run).stream()
-                        .allMatch(left -> left.why().equals("2 trials in a row had no leader within the cap")),
+                        .allMatch(left -> left.why().equals("2 consecutive trials ended without a leader")),
                 leftOut(run).toString());
         int left = leftOut(run).stream().mapToInt(LeftOut::trials).sum();
         assertEquals(run.header().cells().get(0).trials().values().stream().mapToInt(n -> n).sum(),
@@ -329,7 +329,7 @@ class CellTrialsTest {
                 "5"), Long.MAX_VALUE, AS_IT_IS);
         assertEquals(5, count(run, TrialKind.KILL));
         assertEquals(List.of(new LeftOut(TrialKind.REGION_LOSS, 5 - (int) count(run, TrialKind.REGION_LOSS),
-                "2 trials in a row had no leader within the cap")), leftOut(run));
+                "2 consecutive trials ended without a leader")), leftOut(run));
     }
 
     @Test

@@ -78,7 +78,7 @@ class ClusterRecorderTest {
         Properties chosen = new Properties(Map.of("cluster", "simulated", "timeouts", "2000-4000", "regions",
                 "us-eu-ap", "suites", "ElectionFrequency", "twin", "off"));
         Run run = RunReader.read(new Experiment(chosen.selection(5), new PrintStream(told, true,
-                StandardCharsets.UTF_8)).run(folder.resolve("quiet")).directory());
+                StandardCharsets.UTF_8)).showing(Display.VERBOSE).run(folder.resolve("quiet")).directory());
         assertTrue(run.events().stream().anyMatch(event -> event instanceof RunEvent.RoleChanged changed
                 && changed.role() == Role.Candidate), "somebody was elected");
         assertTrue(told.toString(StandardCharsets.UTF_8).contains("0 elections in 15.0 s"), told::toString);

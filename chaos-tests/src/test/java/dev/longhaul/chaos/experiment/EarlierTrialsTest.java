@@ -86,9 +86,9 @@ class EarlierTrialsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"timeouts | 50-100 | that run has no cell single-zone 50-100",
-            "regions | three-az | that run has no world three-az; take -Dregions=single-zone",
-            "seed | 1 | would only be repeated; leave -Dseed out"})
+    @CsvSource(delimiter = '|', value = {"timeouts | 50-100 | the earlier run has no configuration single-zone 50-100",
+            "regions | three-az | the earlier run has no topology three-az. Use -Dregions=single-zone",
+            "seed | 1 | would repeat its trials. Remove -Dseed"})
     void whatDiffersIsNamed(String property, String value, String told) throws IOException {
         String message = assertThrows(BadChoice.class, () -> run("add", first.toString(), property, value))
                 .getMessage();
@@ -121,7 +121,7 @@ class EarlierTrialsTest {
         assertTrue(version.contains("longhaul's version was 0.0.1 and is "), version);
         header(run -> ((ObjectNode) run.path("worlds").path(0).path("links").path(0)).put("delay", 7_000_000));
         String link = assertThrows(BadChoice.class, () -> run("add", first.toString())).getMessage();
-        assertTrue(link.contains("the link from node 0 to 1 (7.0 ms there, "), link);
+        assertTrue(link.contains("the link from node 0 to 1 (7.0 ms before, "), link);
     }
 
     /** Every build of Longhaul has another. */

@@ -51,7 +51,7 @@ class FullDiskTest {
     private void assertCutShort(Finished finished, String why) throws IOException {
         assertEquals(ExitCode.UNKNOWN, finished.exit());
         String text = told.toString(StandardCharsets.UTF_8);
-        assertTrue(text.contains("cut short: " + finished.directory() + " takes no more (") && text.contains(why),
+        assertTrue(text.contains("Run cut short: cannot write to " + finished.directory() + " (") && text.contains(why),
                 text);
         assertFalse(text.contains("HARNESS FAILED"), text);
         Run run = RunReader.read(finished.directory());
@@ -141,8 +141,8 @@ class FullDiskTest {
         });
         assertEquals(ExitCode.UNKNOWN, finished.exit());
         String text = told.toString(StandardCharsets.UTF_8);
-        assertTrue(text.contains("UNKNOWN: the run is too large to be judged in "), text);
-        assertTrue(text.contains("call 'recheck " + finished.directory() + "'"), text);
+        assertTrue(text.contains("UNKNOWN: the run is too large to analyze in "), text);
+        assertTrue(text.contains("'longhaul recheck " + finished.directory() + "'"), text);
         Run run = RunReader.read(finished.directory());
         assertEquals(ExitCode.UNKNOWN.code(), run.header().exitCode());
         assertFalse(run.trials().isEmpty());

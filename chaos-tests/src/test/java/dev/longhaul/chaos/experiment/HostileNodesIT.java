@@ -37,6 +37,7 @@ class HostileNodesIT {
                 "150-300", "suites", "TimeToLeader", "faults", "kill", "trials", "1", "twin", "off"));
         PrintStream out = new PrintStream(told, true, StandardCharsets.UTF_8);
         return new Experiment(properties.selection(1), out, () -> BrokenProcesses.open(classes))
+                .showing(Display.VERBOSE)
                 .run(folder.resolve("runs"));
     }
 
@@ -71,8 +72,8 @@ class HostileNodesIT {
         assertNotEquals(ExitCode.HARNESS_FAILED, finished.exit(), () -> told.toString(StandardCharsets.UTF_8));
         assertEquals(List.of(Outcome.FAILED_TO_START),
                 finished.analysis().trials().stream().map(trial -> trial.trial().outcome()).toList());
-        assertTold("no leader and acknowledged write within 10.0 s");
-        assertTold("not enough data");
+        assertTold("no leader or no acknowledged write within 10.0 s");
+        assertTold("Not enough data");
     }
 
     @Test

@@ -80,14 +80,14 @@ class KilledHarnessIT {
         harness.destroy();
         assertEquals(128 + 15, harness.waitFor());
         List<String> told = told();
-        assertEquals("stopped: what was measured until now is in " + directory + "; call 'report " + directory
-                + "' for its page", told.get(told.size() - 1), () -> String.join("\n", told));
+        assertEquals("stopped: the results so far are in " + directory + ". Run 'longhaul report " + directory
+                + "' to write the report.", told.get(told.size() - 1), () -> String.join("\n", told));
         assertEquals("interrupted", RunReader.read(directory).header().status());
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertEquals(List.of(), left()));
     }
 
     private Process begin(Path runs) throws IOException {
-        return longhaul("run", "-Dcluster=processes", "-Dregions=single-zone", "-Dtimeouts=150-300",
+        return longhaul("run", "--verbose", "-Dcluster=processes", "-Dregions=single-zone", "-Dtimeouts=150-300",
                 "-Dsuites=TimeToLeader", "-Dtrials=20", "-Dworkload=register", "-Dtwin=off", "--runs", runs.toString());
     }
 

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +64,7 @@ class LeaderlessRunTest {
         Properties properties = new Properties(new TreeMap<>(Map.of("installation", file.toString(), "faults", chosen,
                 "suites", "TimeToLeader,WriteLatency", "trials", "" + trials)));
         Finished finished = new Experiment(properties.selection(1), new PrintStream(told, true, StandardCharsets.UTF_8))
+                .showing(Display.VERBOSE)
                 .run(folder.resolve("runs"));
         return RunReader.read(finished.directory());
     }
@@ -84,9 +86,9 @@ class LeaderlessRunTest {
             assertEquals(List.of(List.of(0), List.of(1), List.of(2)), run.faults().stream()
                     .filter(fault -> trials.contains(fault.trial())).map(FaultRecord::nodes).toList());
         }
-        assertEquals(3, lines("all regions served after "), this::told);
-        assertEquals(3, lines("all other regions served after "), this::told);
-        assertTrue(told().lines().anyMatch(line -> line.matches(".* 800-1600/80 ( *\\d.* n=3){2} +-")), this::told);
+        assertEquals(3, lines("writes resumed in all regions after "), this::told);
+        assertEquals(3, lines("writes resumed in all other regions after "), this::told);
+        assertTrue(told().lines().anyMatch(line -> line.matches(".* 800-1600/80( +[\\d.]+ m?s n=3){2}")), this::told);
         assertEquals(1, of(run, TrialKind.WRITES).size(), "one window: nobody else could lead in another");
         for (TrialRecord trial : run.trials()) {
             assertEquals(Set.of("Frankfurt", "Dublin", "Paris"), servedWithin(run, trial), trial::toString);
@@ -118,8 +120,8 @@ class LeaderlessRunTest {
         TrialRecord killed = of(run, TrialKind.KILL).get(0);
         assertEquals(Outcome.CENSORED, killed.outcome());
         assertTrue(killed.reason().contains("a region that was not served"), killed::reason);
-        assertEquals(1, lines(" not served in "), this::told);
-        assertTrue(told().lines().anyMatch(line -> line.matches(".* 800-1600/80( +-){5} .*")),
+        assertEquals(1, lines("no write from "), this::told);
+        assertTrue(Stream.of("Time to", "Spurious", "Two leaders").noneMatch(told()::contains),
                 () -> "no figure is about leaders: " + told());
     }
 }

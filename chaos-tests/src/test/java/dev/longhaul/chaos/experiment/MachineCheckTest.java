@@ -24,15 +24,15 @@ class MachineCheckTest {
     @Test
     void aQuietMachineIsToldInOneLine() throws InterruptedException {
         assertEquals(3, carries(QUIET));
-        assertEquals(List.of("the machine is quiet: other programs keep 0.1 of its 2 cores busy, and links take up to"
-                + " 0.5 ms too long"), told);
+        assertEquals(List.of("The host is idle: other programs use 0.1 of 2 cores, and"
+                + " link latency is up to 0.5 ms above target."), told);
     }
 
     @Test
     void quietIsWaitedForAndTheWaitIsTold() throws InterruptedException {
         assertEquals(3, carries(ONE_CORE_TAKEN, ONE_CORE_TAKEN, QUIET));
         assertTrue(
-                told.get(0).contains("waiting up to 14 s for quiet") && told.get(1).startsWith("the machine is quiet"),
+                told.get(0).contains("Waiting up to 14 s") && told.get(1).startsWith("The host is idle"),
                 told.toString());
     }
 
@@ -40,8 +40,9 @@ class MachineCheckTest {
     void aMachineThatStaysBusyCarriesFewerWorldsAndTheCostIsTold() throws InterruptedException {
         assertEquals(1, carries(ONE_CORE_TAKEN));
         assertEquals(
-                "the machine is still busy: other programs keep 1.0 of its 2 cores busy, and links take up to 4.0 ms"
-                        + " too long. One world runs at a time instead of 3, with fewer trials each",
+                "The host is busy: other programs use 1.0 of 2 cores, and link"
+                        + " latency is up to 4.0 ms above target. Testing one topology at"
+                        + " a time instead of 3, so fewer trials will run.",
                 told.get(1));
     }
 

@@ -23,7 +23,7 @@ class NotCountedTest {
 
     @Test
     void lateLinksAreOneShortReasonHoweverManyThereWere() {
-        assertEquals("not counted: the machine was busy, links took up to 12 ms too long",
+        assertEquals("discarded: the host was busy, and link latency was up to 12 ms above target",
                 told("calibration after: pair 0-1 takes 4.33 ms instead of 1.33 ms; pair 0-2 takes 13.33 ms instead of"
                         + " 1.33 ms; pair 1-2 did not answer", new PairProbe(0, 1, 1_330_000, 4_330_000, false),
                         new PairProbe(0, 2, 1_330_000, 13_330_000, false), new PairProbe(1, 2, 1_330_000, -1, false)));
@@ -31,13 +31,13 @@ class NotCountedTest {
 
     @Test
     void anythingElseIsToldByItsFirstReason() {
-        assertEquals("not counted: the fault did not take effect: nobody is leader",
+        assertEquals("discarded: the fault did not take effect: nobody is leader",
                 told("the fault did not take effect: nobody is leader; no leader within 10.0 s"));
     }
 
     @Test
     void nodesThatDoNotAnswerAreNotListed() {
-        assertEquals("not counted: some nodes did not answer each other",
+        assertEquals("discarded: some nodes did not respond to latency probes",
                 told("calibration after: pair 0-1 did not answer; pair 0-2 did not answer",
                         new PairProbe(0, 1, 1_330_000, -1, false)));
     }

@@ -63,9 +63,10 @@ class OptionsBudgetTest {
         Run run = RunReader.read(runs.resolve("run"));
         assertTrue(run.trials().stream().allMatch(trial -> trial.cell().equals(options.get(0).cell())));
         assertFalse(run.trials().isEmpty(), "the first always runs");
-        assertEquals(List.of(new LeftOut(TrialKind.KILL, 2, "the budget has no room for its first trials")),
+        assertEquals(List.of(new LeftOut(TrialKind.KILL, 2, "the time budget was too short for the first trials")),
                 run.header().cells().get(1).leftOut());
-        assertTrue(told.toString(StandardCharsets.UTF_8).contains("2 kill left out: the budget"), told::toString);
+        assertTrue(told.toString(StandardCharsets.UTF_8).contains("skipped 2 trials (2 leader kill): the time budget"),
+                told::toString);
     }
 
     private static CellPlan option(CellPlan cell) {

@@ -112,7 +112,7 @@ class ScheduleRunTest {
         assertEquals(List.of("--election-timer", "last-contact", "--node-timeouts", "0:300-400"), mixed.nodeFlags());
         Path slower = file("node_timeouts: 0:1000-2000\n" + SCENARIO);
         String message = assertThrows(ProfileException.class, () -> properties().scenario(slower, 5)).getMessage();
-        assertTrue(message.contains("mine.yaml:1:") && message.contains("give that the slowest setting"), message);
+        assertTrue(message.contains("mine.yaml:1:") && message.contains("Put the longest timeouts in"), message);
 
         Path product = file("system: etcd\n" + SCENARIO.replaceFirst("timeouts: .*\n", ""));
         Selection etcd = new Properties(Map.of()).scenario(product, 5);
@@ -127,7 +127,7 @@ class ScheduleRunTest {
     void aFileWithoutAWorldNeedsOne() throws IOException {
         Path file = file("schedule:\n  - {at: 1s, fault: kill, target: leader, for: 1s}\n");
         String message = assertThrows(ProfileException.class, () -> properties().scenario(file, 5)).getMessage();
-        assertTrue(message.contains(":1:1: world: is missing; name one, or give -Dregions"), message);
+        assertTrue(message.contains(":1:1: the scenario has no topology"), message);
     }
 
     @Test

@@ -32,7 +32,7 @@ class StoppedRunTest {
                 "-Dcluster=simulated", "-Dregions=us-eu-ap", "-Dtimeouts=800-1200", "-Dsuites=TimeToLeader",
                 "-Dfaults=kill", "-Dtrials=1", "-Dtwin=month", "-Dseed=1").redirectErrorStream(true).start();
         out = run.inputReader();
-        for (String line = out.readLine(); !line.contains("(1/1,"); line = out.readLine()) {
+        for (String line = out.readLine(); !line.contains(": 1 trial run"); line = out.readLine()) {
             assertTrue(run.isAlive(), line);
         }
     }
@@ -55,7 +55,7 @@ class StoppedRunTest {
     void toldToStopItIsInterruptedAndSaysWhereItsTrialsAre() throws IOException, InterruptedException {
         run.toHandle().destroy();
         String last = out.lines().reduce("", (before, line) -> line);
-        assertTrue(last.startsWith("stopped: what was measured until now is in " + runs), last);
+        assertTrue(last.startsWith("stopped: the results so far are in " + runs), last);
         run.waitFor();
         assertEquals("interrupted", header().status());
         assertEquals(ExitCode.UNKNOWN.code(), header().exitCode());

@@ -31,7 +31,7 @@ class TurnsTest {
         late = 12 * MILLI;
         assertEquals(Strain.LESS_NEXT_TIME, turns.after(SHORT, 0));
         assertEquals(1.5, turns.stretch());
-        assertEquals(List.of("links take up to 12 ms too long: 2 worlds at a time from now on"), told);
+        assertEquals(List.of("Link latency is up to 12 ms above target. Now testing 2 topologies at a time."), told);
         turns.after(SHORT, 0);
         assertTrue(turns.scarce());
         assertEquals(3, turns.stretch());

@@ -73,7 +73,7 @@ class UnmeasuredTest {
         trial(2, TrialKind.CUT_OFF, DOES_NOT, Outcome.OK);
         assertEquals(ExitCode.UNKNOWN, ExitCode.of(analysis(), false));
         String told = Unmeasured.told(analysis()).orElseThrow();
-        assertTrue(told.startsWith("Not measured: single-zone, us-eu-ap. This machine was too busy for real trials.")
+        assertTrue(told.startsWith("Not measured: single-zone, us-eu-ap. The host was too busy for real trials.")
                 && told.contains("Close other programs"), told);
     }
 }

@@ -125,7 +125,7 @@ class WorldRunnerTest {
         crowded = true;
         Run run = run(2, 3_600_000 * MILLI);
         assertEquals(10, run.trials().stream().filter(trial -> trial.kind() == TrialKind.KILL).count());
-        assertEquals(List.of(TrialKind.REGION_LOSS + ": 2 trials in a row had no leader within the cap"),
+        assertEquals(List.of(TrialKind.REGION_LOSS + ": 2 consecutive trials ended without a leader"),
                 run.header().cells().get(0).leftOut().stream().map(left -> left.kind() + ": " + left.why()).toList());
     }
 

@@ -163,7 +163,7 @@ class ErrorsTest {
 
     @Test
     void aSystemThatVirtualTimeCannotHave() {
-        refused(SimulatedSystem.class, "cluster = \"simulated\"", "etcd needs containers; leave cluster out");
+        refused(SimulatedSystem.class, "cluster = \"simulated\"", "etcd needs containers. Use cluster=containers");
     }
 
     @LonghaulCluster(system = "openbao-postgres", cluster = "processes")

@@ -146,8 +146,8 @@ class AlteredTrialTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"KILL, a node was not steady again in time", "POWER_CUT, a node was not steady again in time",
-            "CUT_OFF, a link did not come back"})
+    @CsvSource({"KILL, a node did not recover in time", "POWER_CUT, a node did not recover in time",
+            "CUT_OFF, a link was not restored"})
     void whatDidNotHealIsToldByWhatTheFaultHit(TrialKind kind, String reason) {
         TrialResult result = with(new Altered() {
             @Override

@@ -27,7 +27,7 @@ class OptionsTest {
 
         String message = assertThrows(ProfileException.class, () -> decision(option.toString())).getMessage();
 
-        assertTrue(message.startsWith(option + ":2:1: system: an option is of a system other than"), message);
+        assertTrue(message.startsWith(option + ":2:1: system: a deployment cannot use the built-in node"), message);
     }
 
     @Test

@@ -77,7 +77,7 @@ class PlanTest {
                 """);
         CellPlan cell = cells(Map.of("regions", world.toString())).get(0);
         assertEquals(0, cell.count(TrialKind.WRITES));
-        assertEquals(List.of(new LeftOut(TrialKind.WRITES, 3, "its world has no clients")), cell.never());
+        assertEquals(List.of(new LeftOut(TrialKind.WRITES, 3, "the topology has no clients")), cell.never());
     }
 
     private static List<CellPlan> cells(Map<String, String> given) {

@@ -56,7 +56,7 @@ class PropertiesTest {
         assertTold("node.segment-bytes", "1MB", "for example 1048576");
         Map<String, String> simulated = Map.of("node.reads", "index", "cluster", "simulated");
         assertTrue(assertThrows(BadChoice.class, () -> selection(simulated)).getMessage()
-                .contains("take -Dcluster=processes"));
+                .contains("Use -Dcluster=processes"));
     }
 
     @Test
@@ -74,10 +74,11 @@ class PropertiesTest {
         Map<String, String> mixed = Map.of("timeouts", "5000-10000/500", "cluster", "simulated", "node.timeouts",
                 "0: 1s-2000/100, 2:1000-2000");
         assertEquals(List.of("--node-timeouts", "0:1000-2000/100,2:1000-2000"), selection(mixed).nodeFlags());
-        Map<String, String> refused = Map.of("0=1000-2000", "write NODE:MIN-MAX", "3:1000-2000",
-                "there is no node 3; single-zone has the nodes 0 to 2", "1:2000-1000", "node 1: ", "1:adaptive",
-                "'adaptive' is for all nodes", "1:1000-2000,1:1000-2000", "node 1 stands there twice", "1:5000-12000",
-                "a run waits for leaders by -Dtimeouts, which is 5000-10000/500");
+        Map<String, String> refused = Map.of("0=1000-2000", "Use NODE:MIN-MAX", "3:1000-2000",
+                "there is no node 3. Topology single-zone has nodes 0 to 2", "1:2000-1000", "node 1: ", "1:adaptive",
+                "'adaptive' cannot be set for a single node", "1:1000-2000,1:1000-2000", "node 1 is listed twice",
+                "1:5000-12000",
+                "a longer timeout than -Dtimeouts=5000-10000/500");
         refused.forEach((value, cure) -> {
             Map<String, String> wrong = Map.of("timeouts", "5000-10000/500", "node.timeouts", value);
             String message = assertThrows(BadChoice.class, () -> selection(wrong)).getMessage();
@@ -89,7 +90,7 @@ class PropertiesTest {
     void timeoutsMayFollowTheLinksBesideFixedOnes() {
         assertEquals(List.of("800-1200", "adaptive"),
                 selection(Map.of("timeouts", "800-1200,adaptive")).timeouts().stream().map(Timeouts::label).toList());
-        assertTold("timeouts", "adaptiv", "or adaptive");
+        assertTold("timeouts", "adaptiv", "or 'adaptive'");
         for (Map.Entry<String, String> fixed : Map.of("node.election-timer", "last-contact", "node.reads", "lease")
                 .entrySet()) {
             Map<String, String> both = Map.of("timeouts", "adaptive", fixed.getKey(), fixed.getValue());
@@ -98,14 +99,14 @@ class PropertiesTest {
         }
         Map<String, String> product = Map.of("timeouts", "adaptive", "systems", "etcd");
         assertTrue(assertThrows(BadChoice.class, () -> selection(product)).getMessage()
-                .contains("only Longhaul's own node on Raft follows its links"));
+                .contains("only the built-in Raft node supports adaptive timeouts"));
     }
 
     @Test
     void limitsOfTheDecisionMayBeNoneAndOthersMayNot() {
         assertEquals(Map.of("rpo", 0L, "revocation", 0L, "enforce", 1L), new Properties(Map.of("objective.rpo", "0",
                 "objective.revocation", "0", "objective.enforce", "true")).selection(7).objectives());
-        assertTold("objective.timeToLeader", "0s", "a time above 0 is needed");
+        assertTold("objective.timeToLeader", "0s", "must be above 0");
         assertTold("objective.rtoo", "5s", "did you mean 'objective.rto'?");
     }
 
@@ -114,7 +115,7 @@ class PropertiesTest {
         for (String on : List.of("on", "yes", "True")) {
             assertEquals(Map.of("enforce", 1L), selection(Map.of("objective.enforce", on)).objectives());
         }
-        assertTold("objective.enforce", "always", "All of them: on, off");
+        assertTold("objective.enforce", "always", "Valid values: on, off");
         assertEquals(List.of("--preferred-leaders", "0,1"),
                 selection(Map.of("node.preferred-leaders", "[0, 1]")).nodeFlags());
         assertEquals(new Timeouts(1000 * MS, 1200 * MS, 500 * MS),
@@ -128,11 +129,11 @@ class PropertiesTest {
         assertEquals(Set.of(TrialKind.COLD_START, TrialKind.KILL), selection.faults());
         Map<String, String> far = Map.of("links", "none", "regions", "us-eu-ap");
         assertTrue(assertThrows(BadChoice.class, () -> new Properties(far).selection(7)).getMessage()
-                .contains("take single-zone"));
+                .contains("Use -Dregions=single-zone"));
         for (String faults : List.of("kill,cut-off", "kill,slow", "random")) {
             Map<String, String> cut = Map.of("links", "none", "faults", faults);
             assertTrue(assertThrows(BadChoice.class, () -> new Properties(cut).selection(7)).getMessage()
-                    .contains("take -Dfaults=kill"), faults);
+                    .contains("Use -Dfaults=kill"), faults);
         }
     }
 
@@ -240,12 +241,12 @@ class PropertiesTest {
 
     @Test
     void theSameWorldTwiceIsRefused() {
-        assertTold("regions", "three-az,three-az", "stands there twice");
+        assertTold("regions", "three-az,three-az", "is listed twice");
     }
 
     @Test
     void anEmptyWordIsRefused() {
-        assertTold("regions", "three-az,,us-eu-ap", "a word is missing");
+        assertTold("regions", "three-az,,us-eu-ap", "an empty entry");
     }
 
     @Test
@@ -256,7 +257,7 @@ class PropertiesTest {
 
     @Test
     void noneStandsAlone() {
-        assertTold("protection", "none,prevote", "stand alone");
+        assertTold("protection", "none,prevote", "cannot be combined");
     }
 
     @Test
@@ -304,8 +305,8 @@ class PropertiesTest {
 
     @Test
     void ofAllThatIsMeantForTheCommandTheUnknownIsToldWithTheRightWord() {
-        assertEquals(List.of("-Dheartbeat is no property of this command and changes nothing; here it is "
-                + "-Dtimeouts=MIN-MAX/HEARTBEAT"), Properties.unknown(Map.of("heartbeat", "20", "seed", "7")));
+        assertEquals(List.of("ignoring unknown property -Dheartbeat. Use -Dtimeouts=MIN-MAX/HEARTBEAT instead."),
+                Properties.unknown(Map.of("heartbeat", "20", "seed", "7")));
     }
 
     @Test
@@ -330,7 +331,7 @@ class PropertiesTest {
         Map<String, String> shorter = new HashMap<>(cell);
         shorter.put("budget", "20s");
         String told = Plan.tooShort(selection(shorter)).orElseThrow();
-        assertTrue(told.startsWith("-Dbudget=20s is too short for the first trials of all 2 cells, which take about "),
+        assertTrue(told.startsWith("-Dbudget=20s is too short: the first trials of all 2 configurations take about "),
                 told);
         assertEquals(Optional.empty(), Plan.tooShort(selection(cell)));
     }
@@ -349,10 +350,10 @@ class PropertiesTest {
     void aSystemThatAlreadyRunsStandsWhereItStands() {
         Map<String, String> given = Map.of("installation", "trial.yaml", "regions", "three-az");
         String decision = assertThrows(BadChoice.class, () -> new Properties(given).decision(1)).getMessage();
-        assertTrue(decision.startsWith("-Dregions=three-az: the system of -Dinstallation runs already"), decision);
+        assertTrue(decision.startsWith("-Dregions=three-az: cannot be combined with -Dexisting-cluster"), decision);
         String chaos = assertThrows(BadChoice.class,
                 () -> new Properties(Map.of("installation", "trial.yaml")).chaos(1))
                 .getMessage();
-        assertTrue(chaos.contains("a system that runs already is measured by 'decision'"), chaos);
+        assertTrue(chaos.contains("To test an existing cluster, use 'longhaul decision'"), chaos);
     }
 }

@@ -96,8 +96,8 @@ class SystemsPlanTest {
 
     @Test
     void aMisspeltSystemIsRefusedWithTheNearest() {
-        assertRefused("-Dsystems=etdc: no such choice; did you mean 'etcd'?", "systems", "etdc");
-        assertRefused("'etcd' stands there twice", "systems", "etcd,etcd");
+        assertRefused("-Dsystems=etdc: unknown value; did you mean 'etcd'?", "systems", "etdc");
+        assertRefused("'etcd' is listed twice", "systems", "etcd,etcd");
     }
 
     @Test
@@ -107,7 +107,8 @@ class SystemsPlanTest {
         assertEquals("processes", selection("systems", "longhaul,longhaul-paxos", "cluster", "processes").backend());
         assertEquals("simulated", selection("systems", "longhaul,longhaul-paxos", "cluster", "simulated").backend());
         for (String cluster : List.of("processes", "simulated")) {
-            assertRefused("-Dcluster=" + cluster + ": etcd needs containers; leave -Dcluster out", "systems", "etcd",
+            assertRefused("-Dcluster=" + cluster + ": etcd needs containers. Use -Dcluster=containers", "systems",
+                    "etcd",
                     "cluster", cluster);
         }
     }
@@ -125,8 +126,8 @@ class SystemsPlanTest {
         List<CellPlan> cells = cells("systems", "longhaul,etcd", "faults", "pause,disk_full,random");
         assertEquals(List.of(3, 1), cells.stream().map(cell -> cell.count(TrialKind.SCHEDULE)).toList());
         Set<String> why = cells.get(1).never().stream().map(LeftOut::why).collect(Collectors.toSet());
-        assertEquals(Set.of("etcd cannot have disk_full: its clock and its disk are not Longhaul's to bend",
-                "schedules of chance have faults of clocks and disks, which etcd cannot have"), why);
+        assertEquals(Set.of("etcd does not support disk_full, because Longhaul does not control its clock or disk",
+                "random schedules include clock and disk faults, which etcd does not support"), why);
     }
 
     @Test
@@ -155,13 +156,14 @@ class SystemsPlanTest {
     @Test
     void operationsThatASystemDoesNotHaveAreRefusedWithTheWorkloadsThatItHas() {
         assertRefused(
-                "-Dworkload=counter: etcd has no operation for 'add'; all chosen systems have mixed, register,",
+                "-Dworkload=counter: etcd has no operation for 'add'. Workloads"
+                        + " that all selected systems support: mixed, register,",
                 "systems", "etcd,openbao", "workload", "counter");
     }
 
     @Test
     void protectionIsOfLonghaulAlone() {
-        assertRefused("it is a setting of Longhaul's own node", "systems", "etcd", "protection", "none");
+        assertRefused("applies only to the built-in node", "systems", "etcd", "protection", "none");
         assertEquals(List.of("three-az 800-1200 protection=none", "three-az etcd 1000-2000/100"),
                 labels("systems", "longhaul,etcd", "protection", "none"));
     }
@@ -172,7 +174,7 @@ class SystemsPlanTest {
         assertEquals(Optional.of(LinkServer.LONGHAUL), selection("systems", "longhaul,etcd").images().links());
         assertEquals(Optional.of(LinkServer.TOXIPROXY),
                 selection("systems", "longhaul,etcd", "links", "toxiproxy").images().links());
-        assertRefused("it chooses what stands between containers", "links", "longhaul", "cluster", "processes");
+        assertRefused("selects the proxy between containers", "links", "longhaul", "cluster", "processes");
     }
 
     @Test
@@ -185,7 +187,8 @@ class SystemsPlanTest {
     void schedulesFromFilesAndTheChaosJobAreOfLonghaulAlone() {
         BadChoice refused = assertThrows(BadChoice.class,
                 () -> new Properties(Map.of("systems", "etcd", "regions", "three-az")).chaos(1));
-        assertTrue(refused.getMessage().startsWith("-Dsystems=etcd: -Pchaos has faults that only Longhaul's own node"),
+        assertTrue(
+                refused.getMessage().startsWith("-Dsystems=etcd: chaos mode uses faults that only the built-in node"),
                 refused.getMessage());
     }
 
@@ -197,7 +200,7 @@ class SystemsPlanTest {
 
         Path taken = folder.resolve("longhaul.yaml");
         Files.copy(mine, taken);
-        assertRefused("is the name of Longhaul's own node", "systems", taken.toString());
+        assertRefused("is reserved for the built-in node", "systems", taken.toString());
     }
 
     @Test
@@ -211,6 +214,7 @@ class SystemsPlanTest {
         Files.writeString(mine, text.substring(0, begin) + "\ntimeouts: {usual: 1 s}"
                 + text.substring(text.indexOf("\nready:")));
         assertEquals(List.of("three-az mine 1000-2000/100"), labels("systems", mine.toString()));
-        assertRefused("mine cannot have 150-300", "systems", mine.toString(), "timeouts", "150-300");
+        assertRefused("mine does not support the election timeout 150-300", "systems", mine.toString(), "timeouts",
+                "150-300");
     }
 }

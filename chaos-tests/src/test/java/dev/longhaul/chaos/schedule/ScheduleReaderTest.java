@@ -36,7 +36,7 @@ class ScheduleReaderTest {
     private static final Timeouts TIMEOUTS = new Timeouts(150 * MILLI, 300 * MILLI, 50 * MILLI);
     private static final ScheduleReader.Settings SETTINGS = new ScheduleReader.Settings(text -> {
         if (!text.equals("150-300/50")) {
-            throw new IllegalArgumentException("'" + text + "': write MIN-MAX");
+            throw new IllegalArgumentException("'" + text + "': invalid election timeout. Use MIN-MAX");
         }
         return TIMEOUTS;
     }, text -> text);
@@ -147,7 +147,7 @@ class ScheduleReaderTest {
                     + " at, for, target",
             "length: 20 s|length: 10 s|7:9: length: the schedule is too short, because its last step ends at 18000 ms",
             "us-eu-ap|us-eu-pa|2:8: world: there is no 'us-eu-pa'; did you mean 'us-eu-ap'?",
-            "150-300/50|fast|3:11: timeouts: 'fast': write MIN-MAX",
+            "150-300/50|fast|3:11: timeouts: 'fast': invalid election timeout. Use MIN-MAX",
             "puts: 1|kind: regster|6:22: workload.kind: there is no 'regster'; did you mean 'register'?",
             "puts: 1|kind: lock, puts: 1|6:34: workload.puts: this key does not apply to the workload kind 'lock'",
             "puts: 1|shares: {get: 1}, kind: lock|6:40: workload.kind: this key cannot be combined with 'shares'",

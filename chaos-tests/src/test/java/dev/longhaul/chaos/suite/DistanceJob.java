@@ -2,6 +2,7 @@ package dev.longhaul.chaos.suite;
 
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.chaos.distance.DistancePlan;
+import dev.longhaul.chaos.scenario.Property;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -18,7 +19,8 @@ class DistanceJob {
     void distances() {
         RunChecks.requireWritable(RUNS);
         List<String> words = new ArrayList<>(List.of("distance", "--runs", RUNS.toString()));
-        System.getProperties().stringPropertyNames().stream().filter(DistancePlan::takes).sorted()
+        System.getProperties().stringPropertyNames().stream()
+                .filter(name -> DistancePlan.takes(Property.released(name))).sorted()
                 .forEach(name -> words.add("-D" + name + "=" + System.getProperty(name)));
         StringWriter refused = new StringWriter();
         CommandLine line = Main.line().setErr(new PrintWriter(refused, true));

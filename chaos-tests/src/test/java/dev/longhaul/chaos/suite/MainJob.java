@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.experiment.Display;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
@@ -68,7 +69,7 @@ final class MainJob {
 
     private static void hold(Finished run, CellResult cell, List<TrialResult> trials, Set<Metric> limited) {
         assertEquals(List.of(), told(trials, trial -> trial.outcome() == Outcome.HARNESS_FAILED), "the harness failed");
-        assertEquals(List.of(), told(trials, MainJob::unrecovered), "schedules that the cluster did not recover from");
+        assertEquals(List.of(), told(trials, MainJob::unrecovered), "the cluster did not recover from these schedules");
         List<Finding> missed = cell.verdict().findings().stream()
                 .filter(finding -> finding.status() == Status.MISSED && limited.contains(finding.metric())
                         && chosen(run, finding))
@@ -125,7 +126,7 @@ final class MainJob {
         help.ifPresent(System.out::println);
         return help.isPresent()
                 ? Optional.empty()
-                : Optional.of(experiment(choice.apply(chosen)).run(RUNS));
+                : Optional.of(experiment(choice.apply(chosen)).showing(Display.underMaven(chosen.verbose())).run(RUNS));
     }
 
     private static Experiment experiment(Selection selection) {

@@ -44,7 +44,7 @@ final class RunChecks {
     /** Fails a job before it starts if its results cannot be written. */
     static void requireWritable(Path directory) {
         OutputDirectory.problem(directory).ifPresent(problem -> {
-            throw plain(problem + "; name another directory with -Dlonghaul.runs=DIR");
+            throw plain(problem + "; choose another directory with -Dlonghaul.runs=DIR");
         });
     }
 

@@ -1,0 +1,76 @@
+package dev.longhaul.chaos.cli;
+
+import dev.longhaul.chaos.scenario.Property;
+import dev.longhaul.text.Aliases;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Stack;
+import java.util.stream.Stream;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Rewrites {@code --NAME VALUE} as {@code -DNAME=VALUE}, and an alias of a flag as that flag, before parsing. */
+final class Flags implements IParameterPreprocessor {
+    /** A command that takes properties. */
+    interface TakesProperties {
+        /** The properties that its help lists. */
+        List<Property> properties();
+    }
+
+    @Override
+    public boolean preprocess(Stack<String> arguments, CommandSpec command, ArgSpec none, Map<String, Object> info) {
+        List<String> rewritten = new ArrayList<>();
+        while (!arguments.isEmpty() && !arguments.peek().equals("--")) {
+            String argument = arguments.pop();
+            rewritten.add(argument.startsWith("--") ? rewrite(argument, arguments, command) : argument);
+        }
+        Collections.reverse(rewritten);
+        arguments.addAll(rewritten);
+        return false;
+    }
+
+    private static String rewrite(String argument, Stack<String> rest, CommandSpec command) {
+        String[] parts = argument.substring(2).split("=", 2);
+        List<String> options = options(command);
+        String option = Aliases.NAMES.resolve(parts[0], options);
+        if (options.contains(option)) {
+            return "--" + option + (parts.length == 2 ? "=" + parts[1] : "");
+        }
+        // All properties are recognized, so that a command can explain why it does not take one.
+        Property property = properties(command).isEmpty()
+                ? null
+                : Stream.concat(properties(command).stream(), Property.ALL.stream())
+                        .filter(known -> known.name().equals(Property.released(parts[0]))).findFirst().orElse(null);
+        if (property == null) {
+            return argument;
+        }
+        if (parts.length == 2 || property.label().isEmpty()) {
+            return "-D" + argument.substring(2);
+        }
+        if (rest.isEmpty() || rest.peek().startsWith("--") || rest.peek().startsWith("-D")) {
+            throw new ParameterException(command.commandLine(),
+                    argument + " needs a value: " + argument + " " + property.label());
+        }
+        return "-D" + parts[0] + "=" + rest.pop();
+    }
+
+    /** Every long flag of a command, with properties and aliases, without the dashes. */
+    static List<String> names(CommandSpec command) {
+        return Aliases.NAMES.with(
+                Stream.concat(options(command).stream(), properties(command).stream().map(Property::name)).toList());
+    }
+
+    static List<Property> properties(CommandSpec command) {
+        return command.userObject() instanceof TakesProperties taker ? taker.properties() : List.of();
+    }
+
+    private static List<String> options(CommandSpec command) {
+        return command.options().stream().map(OptionSpec::names).flatMap(Stream::of)
+                .filter(name -> name.startsWith("--")).map(name -> name.substring(2)).toList();
+    }
+}

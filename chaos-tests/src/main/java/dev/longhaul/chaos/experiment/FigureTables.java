@@ -1,0 +1,134 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Rate;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Words;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Formats the {@link KeyFigures} of a run for the console, with one row per configuration. It computes no figure. */
+final class FigureTables {
+    private static final String NONE = "-";
+
+    /** @param note explains the column below the table; may be empty */
+    private record Column(String head, String note, Function<KeyFigures, String> value) {}
+
+    private static final List<Column> MAIN = List.of(
+            new Column("Time to\nleader", "Time to leader: median over all leader kills and leader partitions.",
+                    figures -> median(figures.timeToLeader())),
+            new Column("Write\ndowntime", "Write downtime: median after a kill.",
+                    figures -> median(figures.writeDowntime(TrialKind.KILL))),
+            new Column("Write\nlatency",
+                    "Write latency: median for the slowest combination of client region and leader region.",
+                    figures -> median(figures.writeLatency())),
+            new Column("Spurious\nelections", "", FigureTables::spurious),
+            new Column("Two\nleaders", "Two leaders: longest time for which a stale leader kept its role.",
+                    FigureTables::twoLeaders),
+            new Column("Lost\nwrites", "", FigureTables::lostWrites),
+            new Column("Verdict", "", figures -> verdict(figures.result())));
+
+    private final Collection<KeyFigures> all;
+
+    FigureTables(Collection<KeyFigures> all) {
+        this.all = all;
+    }
+
+    /** The headline figures and the verdicts. */
+    String main() {
+        boolean simulated = all.stream().anyMatch(figures -> spurious(figures).endsWith("*"));
+        return table("Configuration\n(timeouts in ms)", MAIN)
+                + Stream.concat(measured(MAIN).stream().map(Column::note), Stream.of(simulated ? "* Simulated." : ""))
+                        .filter(note -> !note.isEmpty()).map(note -> note + System.lineSeparator())
+                        .collect(Collectors.joining());
+    }
+
+    /** Write downtime by fault, which is how products are compared; empty for other runs without a region loss. */
+    String downtime() {
+        List<Column> columns = Stream.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS)
+                .map(fault -> new Column(Words.sentence(Words.kind(fault).replace("leader ", "")), "",
+                        figures -> median(figures.writeDowntime(fault))))
+                .toList();
+        boolean wanted = all.stream().anyMatch(
+                figures -> !figures.result().cell().own() || !figures.writeDowntime(TrialKind.REGION_LOSS).isEmpty());
+        return wanted && !measured(columns).isEmpty() ? table("Median write downtime", columns) : "";
+    }
+
+    private List<Column> measured(List<Column> columns) {
+        return columns.stream()
+                .filter(column -> all.stream().anyMatch(figures -> !column.value.apply(figures).equals(NONE))).toList();
+    }
+
+    private String table(String corner, List<Column> candidates) {
+        List<Column> columns = measured(candidates);
+        List<List<String>> rows = new ArrayList<>(List.of(row(corner, columns, Column::head)));
+        String topology = null;
+        for (KeyFigures figures : all) {
+            Cell cell = figures.result().cell();
+            if (!cell.world().equals(topology)) {
+                topology = cell.world();
+                rows.add(row(topology, columns, column -> ""));
+            }
+            rows.add(row("  " + name(cell), columns, column -> column.value.apply(figures)));
+        }
+        return TerminalText.table(rows, TerminalText.WIDTH);
+    }
+
+    private static List<String> row(String first, List<Column> columns, Function<Column, String> text) {
+        return Stream.concat(Stream.of(first), columns.stream().map(text)).toList();
+    }
+
+    private String name(Cell cell) {
+        boolean products = all.stream().anyMatch(figures -> !figures.result().cell().own());
+        return (products ? cell.system() + " " : "") + cell.timeouts().label() + switch (cell.protection()) {
+            case "all" -> "";
+            case "none" -> " unprotected";
+            default -> " " + cell.protection();
+        };
+    }
+
+    static String median(Sample sample) {
+        return sample.isEmpty() ? NONE : Words.middle(sample).replace("over ", ">") + " n=" + sample.n();
+    }
+
+    private static String spurious(KeyFigures figures) {
+        return figures.spuriousElections().map(elections -> {
+            Rate rate = elections.rate();
+            return Numbers.count(rate.events()) + " in " + Numbers.duration(rate.nanos())
+                    + (elections.simulated() ? "*" : "");
+        }).orElse(NONE);
+    }
+
+    private static String twoLeaders(KeyFigures figures) {
+        KeyFigures.TwoLeaders two = figures.twoLeaders();
+        if (two.sameTerm() > 0) {
+            return "split-brain";
+        }
+        if (two.trials() == 0 || figures.result().leaderless()) {
+            return NONE;
+        }
+        return two.stale().isEmpty() ? "none" : Words.longest(two.stale()).replace("over ", ">");
+    }
+
+    private static String lostWrites(KeyFigures figures) {
+        KeyFigures.LostWrites writes = figures.lostWrites();
+        return writes.checked() == 0 && writes.lost() == 0 ? NONE : writes.lost() + "/" + writes.checked();
+    }
+
+    /** An output that cannot encode the symbol would print "?", which is the symbol of another verdict. */
+    static String verdict(CellResult result) {
+        Status status = Status.of(result);
+        Charset output = Charset.forName(System.getProperty("stdout.encoding", Charset.defaultCharset().name()));
+        return output.newEncoder().canEncode(Status.PASS.symbol()) ? status.text() : status.label();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.longhaul.chaos.experiment;
+
+import java.util.Locale;
+
+/**
+ * How far one phase of a run has come.
+ *
+ * @param unit what is counted, in the plural
+ * @param total 0 if only time ends the phase
+ * @param elapsed nanoseconds since the phase began
+ * @param left estimated nanoseconds until the phase ends, or {@link #UNKNOWN}
+ */
+record Progress(String unit, int done, int total, long elapsed, long left) {
+    static final long UNKNOWN = -1;
+    private static final int BAR = 20;
+
+    /** Estimates the time left from the pace so far. */
+    static Progress byPace(String unit, int done, int total, long elapsed) {
+        return new Progress(unit, done, total, elapsed,
+                done == 0 || total == 0 || done * 10 < total ? UNKNOWN : elapsed / done * (total - done));
+    }
+
+    /** For example "41/117 trials, 1:50 left". */
+    String text() {
+        return done + (total == 0 ? "" : "/" + total) + " " + unit
+                + (left == UNKNOWN ? "" : ", " + clock(left) + " left");
+    }
+
+    /** The bar measures time, because a time budget can end a phase before all planned trials have run. */
+    String bar() {
+        int filled = left == UNKNOWN
+                ? total == 0 ? 0 : BAR * done / total
+                : (int) (BAR * (double) elapsed / Math.max(1, elapsed + left));
+        return "[" + "#".repeat(filled) + "-".repeat(BAR - filled) + "] " + text();
+    }
+
+    /** Minutes and seconds, such as "1:50". */
+    static String clock(long nanos) {
+        long seconds = nanos / 1_000_000_000L;
+        return String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
+    }
+}

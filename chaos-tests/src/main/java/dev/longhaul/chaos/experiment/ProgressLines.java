@@ -1,0 +1,109 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.record.TrialRecord.Outcome;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Decides which lines a run prints about its trials: one per configuration and warnings, or one per trial. */
+final class ProgressLines {
+    private static final Set<Outcome> UNRECOVERED = EnumSet.of(Outcome.NOT_HEALED, Outcome.NOT_RECOVERED);
+
+    /** What happened in one configuration so far. */
+    private static final class Tally {
+        private int trials;
+        private int discarded;
+        private int untimed;
+        private int unrecovered;
+        private int skipped;
+        /** The number of trials when its line was last printed; -1 before that. */
+        private int reported = -1;
+        private int number;
+    }
+
+    private final Console console;
+    private final RunProgress progress;
+    private final Map<Cell, Tally> tallies = new HashMap<>();
+    private final Set<List<Object>> warned = new HashSet<>();
+    private final Map<TrialKind, Integer> lackedTime = new EnumMap<>(TrialKind.class);
+    private int configurations;
+
+    ProgressLines(Console console, RunProgress progress) {
+        this.console = console;
+        this.progress = progress;
+    }
+
+    /**
+     * A trial has ended. Without verbose output, only the first problem of each kind in a configuration gets a line.
+     *
+     * @param imprecise whether its timing is too uncertain to be used
+     */
+    synchronized void trial(TrialRecord trial, String kind, String result, boolean imprecise) {
+        Tally tally = tally(trial.cell());
+        boolean unrecovered = trial.valid() && UNRECOVERED.contains(trial.outcome());
+        tally.trials++;
+        tally.discarded += trial.valid() ? 0 : 1;
+        tally.untimed += trial.valid() && imprecise ? 1 : 0;
+        tally.unrecovered += unrecovered ? 1 : 0;
+        if (console.verbose()) {
+            console.line(String.format(Locale.ROOT, "%-4s %-32s %-16s %s  (%s)", trial.trial(), trial.cell().label(),
+                    kind, result, progress.now().text()));
+        } else if ((!trial.valid() || unrecovered) && warned.add(List.of(trial.cell(), trial.kind(), unrecovered))) {
+            console.line(
+                    "Warning: " + trial.cell().label() + ", trial " + trial.trial() + " (" + kind + "): " + result);
+        }
+    }
+
+    /** Planned trials will not run. Lack of time is common, so it is reported once, by {@link #skippedForTime()}. */
+    synchronized void skipped(Cell cell, Map<TrialKind, Integer> trials, String reason) {
+        tally(cell).skipped += TrialWords.total(trials);
+        String line = cell.label() + ": skipped " + TrialWords.count(TrialWords.total(trials), "trial") + " ("
+                + TrialWords.byKind(trials) + "): " + reason;
+        if (reason.equals(CellTrials.NO_TIME)) {
+            trials.forEach((kind, count) -> lackedTime.merge(kind, count, Integer::sum));
+            console.detail(line);
+        } else {
+            console.line(line);
+        }
+    }
+
+    /** A configuration has released its cluster. It gets a second line only if it later runs more trials. */
+    synchronized void configuration(Cell cell) {
+        Tally tally = tally(cell);
+        if (console.verbose() || tally.reported == tally.trials) {
+            return;
+        }
+        tally.reported = tally.trials;
+        tally.number = tally.number == 0 ? ++configurations : tally.number;
+        Progress now = progress.now();
+        console.line(tally.number + "/" + progress.configurations() + " " + cell.label() + ": "
+                + TrialWords.count(tally.trials, "trial") + " run" + some(tally.discarded, "discarded")
+                + some(tally.untimed, "too imprecise to time") + some(tally.unrecovered, "without recovery")
+                + some(tally.skipped, "skipped") + some(TrialWords.total(progress.toCome(cell)), "postponed")
+                + (now.left() < 1_000_000_000L ? "" : " (" + Progress.clock(now.left()) + " left)"));
+    }
+
+    synchronized void skippedForTime() {
+        if (!lackedTime.isEmpty()) {
+            int total = TrialWords.total(lackedTime);
+            console.block(TerminalText.paragraph("Skipped " + TrialWords.count(total, "trial") + " for lack of time ("
+                    + TrialWords.byKind(lackedTime) + "). Increase -Dbudget to run " + (total == 1 ? "it." : "them.")));
+        }
+    }
+
+    private Tally tally(Cell cell) {
+        return tallies.computeIfAbsent(cell, first -> new Tally());
+    }
+
+    private static String some(int count, String what) {
+        return count == 0 ? "" : ", " + count + " " + what;
+    }
+}

@@ -1,0 +1,27 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Words;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Counts of trials on the console. */
+final class TrialWords {
+    private TrialWords() {
+    }
+
+    /** For example "9 leader kill, 8 partition". */
+    static String byKind(Map<TrialKind, Integer> counts) {
+        return counts.entrySet().stream().map(kind -> kind.getValue() + " " + Words.kind(kind.getKey()))
+                .collect(Collectors.joining(", "));
+    }
+
+    static int total(Map<TrialKind, Integer> counts) {
+        return counts.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** For example "1 trial" or "2 trials". */
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,98 @@
+package dev.longhaul.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.distance.DistancePlan;
+import dev.longhaul.chaos.experiment.ExitCode;
+import dev.longhaul.chaos.scenario.Property;
+import dev.longhaul.text.Aliases;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class HelpTextTest {
+    private static final Path REFERENCE = Path.of("../docs/reference/cli.md");
+
+    private final CommandLine main = Main.line();
+
+    private List<CommandLine> commands() {
+        return main.getSubcommands().values().stream().distinct()
+                .filter(command -> !command.getCommandName().equals("help")).toList();
+    }
+
+    private static String shownName(CommandLine command) {
+        String[] aliases = command.getCommandSpec().aliases();
+        return aliases.length == 0 ? command.getCommandName() : aliases[0];
+    }
+
+    @Test
+    void theMainHelpListsEveryCommandOnce() {
+        List<String> lines = main.getUsageMessage().lines().toList();
+        for (CommandLine command : commands()) {
+            assertThat(lines).filteredOn(line -> line.startsWith("  " + shownName(command) + " ")).hasSize(1);
+        }
+    }
+
+    @Test
+    void everyHelpFitsATerminalAndHasExamplesThatParse() {
+        for (CommandLine command : commands()) {
+            List<String> lines = command.getUsageMessage().lines().toList();
+            assertThat(lines).allMatch(line -> line.length() <= 100);
+            assertThat(lines.subList(lines.indexOf("Examples:") + 1, lines.size())).isNotEmpty()
+                    .allSatisfy(example -> assertThat(Main.line()
+                            .parseArgs(example.replace("  longhaul ", "").replace("SEED", "1").split(" ")).subcommand()
+                            .commandSpec().name()).isEqualTo(command.getCommandName()));
+        }
+    }
+
+    @Test
+    void theHelpOfRunHasEveryPropertyWithItsDefault() {
+        String help = main.getSubcommands().get("run").getUsageMessage();
+        for (Property property : Property.ALL) {
+            String entry = help.substring(help.indexOf("\n  --" + property.spellings().get(0) + " "));
+            assertThat(entry.split("Default:\\s+")[1].lines().findFirst()).contains(property.shownDefault());
+        }
+    }
+
+    @Test
+    void theHelpOfDistanceShowsTheDefaultsThatItUses() {
+        DistancePlan usual = DistancePlan.of(Map.of());
+        for (Property property : new DistanceCommand().properties().subList(0, 4)) {
+            assertThat(DistancePlan.of(Map.of(property.name(), property.byDefault())))
+                    .extracting(DistancePlan::distances, DistancePlan::measured, DistancePlan::given)
+                    .containsExactly(usual.distances(), usual.measured(), usual.given());
+        }
+    }
+
+    @Test
+    void theReferenceHasExactlyThePropertiesAndTheirDefaults() throws IOException {
+        String page = Files.readString(REFERENCE);
+        String tables = page.substring(page.indexOf("\n## Properties"), page.indexOf("\n## Suites"));
+
+        assertThat(Pattern.compile("(?m)^\\| `-D([^`]+)` \\| `?([^`|]+?)`? \\|").matcher(tables).results()
+                .map(row -> row.group(1) + "=" + row.group(2)))
+                .containsExactlyElementsOf(Property.ALL.stream()
+                        .map(property -> property.spellings().get(0) + "=" + property.shownDefault()).toList());
+    }
+
+    @Test
+    void theReferenceHasEveryCommandFlagAliasAndExitCode() throws IOException {
+        String page = Files.readString(REFERENCE);
+        for (CommandLine command : commands()) {
+            assertThat(page).contains("| `" + shownName(command));
+            command.getCommandSpec().options().stream().filter(option -> !option.hidden())
+                    .forEach(option -> assertThat(page).contains(option.longestName()));
+        }
+        for (Aliases aliases : Aliases.values()) {
+            aliases.all().forEach(alias -> assertThat(page).contains("`" + alias + "`"));
+        }
+        for (ExitCode exit : ExitCode.values()) {
+            assertThat(page).contains("\n| " + exit.code() + " |");
+        }
+    }
+}

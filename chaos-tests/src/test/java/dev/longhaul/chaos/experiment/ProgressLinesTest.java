@@ -1,0 +1,62 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.record.TrialRecord.Outcome;
+import dev.longhaul.results.record.TrialRecord.Phases;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ProgressLinesTest {
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8));
+    private final Plan plan = Plan.of(new Properties(Map.of("regions", "three-az", "suites", "Failover")).selection(1));
+    private final Cell cell = plan.cells().get(0).cell();
+    private final ProgressLines lines = new ProgressLines(console, new RunProgress(plan, Long.MAX_VALUE));
+
+    private void trial(String name, boolean valid, Outcome outcome, boolean imprecise) {
+        lines.trial(new TrialRecord(1, "c1", name, cell, "processes", TrialKind.KILL, List.of(), 1, 0,
+                new Phases(1, 2, 3, 4, 5, 6, 7), outcome, valid, "", RunEvent.NO_LEADER, List.of(), List.of(),
+                List.of()), "leader kill", "result of " + name, imprecise);
+    }
+
+    private List<String> printed() {
+        return bytes.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    @Test
+    void theFirstProblemOfEachKindIsAWarningAndAllAreCounted() {
+        trial("t1", true, Outcome.OK, false);
+        trial("t2", false, Outcome.OK, false);
+        trial("t3", false, Outcome.OK, false);
+        trial("t4", true, Outcome.NOT_RECOVERED, false);
+        trial("t5", true, Outcome.OK, true);
+        lines.configuration(cell);
+        lines.configuration(cell);
+
+        assertThat(printed()).satisfiesExactly(line -> assertThat(line).contains("Warning", "result of t2"),
+                line -> assertThat(line).contains("Warning", "result of t4"), line -> assertThat(line).contains(
+                        "1/3 " + cell.label(), "5 trials", "2 discarded", "1 too imprecise", "1 without recovery"));
+    }
+
+    @Test
+    void lackOfTimeIsReportedOnceForTheWholeRunAndOtherReasonsAtOnce() {
+        lines.skipped(cell, Map.of(TrialKind.KILL, 4), CellTrials.NO_TIME);
+        lines.skipped(plan.cells().get(1).cell(), Map.of(TrialKind.KILL, 5), CellTrials.NO_TIME);
+        lines.skipped(cell, Map.of(TrialKind.QUIET, 1), Spoilt.WHY);
+        lines.skippedForTime();
+
+        assertThat(printed()).satisfiesExactly(line -> assertThat(line).contains("1 steady state", Spoilt.WHY),
+                line -> assertThat(line).contains("Skipped 9 trials", "(9 leader kill)", "-Dbudget"));
+    }
+}

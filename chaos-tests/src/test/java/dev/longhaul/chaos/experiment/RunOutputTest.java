@@ -1,0 +1,84 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.experiment.Experiment.Finished;
+import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Words;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunOutputTest {
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+    @TempDir
+    private Path runs;
+
+    private Finished run(Display display) throws IOException {
+        Properties chosen = new Properties(Map.of("cluster", "simulated", "regions", "three-az", "timeouts",
+                "150-300,800-1200", "suites", "Failover", "faults", "kill", "trials", "2"));
+        return new Experiment(chosen.selection(1), new PrintStream(bytes, true, StandardCharsets.UTF_8))
+                .showing(display).run(runs);
+    }
+
+    private List<String> lines() {
+        return bytes.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    @Test
+    void aLogHasOneLinePerConfigurationThenTheFiguresTheResultAndTheReport() throws IOException {
+        Finished run = run(Display.LOG);
+        List<String> lines = lines();
+
+        assertThat(lines).filteredOn(line -> line.startsWith("[")).satisfiesExactly(
+                line -> assertThat(line).contains("1/2 three-az 150-300: 2 trials"),
+                line -> assertThat(line).contains("2/2 three-az 800-1200: 2 trials"));
+        KeyFigures.of(run.analysis()).forEach((cell, figures) -> assertThat(lines)
+                .filteredOn(line -> line.startsWith("  " + cell.timeouts().label())).singleElement().asString()
+                .contains(Words.middle(figures.timeToLeader()) + " n=2", Status.of(figures.result()).label()));
+        assertThat(String.join(" ", lines)).doesNotContain("\u001b").endsWith(
+                "Result: " + Report.headline(run.analysis()) + " report: " + run.report().toAbsolutePath());
+        assertThat(lines.subList(0, lines.size() - 1)).allMatch(line -> line.length() <= 120);
+    }
+
+    @Test
+    void verboseOutputHasOneLinePerTrial() throws IOException {
+        run(Display.VERBOSE);
+
+        assertThat(lines()).filteredOn(line -> line.startsWith("[")).hasSize(4)
+                .allMatch(line -> line.matches(".* t\\d .* leader kill .* leader n\\d after .*"));
+    }
+
+    @Test
+    void tenProductsWithLongNamesFitAndLoseNoText() {
+        List<List<String>> rows = new ArrayList<>();
+        for (int product = 0; product < 10; product++) {
+            rows.add(List.of("  " + "openbao-patroni-synchronous".repeat(product + 1) + " 5000-10000/500",
+                    ">10.9 s n=200", ">12.3 s n=100", "296 ms n=6700", "1,584 in 30 min*", "137 ms", "12/21420",
+                    Status.MISSES_OBJECTIVE.text()));
+        }
+
+        String table = TerminalText.table(rows, 120);
+
+        assertThat(table.lines()).allMatch(line -> line.length() <= 120)
+                .filteredOn(line -> line.contains(">10.9 s n=200  >12.3 s n=100  296 ms n=6700")).hasSize(10);
+        assertThat(letters(table)).isEqualTo(
+                letters(rows.stream().flatMap(List::stream).collect(Collectors.joining())));
+    }
+
+    private static int[] letters(String text) {
+        return text.chars().filter(letter -> !Character.isWhitespace(letter)).sorted().toArray();
+    }
+}
