@@ -72,7 +72,7 @@ abstract class FiveNodesContract {
     }
 
     private static int moves(Effect effect) {
-        Matcher moves = Pattern.compile("(\\d+) moves made").matcher(effect.proof());
+        Matcher moves = Pattern.compile("(\\d+) link changes applied").matcher(effect.proof());
         return moves.find() ? Integer.parseInt(moves.group(1)) : 0;
     }
 }
