@@ -38,7 +38,6 @@
         <include>results/*.md</include>
         <include>results/agreement/**</include>
         <include>results/example/**</include>
-        <include>results/published/**</include>
         <include>chaos-tests/*.md</include>
         <include>chaos-tests/clients/**</include>
         <include>chaos-tests/options/**</include>
