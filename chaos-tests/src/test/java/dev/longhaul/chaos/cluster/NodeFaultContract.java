@@ -204,7 +204,7 @@ abstract class NodeFaultContract {
             Effect stall = inEffect(new Fault.Disk(Target.node(leader), new DiskTrouble.Stall()));
             assertTrue(cluster.await(cluster.now() + 40 * SECOND, view -> view.recognisedTerm() > term));
             Effect cut = inEffect(new Fault.PowerCut(Target.node(leader)));
-            assertTrue(cut.proof().matches(".* exited with status 5: .* of [1-9][0-9]* bytes that were not synced .*"),
+            assertTrue(cut.proof().matches(".* exited with status 5: .* of [1-9][0-9]* unsynced bytes.*"),
                     cut::proof);
             assertFalse(cluster.view().node(leader).up());
             assertTrue(cluster.heal(stall).healed() > 0);

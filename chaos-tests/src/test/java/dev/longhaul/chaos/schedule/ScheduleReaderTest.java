@@ -132,23 +132,23 @@ class ScheduleReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "fault: kill|fault: kil|11:19: schedule[3].fault: there is no 'kil'; did you mean 'kill'?",
+            "fault: kill|fault: kil|11:19: schedule[3].fault: unknown value 'kil'; did you mean 'kill'?",
             "target: leader|target: leeder|9:36: schedule[1].target: unknown target 'leeder'; did you mean 'leader'?",
             "node 1|node 3|11:32: schedule[3].target: no such node. Topology us-eu-ap has nodes 0 to 2",
             "client eu-west-1|client eu-west-2|12:34: schedule[4].target: topology us-eu-ap has no client in region 'eu-west-2'; "
                     + "did you mean 'eu-west-1'?",
-            "links: into|links: in|10:56: schedule[2].links: there is no 'in'; did you mean 'into'?",
-            "delay: 200 ms|delay: 200|10:69: schedule[2].delay: '200' is no time",
-            "delay: 200 ms, for: 5s|for: 5s|10:7: schedule[2].delay: is missing",
-            "delay: 200 ms|delay: 2 h|10:69: schedule[2].delay: 2 h is impossible; allowed is 0.001 s to 60 s",
-            "8s..12s|12s..8s|11:8: schedule[3].at: needs one time, or two with the earlier first",
+            "links: into|links: in|10:56: schedule[2].links: unknown value 'in'; did you mean 'into'?",
+            "delay: 200 ms|delay: 200|10:69: schedule[2].delay: invalid duration '200'",
+            "delay: 200 ms, for: 5s|for: 5s|10:7: schedule[2].delay: required key is missing",
+            "delay: 200 ms|delay: 2 h|10:69: schedule[2].delay: 2 h is out of range. Use a duration from 0.001 s to 60 s",
+            "8s..12s|12s..8s|11:8: schedule[3].at: invalid range. Use one duration, or two with the shorter one first",
             "for: 3s|fro: 3s|9:52: schedule[1].fro: unknown key; did you mean 'for'?",
             "for: 3s|delay: 3s, for: 3s|9:52: schedule[1].delay: the fault 'cut_off' does not take this key. It takes"
                     + " at, for, target",
             "length: 20 s|length: 10 s|7:9: length: the schedule is too short, because its last step ends at 18000 ms",
-            "us-eu-ap|us-eu-pa|2:8: world: there is no 'us-eu-pa'; did you mean 'us-eu-ap'?",
+            "us-eu-ap|us-eu-pa|2:8: world: unknown value 'us-eu-pa'; did you mean 'us-eu-ap'?",
             "150-300/50|fast|3:11: timeouts: 'fast': invalid election timeout. Use MIN-MAX",
-            "puts: 1|kind: regster|6:22: workload.kind: there is no 'regster'; did you mean 'register'?",
+            "puts: 1|kind: regster|6:22: workload.kind: unknown value 'regster'; did you mean 'register'?",
             "puts: 1|kind: lock, puts: 1|6:34: workload.puts: this key does not apply to the workload kind 'lock'",
             "puts: 1|shares: {get: 1}, kind: lock|6:40: workload.kind: this key cannot be combined with 'shares'",
             "puts: 1|shares: {gte: 1}|6:31: workload.shares.gte: unknown key; did you mean 'get'?",
@@ -159,7 +159,7 @@ class ScheduleReaderTest {
             "puts: 1|distribution: hot 2|6:36: workload.distribution: the share of the hot key must be greater than 0"
                     + " and at most 1, not 2.0",
             "rate: 10|rat: 10|6:12: workload.rat: unknown key; did you mean 'rate'?",
-            "rate: 10|rate: 50000|6:12: workload.rate: 50000 is impossible; allowed is 0.01 to 10000",
+            "rate: 10|rate: 50000|6:12: workload.rate: 50000 is out of range. Use a value from 0.01 to 10000",
             "fault: kill, target: node 1|fault: ring|11:19: schedule[3].fault: this fault needs at least 5 nodes, but topology us-eu-ap has 3",
             "target: leader|target: all|9:36: schedule[1].target: this fault affects the links between the target and"
                     + " the other nodes",
@@ -216,7 +216,7 @@ class ScheduleReaderTest {
                 .contains("the file is empty"));
         assertTrue(assertThrows(ProfileException.class,
                 () -> ScheduleReader.read(folder.resolve("no.yaml"), "simulated", List.of(), SETTINGS)).getMessage()
-                .contains("there is no such file"));
+                .contains("no such file"));
     }
 
     @Test

@@ -125,17 +125,17 @@ class SystemReaderTest {
             "licence: Apache-2.0 | license: Apache-2.0 | mine.yaml:4:1: license: unknown key; did you mean 'licence'?",
             "--name=${node} | --name=${nodee} | unknown variable ${nodee}; did you mean 'node'?",
             "`${key|base64}\",\"value` | `${key|base46}\",\"value` | unknown encoding 'base46'; did you mean 'base64'?",
-            "role: Candidate | role: Candidat | there is no 'Candidat'; did you mean 'Candidate'?",
+            "role: Candidate | role: Candidat | unknown value 'Candidat'; did you mean 'Candidate'?",
             "message: /msg | message: msg | 'msg' is not a JSON Pointer",
-            "is: conflict | is: conflicting | there is no 'conflicting'; did you mean 'conflict'?",
+            "is: conflict | is: conflicting | unknown value 'conflicting'; did you mean 'conflict'?",
             "client: clients | client: client | unknown source of connections 'client'; did you mean 'clients'?",
             "client: clients | client: nodes | ports: exactly one port of the nodes must be for 'clients'",
             "ask: POST /v3/kv/put | ask: /v3/kv/put | must be a method followed by a request, such as GET /health",
-            "headers: {Content-Type: application/json} | keys: few | clients.keys: there is no 'few'",
+            "headers: {Content-Type: application/json} | keys: few | clients.keys: unknown value 'few'",
             "status: [400, 429] | status: [400, 4290] | invalid HTTP status '4290'",
             "became leader at | became (leader at | invalid regular expression: Unclosed group",
             "became leader at term (?<term> | became leader at term (?<terms> | named group 'terms'; did you mean 'term'?",
-            "like: get | like: gett | there is no 'gett'; did you mean 'get'?"})
+            "like: get | like: gett | unknown value 'gett'; did you mean 'get'?"})
     void aWrongFileIsRefusedWithItsPlaceAndWhatWouldBeRight(String right, String wrong, String told)
             throws IOException {
         String text = Files.readString(Path.of("systems", "etcd.yaml"));
