@@ -9,6 +9,8 @@ import org.knowm.xchart.HorizontalBarChart;
 /** Bars from zero with their intervals, one beneath the other, so that long names need no turning. */
 public final class BarChart {
     private static final double ROW = 26;
+    private static final double LEAST_PLOT = 100;
+    private static final double LEAST_REST = 280;
     private static final double FILL = 0.5;
 
     /**
@@ -34,9 +36,14 @@ public final class BarChart {
                 .orElse(1);
         double names = bars.stream().mapToDouble(bar -> ChartFrame.textWidth(bar.label)).max().orElse(40);
         Axis x = Axis.fromZero(most, axisTitle);
-        double notes = bars.stream().mapToDouble(bar -> ChartFrame.textWidth(bar.note)).max().orElse(0);
-        ChartFrame frame = new ChartFrame(ChartFrame.NARROW, bars.size() * ROW + 52, Math.min(236, names + 12),
-                Math.min(240, notes + 14), 6, 46);
+        double width = Math.max(ChartFrame.NARROW, names + LEAST_REST);
+        double rest = width - names - 12;
+        // The plot is as wide as possible while every note still fits behind its bar.
+        double plot = bars.stream()
+                .mapToDouble(bar -> (rest - ChartFrame.textWidth(bar.note) - 10) / Math.max(0.01, x.at(end(bar))))
+                .reduce(rest - 20, Math::min);
+        ChartFrame frame = new ChartFrame(width, bars.size() * ROW + 52, names + 12, rest - Math.max(LEAST_PLOT, plot),
+                6, 46);
         frame.axisX(x, 4);
         if (!bars.isEmpty()) {
             frame.marks(marks(bars, x, frame));
@@ -46,6 +53,10 @@ public final class BarChart {
         }
         frame.front.line(frame.left, frame.top, frame.left, frame.bottom, "a");
         return frame.close(id, title, alternative);
+    }
+
+    private static double end(Bar bar) {
+        return DoubleStream.of(bar.value, bar.high, bar.bound).filter(Double::isFinite).max().orElse(0);
     }
 
     private static String marks(List<Bar> bars, Axis x, ChartFrame frame) {

@@ -64,7 +64,7 @@ public final class CdfChart {
         frame.baseline();
         drawn.forEach(curve -> simulated(frame, curve, x));
         if (drawn.stream().anyMatch(curve -> curve.simulated.length > 0)) {
-            frame.back.text(frame.right, frame.top - 9, "end", "m s", "broad and pale: simulated, 1 % to 99 %");
+            frame.back.text(frame.right, frame.top - 9, "end", "m s", "pale band: simulation, p1 to p99");
         }
         frame.marks(marks(drawn, x, frame));
         List<Rectangle2D> taken = new ArrayList<>();
@@ -123,7 +123,7 @@ public final class CdfChart {
     /** Writes the name beside its curve, at the first height where it covers neither another curve nor another name. */
     private static void label(ChartFrame frame, Curve curve, List<Curve> all, Axis x, List<Rectangle2D> taken) {
         String text = curve.label + ", n = " + curve.n()
-                + (curve.censored > 0 ? ", " + curve.censored + " without a leader" : "");
+                + (curve.censored > 0 ? ", " + curve.censored + " timed out" : "");
         double width = ChartFrame.textWidth(text) * 0.92;
         if (curve.seconds.length == 0) {
             write(frame, curve, text, frame.right - width - 4, frame.bottom - 6);

@@ -122,7 +122,7 @@ public final class DotChart {
         }
         if (over) {
             frame.front.add("path", "d", "M" + Svg.number(at) + " 10h13m-5 -4l5 4l-5 4", "class", "w");
-            frame.front.text(at + 18, 14, "start", "s", "longer than that");
+            frame.front.text(at + 18, 14, "start", "s", "lower bound");
         }
     }
 

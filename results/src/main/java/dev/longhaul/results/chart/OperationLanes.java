@@ -57,7 +57,7 @@ public final class OperationLanes {
             frame.front.text(frame.left - 8, middle + 4, "end", "", lanes.get(i));
         }
         frame.back.text((frame.left + frame.right) / 2, frame.bottom + 18, "middle", "m s",
-                "events in the order of time; open bars never returned");
+                "time order, not to scale; a dashed bar never returned");
         for (Bar bar : bars) {
             double top = frame.top + lanes.indexOf(bar.lane) * LANE + (LANE - BAR) / 2;
             double left = frame.left + 10 + step * events.indexOf(bar.from);

@@ -41,7 +41,7 @@ public final class RateChart {
             Row row = rows.get(i);
             double middle = frame.top + (i + 0.5) * ROW;
             frame.front.text(frame.left - 8, middle + 4, "end", "s", row.label);
-            line(frame, x, row.measured, "measured: ", middle - APART, "var(--muted)", true);
+            line(frame, x, row.measured, "real: ", middle - APART, "var(--muted)", true);
             line(frame, x, row.simulated, "simulated: ", middle + APART, Theme.series(row.colour), false);
         }
         frame.front.line(frame.left, frame.top, frame.left, frame.bottom, "a");
@@ -50,7 +50,9 @@ public final class RateChart {
 
     private static void line(ChartFrame frame, Axis x, Line line, String which, double y, String colour,
             boolean hollow) {
-        frame.front.text(frame.right + 8, y + 4, "start", hollow ? "s m" : "s", which + line.note);
+        if (!line.note.isEmpty()) {
+            frame.front.text(frame.right + 8, y + 4, "start", hollow ? "s m" : "s", which + line.note);
+        }
         if (!Double.isFinite(line.high)) {
             return;
         }

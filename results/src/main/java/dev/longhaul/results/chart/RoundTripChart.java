@@ -18,7 +18,7 @@ public final class RoundTripChart {
      * One figure at one round trip.
      *
      * @param roundTrip ms, or what else the axis has
-     * @param value NaN where none was seen: {@code high} is what it can be at most; infinite where no leader lasts
+     * @param value NaN where none was seen: {@code high} is what it can be at most; infinite where no stable leader
      * @param low lower end of the interval, NaN for none
      * @param high upper end, NaN for none
      */
@@ -181,7 +181,7 @@ public final class RoundTripChart {
         at = entry(whole, at, 0, true, "simulated", lines.stream().anyMatch(line -> !line.measured));
         at = entry(whole, at, 1, false, "real nodes", lines.stream().anyMatch(line -> line.measured));
         List<Point> points = lines.stream().flatMap(line -> line.points.stream()).toList();
-        at = entry(whole, at, 4, false, "none seen: at most so many (95 %)",
+        at = entry(whole, at, 4, false, "none seen: 95% upper bound",
                 points.stream().anyMatch(point -> Double.isNaN(point.value)));
         if (points.stream().anyMatch(point -> Double.isInfinite(point.value))) {
             whole.front.add("path", "d", cross(at + MARK, 10), "style", "stroke:var(--bad);stroke-width:2.4");

@@ -31,15 +31,17 @@ public final class Timeline {
         double strips = clients.size() * (STRIP + 4) + 12;
         ChartFrame frame = new ChartFrame(ChartFrame.WIDE, 264 + strips, Math.max(names, 56), 12, 44, 44 + strips);
         Axis x = new Axis((from - zero) / SECOND, Math.max(to - zero, from - zero + 1) / SECOND, false,
-                "seconds since the fault took effect", Numbers::significant);
+                "seconds since the fault", Numbers::significant);
         Axis y = Axis.suiting(latencies.length == 0 ? 1 : latencies[0],
-                latencies.length == 0 ? 10 : latencies[latencies.length - 1], "latency of writes, ms");
+                latencies.length == 0 ? 10 : latencies[latencies.length - 1], "write latency, ms");
         for (SwimLanes.Stretch fault : faults) {
             double left = frame.x(x.at((fault.from() - zero) / SECOND));
             double right = frame.x(x.at((fault.to() - zero) / SECOND));
             frame.back.rect(left, frame.top, right - left, frame.height - 44 - frame.top, "var(--fault)");
             frame.front.text(left + 4, frame.top + 13, "start", "s m halo", fault.word());
         }
+        frame.front.text(frame.right, frame.top - 9, "end", "s m",
+                "● acknowledged write · ✕ failed write · strips: when each region could write");
         frame.axisY(y, 4);
         axisX(frame, x);
         for (int c = 0; c < clients.size(); c++) {

@@ -178,7 +178,7 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
                 c -> new CellMeasures(header,
                         header.worlds().stream().filter(w -> w.name().equals(c.world())).findFirst()
                                 .orElseThrow(() -> new IllegalArgumentException(
-                                        "cell " + c.label() + " names a world that run.json does not have")),
+                                        "configuration " + c.label() + " uses a topology that run.json does not list")),
                         c, true));
     }
 }

@@ -28,7 +28,8 @@ public final class CellAnalysis {
      */
     public CellAnalysis(RunHeader header, Cell cell) {
         measures = new CellMeasures(header, header.worlds().stream().filter(w -> w.name().equals(cell.world()))
-                .findFirst().orElseThrow(() -> new IllegalArgumentException("no world '" + cell.world() + "'")), cell,
+                .findFirst().orElseThrow(() -> new IllegalArgumentException("unknown topology '" + cell.world() + "'")),
+                cell,
                 false);
         objectives = Objectives.of(header.objectives());
     }

@@ -243,8 +243,8 @@ final class ClusterRun {
                 return world;
             }
         }
-        throw new IllegalArgumentException("trial " + trial.trial() + " names the world '" + trial.cell().world()
-                + "', which run.json does not have");
+        throw new IllegalArgumentException("trial " + trial.trial() + " uses the topology '" + trial.cell().world()
+                + "', which run.json does not list");
     }
 
     /** As those of a simulation mostly are; this asks each for its time once, where a sort does several times. */

@@ -147,6 +147,11 @@ public record Difference(Figure figure, String about, double before, double afte
         return kept > (Statistics.widening(figures) - 1) * spread;
     }
 
+    /** Returns after / before, or NaN if the first figure is 0. */
+    public double quotient() {
+        return before > 0 ? after / before : Double.NaN;
+    }
+
     public Answer answer() {
         if (ratio.low() >= 0.9 && ratio.high() <= 1.1) {
             return Answer.SAME;

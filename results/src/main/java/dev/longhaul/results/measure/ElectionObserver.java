@@ -65,7 +65,8 @@ public final class ElectionObserver {
         long t = event.t();
         advance(t);
         if (!event.cluster().equals(cluster)) {
-            throw new IllegalArgumentException("event of cluster " + event.cluster() + " in the fold of " + cluster);
+            throw new IllegalArgumentException(
+                    "expected an event of cluster " + cluster + ", but got one of " + event.cluster());
         }
         if (event instanceof RunEvent.Stall stall) {
             noise.accept(stall);
@@ -145,7 +146,7 @@ public final class ElectionObserver {
 
     private void advance(long t) {
         if (t < now) {
-            throw new IllegalArgumentException("input at " + t + " ns after one at " + now + " ns");
+            throw new IllegalArgumentException("events are out of order: " + t + " ns follows " + now + " ns");
         }
         if (now == Long.MIN_VALUE) {
             leaderlessSince = t;
@@ -156,7 +157,7 @@ public final class ElectionObserver {
     private Member member(int node) {
         if (node < 0 || node >= members.length) {
             throw new IllegalArgumentException(
-                    "node " + node + " in cluster " + cluster + " of " + members.length + " nodes");
+                    "cluster " + cluster + " has " + members.length + " nodes, but an event names node " + node);
         }
         return members[node];
     }

@@ -43,10 +43,11 @@ public final class Objectives {
             Metric metric = NAMES.get(name);
             if (metric == null) {
                 throw new IllegalArgumentException(
-                        "no objective is called '" + name + "'; there are " + NAMES.keySet());
+                        "unknown objective '" + name + "'. Use one of " + NAMES.keySet());
             }
             if (limit <= 0) {
-                throw new IllegalArgumentException("objective " + name + " is " + limit + "; it must be more than 0");
+                throw new IllegalArgumentException(
+                        "objective " + name + " is " + limit + ", but must be greater than 0");
             }
             result.put(metric, new Objective(metric, limit, true));
         });

@@ -142,6 +142,12 @@ public final class Sample {
         return n() < MIN_FOR_P99 ? Optional.empty() : quantile(0.99);
     }
 
+    /** Returns p1, p2, ... p99 by nearest rank. The array ends early where censored values hide a percentile. */
+    public long[] percentiles() {
+        return LongStream.rangeClosed(1, 99).map(percent -> (percent * n() + 99) / 100)
+                .filter(rank -> rank >= 1 && rank <= observed.length).map(rank -> observed[(int) rank - 1]).toArray();
+    }
+
     /**
      * Share of the values that are at most {@code value}: the empirical distribution function. Up to the smallest censoring bound it is
      * exact; beyond that it is a lower bound, as censored values count as larger than everything.

@@ -41,7 +41,10 @@ public record Served(int node, String region, long from, long without, Sample la
         return parts;
     }
 
-    /** Longest time of a trial in which no write was acknowledged, up to the last one that a client wanted, ns. */
+    /**
+     * Returns the longest write gap of all clients together, in nanoseconds, up to the last write that was due. Unlike
+     * write downtime, it needs no single fault to count from, so it suits a scenario with many.
+     */
     public static long longestWithout(Run run, TrialRecord trial) {
         return longestWithout(of(trial, run));
     }

@@ -9,9 +9,9 @@ import java.util.stream.LongStream;
 import org.apiguardian.api.API;
 
 /**
- * Write downtime as a client's history shows it: the time between two consecutive acknowledged writes, where a write
- * failed or was kept waiting in between. Chart titles, tables, {@code metrics.json} and assertions all use this length.
- * {@link Wait} measures from the fault instead, which is what a recovery time objective limits.
+ * A write gap: the time between two consecutive acknowledged writes of a client, where a write failed or was kept
+ * waiting in between. Timeline titles, the availability table, {@code metrics.json} and assertions use this length.
+ * Write downtime ({@link Wait}) counts from the fault instead, which is what a recovery time objective limits.
  *
  * @param from the last acknowledgement before the outage, ns
  * @param to the first acknowledgement after it, or the last moment at which a write was seen to wait, ns

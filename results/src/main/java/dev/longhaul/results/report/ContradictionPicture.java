@@ -22,12 +22,13 @@ public final class ContradictionPicture {
         List<Bar> bars = found.piece().stream()
                 .map(op -> new Bar(lane(op), op.invoked(), op.returned(), shortened(op.text()), part(found, op)))
                 .toList();
-        String title = (found.key().isEmpty() ? "" : "Key " + found.key() + ": ") + "no order of these operations has "
-                + found.stuck().text() + " by process " + found.stuck().process() + " in it";
-        String alternative = "Of " + found.operations() + " operations an order takes in " + found.reached()
-                + "; it leaves " + String.join(", or ", found.states()) + ", and "
-                + found.stuck().text() + " fits nowhere.";
-        Table table = new Table("process", "operation", "line", "invoked", "returned");
+        String title = "Not linearizable" + (found.key().isEmpty() ? "" : " on key " + found.key())
+                + ": no valid order of operations explains " + found.stuck().text() + " by process "
+                + found.stuck().process();
+        String alternative = "The longest valid order covers " + found.reached() + " of " + found.operations()
+                + " operations and ends in the state " + String.join(" or ", found.states())
+                + ". The highlighted operation, " + found.stuck().text() + ", cannot come next.";
+        Table table = new Table("Process", "Operation", "Line", "Invoked", "Returned");
         for (Op op : found.piece()) {
             table.row(op.process(), op.text(), op.line(), op.invoked(), op.pending() ? "never" : op.returned());
         }

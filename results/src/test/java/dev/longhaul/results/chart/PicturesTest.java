@@ -45,7 +45,7 @@ class PicturesTest {
         for (boolean over : new boolean[]{true, false}) {
             String svg = DotChart.draw("d", "t", "a", "s", List.of("killed", "cut off"), new DotChart.Limit("limit", 5),
                     List.of(new DotChart.Row("x", List.of(new DotChart.Dot(0, 2, over)))));
-            assertEquals(over, svg.contains("longer than that"), svg);
+            assertEquals(over, svg.contains("lower bound"), svg);
             assertEquals(over ? 3 : 1, svg.split("h13m-5 -4l5 4l-5 4", -1).length, svg);
             assertFalse(svg.contains("cut off"), "nothing was: " + svg);
         }
@@ -55,7 +55,7 @@ class PicturesTest {
     void curveWithTrialsThatNeverEndedEndsBelowAll() {
         String svg = CdfChart.draw("c", "t", "a", "s",
                 List.of(new CdfChart.Curve("x", 0, 0, new double[]{1, 2}, 2)));
-        assertTrue(svg.contains("n = 4, 2 without a leader"), svg);
+        assertTrue(svg.contains("n = 4, 2 timed out"), svg);
         assertTrue(svg.contains("L418 106\""), "the curve's end is half way up 212: " + svg);
     }
 
@@ -63,11 +63,11 @@ class PicturesTest {
     void twinIsABroadPaleLineBehindItsCurveAndNothingWithoutOne() {
         CdfChart.Curve alone = new CdfChart.Curve("x", 0, 0, new double[]{1, 2}, 0);
         String svg = CdfChart.draw("c", "t", "a", "s", List.of(alone));
-        assertFalse(svg.contains("simulated") || svg.contains("stroke-opacity"), svg);
+        assertFalse(svg.contains("simulation") || svg.contains("stroke-opacity"), svg);
         double[] percentiles = IntStream.rangeClosed(1, 99).mapToDouble(i -> 1 + i / 100.0).toArray();
         String both = CdfChart.draw("c", "t", "a", "s",
                 List.of(new CdfChart.Curve("x", 0, 0, new double[]{1, 2}, 0, percentiles)));
-        assertTrue(both.contains("broad and pale: simulated, 1 % to 99 %"), both);
+        assertTrue(both.contains("pale band: simulation, p1 to p99"), both);
         assertTrue(both.indexOf("stroke-opacity:.3") < both.indexOf("<g transform"), "it is drawn before the marks");
         assertEquals(svg.substring(svg.indexOf("<g transform")), both.substring(both.indexOf("<g transform")),
                 "the steps are where they were");
@@ -84,7 +84,7 @@ class PicturesTest {
     void rateOfWhichNoneWasSeenHasALineAndNoDot() {
         RateChart.Line none = new RateChart.Line(Double.NaN, 0, 0.9, "none in 4 d");
         String svg = RateChart.draw("r", "t", "a", "a day", List.of(new RateChart.Row("x", 0, none, none)));
-        assertTrue(svg.contains("measured: none in 4 d") && svg.contains("simulated: none in 4 d"), svg);
+        assertTrue(svg.contains("real: none in 4 d") && svg.contains("simulated: none in 4 d"), svg);
         assertFalse(svg.contains("a4 4"), "a dot of radius 4: " + svg);
         RateChart.Line some = new RateChart.Line(0.5, 0.1, 0.9, "0.5 a day, n = 2");
         assertTrue(RateChart.draw("r", "t", "a", "a day", List.of(new RateChart.Row("x", 0, none, some)))

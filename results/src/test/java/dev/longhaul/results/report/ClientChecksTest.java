@@ -31,7 +31,7 @@ class ClientChecksTest {
     @Test
     void anUnharmedRunIsSafeAndHasNoContradictions() throws Exception {
         Map<String, String> files = files();
-        assertTrue(files.get("report.md").contains("✓ safe"), files.get("report.md"));
+        assertTrue(files.get("report.md").contains("✓ Linearizable"), files.get("report.md"));
         assertTrue(files.keySet().stream().noneMatch(name -> name.startsWith("contradictions/")));
         JsonNode verdicts = new ObjectMapper().readTree(files.get("verdicts.json"));
         assertEquals("safe", verdicts.get("verdict").asText());
@@ -43,13 +43,14 @@ class ClientChecksTest {
     void aLostWriteIsToldInPlainWordsWithWhoLedThen() throws Exception {
         Map<String, String> files = files(new Operation(18_300 * MS, "c1", "t4", "c", 5, "get", "ka", "a5",
                 Outcome.OK, 0, 18_320 * MS, 0, 7, 20, 0));
-        assertTrue(files.get("report.md")
-                .contains("**‼ Lost write** (w 100-200 ms, trial t4): a client in a wrote “a6” to "
-                        + "key ka at 17.300 s; node 0 (a) answered after 30 ms, in term 7. Then a client in c read key ka and "
-                        + "found “a5” at 18.300 s; node 0 (a) answered after 20 ms, in term 7. The acknowledged write is gone. "
-                        + "Node 0 (a) led then, in term 7."),
-                files.get("report.md"));
-        assertTrue(files.get("report.html").contains("‼ unsafe"));
+        String finding = "2 acknowledged writes to key ka (“a6” to “a7”) were lost: a read from c at 18.300 s "
+                + "returned “a5”.";
+        assertTrue(safety(files).visible().text().contains(finding), safety(files)::text);
+        ReportParts evidence = safety(files).part("examples");
+        assertEquals(List.of("17.300 s | a | put | ka | “a6” | node 0 (a), term 7 | 30 ms",
+                "18.300 s | c | get | ka | “a5” | node 0 (a), term 7 | 20 ms"), evidence.rows().subList(0, 2));
+        assertTrue(evidence.text().contains("node 0 (a) was leader in term 7"), evidence::text);
+        safety(files).row("No acknowledged write is lost | ‼ 2 violations");
         JsonNode verdicts = new ObjectMapper().readTree(files.get("verdicts.json"));
         assertEquals("unsafe", verdicts.get("verdict").asText());
         assertEquals("unsafe", verdicts.get("cells").get(0).get("verdict").asText());
@@ -80,9 +81,14 @@ class ClientChecksTest {
     void staleReadsOfLocalStateAreToldApartAndBreakNothing() {
         Map<String, String> files = files(new Operation(4_720 * MS, "c1", "t2", "c", 5, "stale_get", "ka", "a1",
                 Outcome.OK, 0, 4_725 * MS, 2, 2, 5, 0));
-        assertFalse(files.get("report.html").contains("‼ unsafe"));
-        assertTrue(files.get("report.md").contains("1 of 1, up to 2.87 s old"), files.get("report.md"));
-        assertTrue(files.get("report.md").contains("node 2 (c) still believed that it led, in term 2"));
+        assertFalse(safety(files).text().contains("‼"));
+        assertEquals(List.of("100-200 ms | c | local | 1 | 1 | 2.87 s | 2.87 s"),
+                safety(files).part("stale-reads").rows());
+        assertTrue(safety(files).part("examples").text().contains("Node 2 (c) still claimed leadership in term 2"));
+    }
+
+    private static ReportParts safety(Map<String, String> files) {
+        return new ReportParts(files.get("report.html")).part("safety");
     }
 
     private Map<String, String> files(Operation... more) {

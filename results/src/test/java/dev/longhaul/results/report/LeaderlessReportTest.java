@@ -39,16 +39,20 @@ class LeaderlessReportTest {
     }
 
     @Test
-    void theReportTellsItsTimesAndNoElection() {
-        String report = FILES.get("report.md").replace('\u00a0', ' ');
-        assertTrue(report.contains("| node 1 in eu, the worst of 3 | 2 | 3 s | 2.9 s |"
-                + " 500 ms | 400 ms |"), report);
-        assertTrue(report.contains("It has no leader. Nothing against it in 6 trials."), report);
-        assertTrue(report.contains("At most one leader per term: there are no leaders."), report);
-        assertFalse(report.contains("isolated leader") || report.contains("spurious elections an hour"), report);
-        String page = FILES.get("report.html");
-        assertTrue(page.contains("A system without a leader has no such timeouts"), page);
-        assertFalse(page.contains("Settings are election timeouts"), page);
+    void theReportShowsDowntimeAndNothingAboutLeaders() {
+        ReportParts page = new ReportParts(FILES.get("report.html"));
+        assertEquals(List.of("downtime", "safety", "method"), page.found("<section id=\"([^\"]*)\""));
+        String downtime = page.part("downtime").visible().rows().get(0);
+        assertTrue(downtime.endsWith("| 3 s n = 2 · node 1 in eu, worst of 3"), downtime);
+        List<String> regions = page.part("downtime-by-region").rows();
+        for (String times : List.of("ap | node 1 in eu | 2 | 3 s | 3 s | 2.9 s | 2.9 s",
+                "eu | node 1 in eu | 2 | 500 ms | 500 ms | 400 ms | 400 ms")) {
+            assertTrue(regions.stream().anyMatch(row -> row.endsWith("node kill | " + times)), regions::toString);
+        }
+        assertFalse(page.part("safety").text().contains("leader"));
+        String verdicts = page.part("verdicts").text();
+        assertTrue(verdicts.contains("Provisional pass") && verdicts.contains("6 of 6 trials"), verdicts);
+        assertTrue(verdicts.contains("has no election timeout") && !verdicts.contains("heartbeat"), verdicts);
     }
 
     /** What is never asked of such a system is no reason why it was not measured. */
@@ -56,9 +60,11 @@ class LeaderlessReportTest {
     void whyNothingIsKnownIsSaidOfWhatWasPlanned() {
         Drill unmeasured = new Drill().leaderless().planned(TrialKind.KILL, 3).leftOut(TrialKind.QUIET,
                 "store has no leader");
-        assertTrue(DecisionPageTest.files(unmeasured).get("report.html").contains("Nothing was measured."));
-        assertTrue(DecisionPageTest.files(unmeasured.leftOut(TrialKind.KILL, "the disk was full")).get("report.html")
-                .contains("Nothing is known of it: the disk was full."));
+        assertFalse(ReportParts.of(unmeasured.run()).visible().text().contains("store has no leader"));
+        List<String> rows = ReportParts.of(unmeasured.leftOut(TrialKind.KILL, "the disk was full").run()).part("trials")
+                .rows();
+        assertTrue(rows.stream().anyMatch(row -> row.matches(".* \\| node kill \\| 3 \\| 0 .*: the disk was full")),
+                rows::toString);
     }
 
     @Test
@@ -82,7 +88,7 @@ class LeaderlessReportTest {
     @Test
     void longhaulsOwnNodeAndOthersWithLeadersHaveTheSameColumns() {
         Map<String, String> own = Report.files(Analysis.of(Runs.WHOLE));
-        assertTrue(own.get("report.md").contains("| the leader |"), own.get("report.md"));
+        assertTrue(own.get("report.md").contains("Write downtime"), own.get("report.md"));
         List<String> rows = own.get("summary.csv").lines().toList();
         int wide = rows
                 .indexOf(rows.stream().filter(row -> row.startsWith("us-eu-ap,800,1200,")).findFirst().orElseThrow());

@@ -14,7 +14,6 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Comparison;
 import dev.longhaul.results.measure.Verdict.Metric;
 import dev.longhaul.results.measure.Verdict.Status;
-import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
@@ -34,9 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Tag;
@@ -86,39 +83,6 @@ class ReportTest {
     }
 
     @Test
-    void noTwoLeadersIsSaidOfTheTrialsThatCouldHaveHadThem() {
-        Set<String> calm = Analysis.of(Runs.WHOLE).trials().stream()
-                .filter(t -> t.trial().valid() && t.dualLeaders().isEmpty()).map(t -> t.trial().trial())
-                .collect(Collectors.toSet());
-        Analysis analysis = Analysis.of(Runs.ended("complete", 0,
-                t -> calm.contains(t.trial()) && t.cell().label().startsWith("single-zone 150-300")
-                        && t.cell().protection().equals("all")
-                        && (t.kind() == TrialKind.QUIET || t.kind() == TrialKind.DEAF || t.kind() == TrialKind.KILL)));
-        long cuts = analysis.trials().stream().filter(t -> t.trial().kind() == TrialKind.DEAF).count();
-        assertTrue(cuts > 1 && cuts < analysis.trials().size(), cuts + " of " + analysis.trials().size());
-        String text = Report.files(analysis).get("report.md");
-        assertTrue(text.contains("no two nodes were leader at once in **" + cuts + " trials**")
-                || text.contains("no two nodes were leader at once in " + cuts + " trials"), text);
-        String quiet = Report.files(Analysis.of(Runs.ended("complete", 0,
-                t -> t.kind() == TrialKind.QUIET && t.cell().world().equals("single-zone")))).get("report.md");
-        assertTrue(quiet.contains("How long an isolated leader goes on believing in itself was not measured"), quiet);
-    }
-
-    @Test
-    void aTrialThatIsInNoTimeToLeaderIsListedAndSaidToCountInAllElse() {
-        FaultRecord first = Runs.WHOLE.faults().stream().filter(f -> f.kind().equals("kill")).findFirst().orElseThrow();
-        FaultRecord late = new FaultRecord(first.t() - 1_000_000_000L, first.cluster(), first.trial(), first.kind(),
-                first.target(), first.nodes(), first.planned(), first.inEffect(), first.healBegun(), first.healed(),
-                first.proof());
-        List<FaultRecord> faults = Runs.WHOLE.faults().stream().map(f -> f == first ? late : f).toList();
-        Run run = Runs.WHOLE.withFaults(faults);
-        String told = "1 trial counts in all figures but those of the time to a leader.";
-        assertFalse(FILES.get("report.html").contains(told));
-        String page = Report.files(Analysis.of(run)).get("report.html");
-        assertTrue(page.contains(told) && page.substring(page.indexOf(told)).contains(first.trial()));
-    }
-
-    @Test
     void aWindowOfWritesThatNeverBeganIsNoPassedTest() {
         Run run = Runs.ended("complete", 0,
                 t -> t.kind() == TrialKind.WRITES && t.cell().label().equals("single-zone 800-1200"));
@@ -132,7 +96,7 @@ class ReportTest {
                 .toList();
         String nothing = Report.files(Analysis.of(run.withTrials(never))).get("junit.xml");
         String skipped = "No valid trial produced a measurement: not measured: node 2 could not be made leader";
-        assertFalse(measured.contains("no valid trial"), measured);
+        assertFalse(measured.contains("No valid trial"), measured);
         assertTrue(nothing.contains(skipped), nothing);
     }
 
@@ -207,7 +171,7 @@ class ReportTest {
                 List.of());
         Map<String, String> files = Report.files(new Analysis(a.run(), a.objectives(), a.cells(), a.trials(), unsafe,
                 a.recommendations(), a.links(), a.clients()));
-        assertTrue(files.get("report.html").contains("<h1>Unsafe: 1 violation of safety</h1>"));
+        assertTrue(files.get("report.html").contains("<h1>Unsafe: two leaders in one term</h1>"));
         assertTrue(files.get("report.md").contains("nodes 0 and 1 led term 7"));
         Element suites = xml(files.get("junit.xml"));
         assertTrue(Integer.parseInt(suites.getAttribute("failures")) >= 2, files.get("junit.xml"));
@@ -228,7 +192,7 @@ class ReportTest {
     @Test
     void markdownEscapesWhatWouldBeMarkup() {
         String text = Report.files(Analysis.of(Runs.oneWorld("a|b", Map.of()))).get("report.md");
-        assertTrue(text.startsWith("# Longhaul: "));
+        assertTrue(text.startsWith("# Use 800-1200"));
         assertEquals("a\\|b \\*c\\* &lt;d> \\[e\\]", Markdown.escape("a|b *c* <d> [e]"));
     }
 

@@ -19,33 +19,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TwinReportTest {
     private static final Map<String, String> FILES = Report.files(Analysis.of(Runs.TWINS));
     private static final String PAGE = FILES.get("report.html");
-    private static final String TEXT = text(PAGE);
+    private static final ReportParts PARTS = new ReportParts(PAGE);
 
     @Test
-    void answerTakesItsTailsFromTheTwinAndSaysSo() {
-        assertTrue(
-                TEXT.matches("(?s).*; in 2,000 simulated failures 99% took under \\d[\\d.]* m?s\\..*"));
-        assertTrue(TEXT.contains("; in 4 d of simulated time it never happened."));
-        assertTrue(TEXT.contains("simulated twins: the nodes’ own code in virtual time"));
-        assertFalse(TEXT.contains("No simulated twin ran") || TEXT.contains("which did not run"));
+    void firstScreenTakesItsTailsFromTheSimulationAndSaysSo() {
+        String row = PARTS.row("single-zone RTT");
+        assertTrue(row.matches(".*simulated p99 [\\d.]+ m?s.*\\| 0 in 4 d.*simulated.*"), row);
+        PARTS.part("elections").row("single-zone, 800-1200 ms | 0 in 4 d, simulated");
     }
 
-    @Tag("long")
     @Test
-    void itIsSaidWhetherTwinsHadTheLinksAsAskedOrAsMeasured() {
-        assertTrue(TEXT.contains("virtual time over the links as asked, ") && !TEXT.contains("as measured:"), TEXT);
-        List<TwinRecord> twins = Runs.TWINS.twins();
-        String all = text(Report.files(Analysis.of(over(twins))).get("report.html"));
-        assertTrue(all.contains("virtual time over the links as measured, "), all);
-        assertTrue(all.contains("as measured: 0–1 3.4 ms"), all);
-        String some = text(Report.files(Analysis.of(over(twins.subList(0, 2)))).get("report.html"));
-        assertTrue(some.contains("the links as asked (as measured in 2 of " + twins.size() + " cells)"), some);
+    void eachSimulationSaysWhetherItsRttsWereMeasured() {
+        List<String> rows = ReportParts.of(over(Runs.TWINS.twins().subList(0, 2))).part("simulation-inputs").rows();
+        assertEquals(2, rows.stream().filter(row -> row.endsWith("| as measured: 0–1 3.4 ms")).count());
+        assertEquals(rows.size() - 2, rows.stream().filter(row -> row.endsWith("| as configured")).count());
     }
 
     /** The run whose twins had two links of which one took 1.5 and the other 1.9 ms. */
@@ -60,32 +54,31 @@ class TwinReportTest {
     }
 
     @Test
-    void verdictsNameWhatTheTwinDecidedAndWhereItDisagrees() {
-        assertTrue(TEXT.contains("✓ fits"));
-        assertTrue(cell(SyntheticTwins.NERVOUS).contains("7.5 spurious elections a day (5.06–10.7 at 95%; 30 seen), "
-                + "simulated"), cell(SyntheticTwins.NERVOUS));
-        String disagrees = cell(SyntheticTwins.DISAGREES);
-        assertTrue(disagrees.matches("(?s).*○ nothing against it in [\\d.]+ s; the twin disagrees.*; kill: "
-                + "median 1[\\d.]+ s simulated, [\\d.]+ ms measured, 2[\\d.]* × \\([\\d.]+–[\\d.]+\\).*"), disagrees);
-        String undecided = cell(SyntheticTwins.UNDECIDED);
-        assertTrue(undecided.contains("0.5 spurious elections a day (0.061–1.81; 2 in 4 d)")
-                && undecided.contains("not decided: spurious elections a day"), undecided);
+    void verdictsNameWhatTheSimulationDecidedAndWhereItDisagrees() {
+        assertTrue(PARTS.part("verdicts").rows().stream().anyMatch(row -> row.contains("| ✓ Pass |")));
+        String nervous = PARTS.part("verdicts").row(name(SyntheticTwins.NERVOUS));
+        assertTrue(nervous.contains("7.5 per day (95% CI 5.06 to 10.7 per day, n = 30, simulated)"), nervous);
+
+        String disagrees = name(SyntheticTwins.DISAGREES);
+        assertTrue(PARTS.part("verdicts").row(disagrees).contains("the simulation disagrees"));
+        assertEquals(List.of(disagrees), PARTS.part("simulation").found("<p class=\"warning\">[^:]*: (.*?)\\.</p>")
+                .stream().map(TwinReportTest::text).toList());
+        String kill = PARTS.part("simulation-agreement").row(disagrees + " | median time to leader, leader kill");
+        assertTrue(kill.matches(".*\\| 2[\\d.]* \\([\\d.]+–[\\d.]+\\) \\| differs"), kill);
+
+        String undecided = name(SyntheticTwins.UNDECIDED);
+        assertTrue(PARTS.part("simulated-steady-state").row(undecided).contains("| 0.5 (0.061–1.81) |"));
+        assertTrue(PARTS.part("verdicts").row(undecided).contains("not confirmed: spurious elections"));
     }
 
     @Test
-    void sectionPutsEachCellAndKindBesideItsTwin() {
-        String section = PAGE.substring(PAGE.indexOf("<section id=\"simulated\""));
-        section = section.substring(0, section.indexOf("</section>"));
-        assertTrue(section.contains("Measured beside simulated") && section.contains("simulated-rates-t"));
-        List<String> tables = found("(?s)(<table.*?</table>)", section);
-        int cells = Runs.TWINS.twins().size();
-        int drawn = (int) Runs.TWINS.twins().stream().filter(t -> t.cell().protection().equals("all")).count();
-        assertEquals(List.of(drawn, 2 * cells, cells, cells),
-                tables.stream().map(t -> found("(<tr>)", t).size() - 1).toList());
-        assertTrue(tables.get(1).contains("different") && tables.get(1).contains("not enough trials"));
-        for (String column : found("<th [^>]*>([^<]*)</th>", tables.get(2)).subList(8, 13)) {
-            assertTrue(column.contains("simulated"), column);
-        }
+    void sectionHasARowForEachConfigurationAndFault() {
+        int configurations = Runs.TWINS.twins().size();
+        assertEquals(List.of(2 * configurations, configurations, configurations),
+                Stream.of("simulated-failover", "simulated-steady-state", "simulation-inputs")
+                        .map(id -> PARTS.part(id).rows().size()).toList());
+        assertTrue(PARTS.part("simulation").has("simulated-ratio"));
+        assertTrue(PARTS.part("simulation-agreement").rows().stream().anyMatch(row -> row.endsWith("too few trials")));
     }
 
     @Test
@@ -93,16 +86,15 @@ class TwinReportTest {
         List<String> curves = FILES.keySet().stream().filter(f -> f.startsWith("pictures/cdf-")).toList();
         assertEquals(6, curves.size());
         for (String picture : curves) {
-            assertTrue(FILES.get(picture).contains("broad and pale: simulated, 1% to 99%"), picture);
+            assertTrue(FILES.get(picture).contains("simulation, p1 to p99"), picture);
         }
-        assertTrue(TEXT.contains("The broad pale lines are simulated, from 1% to 99%, n = 1,000 or more each."));
+        PARTS.part("cdf-us-eu-ap-kill").row("800-1200 ms, simulated");
     }
 
     @Test
     void tradeIsDrawnFromTheTwins() {
         String trade = FILES.get("pictures/trade-picture.svg");
-        assertTrue(trade.contains("time to leader at p99, simulated, s")
-                && trade.contains("spurious elections a day, simulated"));
+        assertTrue(trade.contains("(simulated)") && trade.contains("p99 time to leader, s"));
     }
 
     @Test
@@ -111,15 +103,15 @@ class TwinReportTest {
         List<String> ids = found(" id=\"([^\"]*)\"", PAGE);
         assertEquals(ids.size(), ids.stream().distinct().count());
         found("href=\"#([^\"]*)\"", PAGE).forEach(link -> assertTrue(ids.contains(link), link));
-        assertTrue(found("<a href=\"#([a-z-]*)\">", PAGE).subList(0, 9).contains("simulated"), "in the contents");
+        assertTrue(found("<a href=\"#([a-z-]*)\">", PAGE).contains("simulation"), "in the contents");
     }
 
     @Tag("long")
     @Test
     void markdownHasTheTwinsColumns() {
         String text = FILES.get("report.md");
-        assertTrue(text.contains("| time to leader, p99, simulated | n, simulated | spurious elections, simulated |"));
-        assertFalse(Report.files(Analysis.of(Runs.WHOLE)).get("report.md").contains("p99, simulated"));
+        assertTrue(text.contains("p99"), text);
+        assertFalse(Report.files(Analysis.of(Runs.WHOLE)).get("report.md").contains("p99"));
     }
 
     @Tag("long")
@@ -144,7 +136,8 @@ class TwinReportTest {
     void onlyCellsWithATwinAreSaidToHaveOne() {
         Run some = Runs.TWINS.withTwins(Runs.TWINS.twins().subList(0, 2));
         String text = text(Report.files(Analysis.of(some)).get("report.html"));
-        assertTrue(text.contains("No twin ran of single-zone 150-300 protection=none, single-zone 800-1200"), text);
+        assertTrue(text.contains("Not simulated: single-zone, 800-1200 ms; single-zone, 150-300 ms, protection none"),
+                text);
     }
 
     @Test
@@ -156,20 +149,14 @@ class TwinReportTest {
                 0,
                 0, 0, 0, 0, 0, List.of(), 0, 0);
         String page = Report.files(Analysis.of(Runs.WHOLE.withTwins(List.of(bad)))).get("report.html");
-        assertTrue(page.contains("<h1>Unsafe: 1 violation of safety</h1>"));
+        assertTrue(page.contains("<h1>Unsafe: two leaders in one term</h1>"));
         String text = text(page);
-        assertTrue(text.contains("‼ unsafe") && text.contains("1 violation, simulated"));
-        assertTrue(text.contains("No quiet operation was simulated."));
+        assertTrue(text.contains("‼ Unsafe") && text.contains("1 safety violation (simulated)"));
+        assertFalse(new ReportParts(page).has("simulated-steady-state"));
     }
 
-    /** The text of a cell of the table of verdicts. */
-    private static String cell(String label) {
-        String[] parts = label.split(" ");
-        String table = PAGE.substring(PAGE.indexOf("<table class=\"verdicts\""));
-        String row = table.substring(table.indexOf("<th scope=\"row\">" + parts[0]));
-        row = row.substring(0, row.indexOf("</tr>"));
-        String cell = row.substring(row.indexOf("data-s=\"" + parts[1]));
-        return text("<" + cell.substring(0, cell.indexOf("</td>")));
+    private static String name(String label) {
+        return label.replace(" ", ", ") + " ms";
     }
 
     private static List<String> found(String pattern, String text) {

@@ -13,7 +13,6 @@ import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.section.ClientTimeline;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -22,15 +21,16 @@ class WriteDowntimeTest {
     @Test
     void writesThatTheClientHeldUntilALeaderAppearedCountAsDowntime() {
         Analysis analysis = Analysis.of(held(kill()));
-        assertTrue(title(analysis).endsWith("no write of eu was acknowledged for 1.16 s, until 1.02 s after the fault"),
-                title(analysis));
+        assertTrue(title(analysis).endsWith("was 1.16 s, in eu"), title(analysis));
+        assertEquals("1.02 s n = 1", downtime(analysis));
         assertEquals(Sample.of(LongStream.of(1160 * MS)), analysis.cells().get(0).availability().get(0).outages());
     }
 
     @Test
     void writesThatALateClientHeldDoNotCountAgainstTheSystem() {
         Analysis analysis = Analysis.of(held(kill().late("eu", 1050, 1980)));
-        assertTrue(title(analysis).endsWith("writes were served throughout in every region"), title(analysis));
+        assertTrue(title(analysis).endsWith("writes continued in every region that could reach a quorum"),
+                title(analysis));
         assertEquals(Sample.EMPTY, analysis.cells().get(0).availability().get(0).outages());
     }
 
@@ -38,7 +38,7 @@ class WriteDowntimeTest {
     void anOutageThatNeverEndsIsALowerBound() {
         Analysis analysis = Analysis.of(new Drill().trial(TrialKind.KILL).write("eu", 890, 900, Outcome.OK)
                 .write("eu", 1100, 11_000, Outcome.UNKNOWN).run());
-        assertTrue(title(analysis).endsWith("no write of eu was acknowledged for over 9.1 s"), title(analysis));
+        assertTrue(title(analysis).endsWith("was over 9.1 s, in eu"), title(analysis));
     }
 
     /** Each trial partitions the leader of another region, so no single region has a time in both. */
@@ -73,7 +73,11 @@ class WriteDowntimeTest {
     }
 
     private static String title(Analysis analysis) {
-        return ClientTimeline.picture(new Facts(analysis), analysis.trials().get(0)).orElseThrow().title()
-                .replace('\u00a0', ' ');
+        ReportParts page = ReportParts.of(analysis.run());
+        return page.title("timeline-" + Facts.slug(analysis.cells().get(0).cell().world()));
+    }
+
+    private static String downtime(Analysis analysis) {
+        return ReportParts.of(analysis.run()).part("downtime").visible().rows().get(0).replaceAll(".* \\| ", "");
     }
 }

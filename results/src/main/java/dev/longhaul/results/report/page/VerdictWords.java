@@ -35,16 +35,6 @@ public final class VerdictWords {
     }
 
     // LEGACY
-    public static String beside(CellResult result) {
-        return result.verdict().kind().usable() ? "" : ", " + verdict(result);
-    }
-
-    // LEGACY
-    public static String none(Facts facts) {
-        return facts.worlds().stream().allMatch(facts::allRejected) ? "no setting passes" : "not enough data";
-    }
-
-    // LEGACY
     public static String sign(Verdict.Kind kind) {
         return Status.of(kind).symbol();
     }

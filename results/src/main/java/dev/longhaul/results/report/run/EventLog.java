@@ -11,6 +11,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.section.ViolationText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,7 +40,7 @@ final class EventLog {
         ViolationGroup.of(facts.analysis.safety().violations()).stream()
                 .filter(group -> included.test(group.violations().get(0).cluster(), group.exposedAt()))
                 .forEach(group -> entries.add(
-                        new Entry(group.exposedAt(), SafetySummary.describe(group, false))));
+                        new Entry(group.exposedAt(), ViolationText.describe(group, false))));
         entries.sort(Comparator.comparingLong(Entry::t));
     }
 
@@ -102,7 +103,7 @@ final class EventLog {
     private Table table(String clock, int from, int to, long origin) {
         Table table = new Table(clock, "Event");
         entries.subList(from, to).forEach(
-                entry -> table.row(Table.Cell.of(SafetySummary.seconds(entry.t() - origin), entry.t()), entry.text()));
+                entry -> table.row(Table.Cell.of(ViolationText.seconds(entry.t() - origin), entry.t()), entry.text()));
         return table;
     }
 }

@@ -2,6 +2,7 @@ package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Section;
 import org.apiguardian.api.API;
 
 /** Adds the sections of a run's report that follow its first screen. A section without data is left out. */
@@ -12,18 +13,22 @@ public final class ReportSections {
 
     /** Adds all sections, from Failover to Method. */
     public static void addTo(Document page, Facts facts) {
-        page.section("failover", "Failover").legacy(html -> Losing.write(html, facts))
-                .legacy(html -> Trade.write(html, facts));
-        page.section("latency", "Write latency").legacy(html -> DistanceSection.write(html, facts));
-        page.section("elections", "Elections").legacy(html -> QuietSection.write(html, facts))
-                .legacy(html -> Beside.write(html, facts)).legacy(html -> SplitBrains.write(html, facts));
-        page.section("safety", "Safety").legacy(html -> ClientsSection.write(html, facts))
-                .legacy(html -> Method.write(html, facts));
+        Configurations run = new Configurations(facts);
+        new FailoverSection(run).write(page.section("failover", "Failover"));
+        new DowntimeSection(run).write(page.section("downtime", "Write downtime"));
+        new LatencySection(run).write(page.section("latency", "Write latency"));
+        new ElectionsSection(run).write(page.section("elections", "Elections"));
+        new SplitBrainSection(run).write(page.section("split-brain", "Split-brain"));
+        new SafetySection(run, false).write(page.section("safety", "Safety"));
+        new SimulationSection(run).write(page.section("simulation", "Simulation"));
+        Section method = page.section("method", "Method");
+        new VerdictsAndTrials(run).write(method);
+        new TestSetup(facts, false).write(method);
     }
 
-    /** Adds Safety and Method for the failed test of a user's service, which has no leaders and no timeouts. */
+    /** Adds Safety and Method for the failed test of a user's service, which has no leaders, timeouts or trials. */
     public static void addForService(Document page, Facts facts) {
-        page.section("safety", "Safety").legacy(html -> ClientChecks.write(html, facts))
-                .legacy(html -> Method.write(html, facts));
+        new SafetySection(new Configurations(facts), true).write(page.section("safety", "Safety"));
+        new TestSetup(facts, true).write(page.section("method", "Method"));
     }
 }

@@ -1,0 +1,35 @@
+package dev.longhaul.results.measure.summary;
+
+import dev.longhaul.results.record.RunHeader;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** The configured RTTs between the sites of a topology. A site is a region or a zone with nodes or clients. */
+@API(status = API.Status.INTERNAL)
+public record SiteRtts(RunHeader.WorldRecord topology) {
+    /** Returns the sites with nodes, then those with clients only. */
+    public List<String> sites() {
+        return Stream.concat(topology.nodes().stream(), topology.clients().stream()).distinct().toList();
+    }
+
+    /** Returns the RTT between nodes at two sites, or else between a client and a node, in ns. NaN means no link. */
+    public double between(String a, String b) {
+        double nodes = oneWay(a, b) + oneWay(b, a);
+        return Double.isFinite(nodes)
+                ? nodes
+                : topology.clientLinks().stream()
+                        .filter(link -> link.client().equals(a) && site(link.node()).equals(b)
+                                || link.client().equals(b) && site(link.node()).equals(a))
+                        .mapToDouble(link -> link.there() + link.back()).min().orElse(Double.NaN);
+    }
+
+    private double oneWay(String from, String to) {
+        return topology.links().stream().filter(link -> site(link.from()).equals(from) && site(link.to()).equals(to))
+                .mapToDouble(RunHeader.LinkRecord::delay).min().orElse(Double.NaN);
+    }
+
+    private String site(int node) {
+        return topology.nodes().get(node);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.measure.summary.RoundTrips;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The configurations of a run: their names, their order, and which of them a section shows without a click. */
+record Configurations(Facts facts) {
+    /** A chart or grid with more rows than this shows one configuration for each topology and system. */
+    private static final int MOST_ROWS = 12;
+
+    /** Returns all configurations, topology by topology. */
+    List<CellResult> all() {
+        return facts.worlds().stream().flatMap(topology -> facts.cells(topology).stream()).toList();
+    }
+
+    /** Returns the configurations for a chart or a grid: those that have its figure, without the controls. */
+    List<CellResult> shown(Predicate<CellResult> measured) {
+        List<CellResult> all = facts.worlds().stream().flatMap(topology -> facts.usual(topology).stream())
+                .filter(measured).toList();
+        return all.size() <= MOST_ROWS
+                ? all
+                : facts.worlds().stream().flatMap(topology -> featured(topology, measured).stream()).toList();
+    }
+
+    /** Returns one configuration for each system of a topology. */
+    List<CellResult> featured(String topology, Predicate<CellResult> measured) {
+        return facts.systems().stream().flatMap(system -> preferred(topology).stream()
+                .filter(one -> one.cell().system().equals(system)).filter(measured).limit(1)).toList();
+    }
+
+    /** Returns the recommended configuration of a topology, then the others from the longest timeout down. */
+    List<CellResult> preferred(String topology) {
+        List<CellResult> order = new ArrayList<>(facts.usual(topology));
+        Collections.reverse(order);
+        order.sort(Comparator.comparing(one -> !facts.isRecommended(one.cell())));
+        return order;
+    }
+
+    /** Returns the topologies from the longest RTT down: latency shows most in the first. */
+    List<String> widestFirst() {
+        return facts.worlds().stream().sorted(Comparator.comparingLong(
+                name -> -facts.world(name).map(RoundTrips::betweenNodes).orElse(Sample.EMPTY).longest())).toList();
+    }
+
+    KeyFigures figures(CellResult configuration) {
+        return facts.figures(configuration.cell());
+    }
+
+    int color(CellResult configuration) {
+        return facts.colour(configuration.cell().world());
+    }
+
+    /** Returns "us-eu-ap, 800-1200 ms" or "us-eu-ap, etcd", without the topology if the run has only one. */
+    String name(Cell cell) {
+        return (facts.worlds().size() > 1 ? cell.world() + ", " : "") + setting(cell);
+    }
+
+    /** Returns the name of a configuration within its topology. */
+    String setting(Cell cell) {
+        return (facts.products() ? new ChoiceNames(facts.header()).of(cell) : cell.timeouts().text())
+                + ("all".equals(cell.protection()) ? "" : ", protection " + cell.protection());
+    }
+
+    /** Returns the head of a grid row. A failed configuration is marked, so that nobody picks it for a good figure. */
+    Value label(CellResult configuration) {
+        return Value.of(name(configuration.cell())).note(rejection(configuration));
+    }
+
+    /** Returns "✕ Fail" or "‼ Unsafe", or nothing for any other verdict. */
+    static String rejection(CellResult configuration) {
+        return Facts.rejected(configuration) ? Status.of(configuration).text() : "";
+    }
+
+    /** Returns "node 1 (eu-west-1)". */
+    String node(Cell cell, int node) {
+        return "node " + node + facts.world(cell.world()).filter(topology -> node < topology.nodes().size())
+                .map(topology -> " (" + topology.nodes().get(node) + ")").orElse("");
+    }
+}

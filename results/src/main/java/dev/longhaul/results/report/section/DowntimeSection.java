@@ -1,0 +1,165 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.decision.Gap;
+import dev.longhaul.results.decision.Interruptions;
+import dev.longhaul.results.measure.Availability;
+import dev.longhaul.results.measure.CellClients;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Healing;
+import dev.longhaul.results.measure.Recovery;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** How long clients could not write after each fault, and how soon they could after the fault was healed. */
+record DowntimeSection(Configurations run) {
+    static final List<TrialKind> FAULTS = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS);
+
+    void write(Section section) {
+        List<Picture> timelines = run.widestFirst().stream()
+                .flatMap(topology -> TimelineChart.typical(run, topology).stream()).toList();
+        timelines.stream().findFirst().ifPresent(section::chart);
+        Grid grid = grid();
+        if (!grid.isEmpty()) {
+            section.text("Write downtime is the longest time after a fault for which a client region cannot write. "
+                    + "The table gives the median over all trials, without clients that the fault isolated from the "
+                    + "quorum." + (KeyFigures.existingCluster(run.facts().header())
+                            ? " All clients ran on the test host, whichever region they are named after."
+                            : ""));
+        }
+        section.grid(grid);
+        section.details("timelines", "Timelines of the other topologies").charts(timelines.stream().skip(1).toList());
+        Tables.collapsed(section, "downtime-by-region", "Write and read downtime by client region",
+                "“Over” marks a lower bound: the trial ended before the clients were served.", byRegion());
+        String victim = run.facts().nobodyLeads() ? "the failed node" : "the leader";
+        Tables.collapsed(section, "first-writes", "Time to first write", "Time to first write runs from the fault "
+                + "until a write sent after the fault is acknowledged. No cluster can serve a client that is isolated "
+                + "with " + victim + ", so those trials count in no time and no verdict.", firstWrites());
+        Tables.collapsed(section, "availability-table", "Availability", "Availability is the share of 100 ms windows "
+                + "in which writes succeeded, from the fault to the end of the measurement. A window is unavailable "
+                + "if a write failed or was unusually slow and no write was acknowledged. A write gap is the time "
+                + "between the acknowledged writes on either side of such windows.", availability());
+        Tables.collapsed(section, "healing-table", "Recovery after healing", "Recovery runs from the moment the "
+                + "fault is healed until a new write is acknowledged. A trial stops its clients when the first "
+                + "region recovers, so the times of the other regions are often lower bounds.", healing());
+    }
+
+    private Grid grid() {
+        List<CellResult> rows = run.shown(one -> FAULTS.stream().anyMatch(fault -> measured(one, fault)));
+        List<TrialKind> faults = FAULTS.stream().filter(fault -> rows.stream().anyMatch(one -> measured(one, fault)))
+                .toList();
+        List<Value> head = new ArrayList<>(List.of(Value.of("Configuration")));
+        faults.forEach(fault -> head.add(Value.of(Words.sentence(Words.kind(fault, run.facts().nobodyLeads())))));
+        Grid grid = new Grid(head).compact();
+        for (CellResult one : rows) {
+            List<Value> row = new ArrayList<>(List.of(run.label(one)));
+            faults.forEach(fault -> row.add(downtime(one, fault)));
+            grid.row(row);
+        }
+        return grid;
+    }
+
+    private boolean measured(CellResult one, TrialKind fault) {
+        return !run.figures(one).writeDowntime(fault).isEmpty();
+    }
+
+    private Value downtime(CellResult one, TrialKind fault) {
+        Value value = Value.median(run.figures(one).writeDowntime(fault));
+        Interruptions all = run.figures(one).interruptions();
+        all.worst(fault, true).filter(any -> one.leaderless()).ifPresent(worst -> value
+                .note("· " + failed(worst.nodes()) + (all.tried(fault) > 1 ? ", worst of " + all.tried(fault) : "")));
+        return measured(one, fault)
+                ? value.figure("write-downtime-" + fault.name().toLowerCase(Locale.ROOT), one.cell())
+                : value;
+    }
+
+    private static String failed(Interruptions.OfNodes hit) {
+        return (hit.nodes().size() == 1 ? "node " + hit.nodes().get(0) : hit.nodes().size() + " nodes") + " in "
+                + hit.region();
+    }
+
+    private Table byRegion() {
+        Table table = new Table("Configuration", "Fault", "Client region", "What failed", "n", "Writes, median",
+                "Writes, longest", "Reads, median", "Reads, longest");
+        for (CellResult one : run.all()) {
+            Interruptions all = run.figures(one).interruptions();
+            if (one.leaderless()) {
+                all.nodes().forEach(hit -> hit.gaps().forEach(gap -> row(table, one, gap, failed(hit))));
+            } else {
+                all.regions().forEach(region -> row(table, one, region.gap(),
+                        region.hit() ? "leader in this region" : "leader elsewhere"));
+            }
+        }
+        return table;
+    }
+
+    private void row(Table table, CellResult one, Gap gap, String failed) {
+        if (!gap.writes().isEmpty() || !gap.reads().isEmpty()) {
+            table.row(run.name(one.cell()), Words.kind(gap.fault(), one.leaderless()),
+                    gap.client() + (gap.apart() ? " (isolated)" : ""), failed,
+                    Tables.size(gap.writes().isEmpty() ? gap.reads() : gap.writes()), Tables.median(gap.writes()),
+                    Tables.longest(gap.writes()), Tables.median(gap.reads()), Tables.longest(gap.reads()));
+        }
+    }
+
+    private Table firstWrites() {
+        Table table = new Table("Configuration", "Fault", "Client region", "n", "Median", "Longest", "Trials isolated");
+        for (CellResult one : run.all()) {
+            for (Recovery recovery : one.recoveries()) {
+                Set<String> regions = new TreeSet<>(recovery.firstWrite().keySet());
+                regions.addAll(recovery.cutOffClients().keySet());
+                for (String region : regions) {
+                    Sample sample = recovery.firstWrite().getOrDefault(region, Sample.EMPTY);
+                    int isolated = recovery.cutOffClients().getOrDefault(region, 0);
+                    table.row(run.name(one.cell()), Words.kind(recovery.kind(), one.leaderless()), region,
+                            Tables.size(sample), Tables.median(sample), Tables.longest(sample),
+                            Table.Cell.of(isolated + " of " + recovery.trialsWith(region), isolated));
+                }
+            }
+        }
+        return table;
+    }
+
+    private Table availability() {
+        Table table = new Table("Configuration", "Fault", "Client region", "Trials", "Availability", "Windows",
+                "Write gaps", "Median gap", "p90 gap", "Longest gap");
+        for (CellResult one : run.all()) {
+            for (Availability region : one.availability()) {
+                Sample gaps = region.outages();
+                table.row(run.name(one.cell()), Words.kind(region.kind(), one.leaderless()), region.client(),
+                        Tables.count(region.trials()), Tables.percent(region.windows().share()),
+                        Tables.count(region.windows().n()), Tables.size(gaps), Tables.median(gaps),
+                        Tables.quantile(gaps.p90()), Tables.longest(gaps));
+            }
+        }
+        return table;
+    }
+
+    private Table healing() {
+        Table table = new Table("Configuration", "Fault", "Client region", "n", "Median", "p90", "Longest");
+        for (CellResult one : run.all()) {
+            for (Healing healing : run.facts().analysis.clients(one.cell()).map(CellClients::healings)
+                    .orElse(List.of())) {
+                Map<String, Sample> regions = new LinkedHashMap<>(Map.of("first to recover", healing.live()));
+                regions.putAll(healing.firstWrite());
+                regions.forEach((region, sample) -> table.row(run.name(one.cell()),
+                        Words.kind(healing.kind(), one.leaderless()), region, Tables.size(sample),
+                        Tables.median(sample), Tables.quantile(sample.p90()), Tables.longest(sample)));
+            }
+        }
+        return table;
+    }
+}

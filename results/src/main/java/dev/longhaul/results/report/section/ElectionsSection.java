@@ -1,0 +1,120 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.RateChart;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Quiet;
+import dev.longhaul.results.measure.Rate;
+import dev.longhaul.results.measure.TrafficRate;
+import dev.longhaul.results.measure.Twin;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Value;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The steady state: spurious elections, time without a leader, and background traffic. */
+record ElectionsSection(Configurations run) {
+    void write(Section section) {
+        List<CellResult> observed = run.shown(one -> run.figures(one).spuriousElections().isPresent());
+        chart(observed.stream().filter(this::hadSpurious).toList()).ifPresent(section::chart);
+        if (!observed.isEmpty()) {
+            section.text("A spurious election replaces a healthy leader in steady state, when no fault is active. "
+                    + "A latency spike can trigger one by delaying heartbeats beyond the election timeout.");
+            section.grid(grid(observed));
+        }
+        Tables.collapsed(section, "steady-state", "Steady state of the real nodes", "An election is necessary if the "
+                + "leader was down or had lost its quorum. Elections that a host stall caused count in no rate. A "
+                + "campaign is a term with at least one candidate, and it fails if no candidate wins. When a cluster "
+                + "has no leader for more than " + Numbers.percent(Quiet.LEADERLESS_LIMIT) + " of the time, that "
+                + "share decides the verdict.", table());
+        section.details("traffic", "Traffic between nodes in steady state").table("Traffic", traffic());
+    }
+
+    private boolean hadSpurious(CellResult one) {
+        return run.figures(one).spuriousElections().orElseThrow().rate().events() > 0;
+    }
+
+    private Grid grid(List<CellResult> observed) {
+        Grid grid = new Grid(List.of(Value.of("Configuration"), Value.of("Spurious elections"),
+                Value.of("Time without a leader"))).compact();
+        for (CellResult one : observed) {
+            KeyFigures.SpuriousElections spurious = run.figures(one).spuriousElections().orElseThrow();
+            Rate rate = spurious.rate();
+            String during = "in " + Numbers.duration(rate.nanos()) + (spurious.simulated() ? ", simulated" : "");
+            Quiet real = one.quiet();
+            grid.row(List.of(run.label(one), Value.of(Numbers.count(rate.events())).note(during), real.tooShort()
+                    ? Value.missing("Not measured")
+                    : Value.of(Numbers.percent(real.leaderlessShare())).note("of " + Numbers.duration(real.nanos()))
+                            .note(real.excused() && Facts.usable(one) ? "(host stalls)" : "")));
+        }
+        return grid;
+    }
+
+    private Optional<Picture> chart(List<CellResult> affected) {
+        if (affected.isEmpty()) {
+            return Optional.empty();
+        }
+        List<RateChart.Row> rows = new ArrayList<>();
+        Table data = new Table("Configuration", "Real, per day (95% CI)", "Simulated, per day (95% CI)");
+        Rate unobserved = Rate.of(0, 0);
+        for (CellResult one : affected) {
+            Rate real = one.quiet().spurious();
+            Rate simulated = one.twin().map(Twin::spurious).orElse(unobserved);
+            rows.add(new RateChart.Row(run.name(one.cell()), run.color(one), line(real), line(simulated)));
+            data.row(run.name(one.cell()), real.events() == 0 ? Tables.NONE : Tables.perDay(real),
+                    Tables.perDay(simulated));
+        }
+        String id = run.facts().twins().isEmpty() ? "quiet-elections" : "simulated-rates";
+        String title = "Spurious elections per day, in the configurations that had any";
+        String description = "Each dot is a rate, and its line is the exact 95% Poisson confidence interval. Gray "
+                + "lines come from real trials and colored lines from the simulation.";
+        return Optional.of(new Picture(id, title, description,
+                RateChart.draw(id, title, description, "spurious elections per day", rows), true, data));
+    }
+
+    /** An upper bound from a few seconds without an election says nothing, so it is not drawn. */
+    private static RateChart.Line line(Rate rate) {
+        String observed = Numbers.duration(rate.nanos());
+        return rate.events() == 0
+                ? new RateChart.Line(Double.NaN, Double.NaN, Double.NaN, rate.nanos() == 0 ? "" : "0 in " + observed)
+                : new RateChart.Line(rate.perDay(), rate.dailyInterval().low(), rate.dailyInterval().high(),
+                        Numbers.count(rate.events()) + " in " + observed);
+    }
+
+    private Table table() {
+        Table table = new Table("Configuration", "Observed for", "Without a leader", "Elections", "Spurious",
+                "Necessary", "Caused by the host", "Unfinished", "Campaigns", "Failed campaigns", "Refused pre-votes",
+                "Latency spikes");
+        for (CellResult one : run.all()) {
+            Quiet state = one.quiet();
+            if (state.nanos() > 0 && !one.leaderless()) {
+                table.row(run.name(one.cell()), Tables.time(state.nanos()), Tables.percent(state.leaderlessShare()),
+                        Tables.count(state.elections().events()), Tables.count(state.spurious().events()),
+                        Tables.count(state.needed()), Tables.count(state.machine()), Tables.count(state.open()),
+                        Tables.count(state.campaigns().events()), Tables.count(state.failedRounds()),
+                        Tables.count(state.refusedPreVotes()), Tables.count(state.episodes()));
+            }
+        }
+        return table;
+    }
+
+    private Table traffic() {
+        Table table = new Table("Configuration", "From", "To", "Messages per hour", "Bytes per hour");
+        for (CellResult one : run.all()) {
+            one.traffic().stream().filter(rate -> rate.kind() == TrialKind.QUIET && rate.nanos() > 0)
+                    .sorted(Comparator.comparing(TrafficRate::fromRegion).thenComparing(TrafficRate::toRegion))
+                    .forEach(rate -> table.row(run.name(one.cell()), rate.fromRegion(), rate.toRegion(),
+                            rate.messages() == 0 ? Tables.NONE : Tables.count(Math.round(rate.messagesPerHour())),
+                            Table.Cell.of(Numbers.bytes(rate.bytesPerHour()), rate.bytesPerHour())));
+        }
+        return table;
+    }
+}

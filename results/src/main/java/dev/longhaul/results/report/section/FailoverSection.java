@@ -1,0 +1,108 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.BarChart;
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Expectation;
+import dev.longhaul.results.measure.Quantile;
+import dev.longhaul.results.measure.Recovery;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Time to leader: the median of each configuration, then distributions, phases and the trade-off of timeouts. */
+record FailoverSection(Configurations run) {
+    void write(Section section) {
+        List<CellResult> measured = run.shown(one -> !run.figures(one).timeToLeader().isEmpty());
+        Table table = table();
+        if (table.rows().isEmpty()) {
+            return;
+        }
+        List<Picture> charts = new ArrayList<>();
+        if (measured.size() > 1) {
+            charts.add(medians(measured));
+        }
+        run.widestFirst().forEach(topology -> charts.addAll(new FailoverCharts(run, topology).all()));
+        int open = Math.min(2, charts.size());
+        section.charts(charts.subList(0, open));
+        section.text("Time to leader runs from the fault until a quorum follows a new leader. The median covers "
+                + "leader kills and leader partitions together." + leaderless());
+        TradeOffChart tradeOff = new TradeOffChart(run);
+        tradeOff.picture().filter(any -> tradeOff.hasSpuriousElections()).ifPresent(section::chart);
+        Section more = section.details("failover-charts", "More charts: distributions and phases of failover");
+        for (int i = open; i < charts.size(); i += 2) {
+            more.charts(charts.subList(i, Math.min(i + 2, charts.size())));
+        }
+        tradeOff.picture().filter(any -> !tradeOff.hasSpuriousElections()).ifPresent(more::chart);
+        Tables.collapsed(section, "failover-table", "Time to leader by fault", "Times are medians unless the column "
+                + "says otherwise. A cold start is timed from the start of the last node. The predicted mean comes "
+                + "from section 9.2 of Ongaro’s Raft thesis, first with the link latency alone and then with the "
+                + "measured time of a vote. The formula assumes equal links, so ~ marks an approximation.", table);
+    }
+
+    private String leaderless() {
+        List<String> names = run.all().stream().filter(CellResult::leaderless).map(one -> run.setting(one.cell()))
+                .distinct().toList();
+        return names.isEmpty() ? "" : " Systems without a leader are not shown: " + Words.list(names) + ".";
+    }
+
+    private Picture medians(List<CellResult> measured) {
+        List<BarChart.Bar> bars = new ArrayList<>();
+        Table data = new Table("Configuration", "Median (95% CI)", "n", "Verdict");
+        for (CellResult one : measured) {
+            Sample sample = run.figures(one).timeToLeader();
+            Quantile median = sample.median().orElseThrow();
+            double unit = Words.interval(median).isEmpty() ? Double.NaN : Tables.SECOND;
+            bars.add(new BarChart.Bar(run.name(one.cell()), run.color(one), median.value() / Tables.SECOND,
+                    median.interval().low() / unit, median.interval().high() / unit, Double.NaN,
+                    (Words.middle(sample) + ", n = " + sample.n() + " " + Configurations.rejection(one)).strip()));
+            data.row(run.name(one.cell()), Tables.quantile(sample.median()), Tables.size(sample),
+                    Status.of(one).text());
+        }
+        String title = "Median time to leader";
+        String description = "Each bar is the median time to leader of one configuration. A whisker shows the 95% "
+                + "confidence interval (CI), which needs at least six trials.";
+        return new Picture("time-to-leader", title, description,
+                BarChart.draw("time-to-leader", title, description, "seconds (whisker: 95% CI)", bars), false, data);
+    }
+
+    private Table table() {
+        Table table = new Table("Configuration", "Fault", "n", "Time to leader (95% CI)", "Longest",
+                "Measurement error", "Detection", "Election", "Recognition", "Mean", "Predicted mean");
+        for (CellResult one : run.all()) {
+            for (Recovery recovery : one.recoveries()) {
+                Sample sample = run.figures(one).timeToLeader(recovery.kind());
+                if (sample.isEmpty()) {
+                    continue;
+                }
+                boolean early = recovery.kind() == TrialKind.COLD_START && sample.median().orElseThrow().value() == 0;
+                table.row(run.name(one.cell()), Words.kind(recovery.kind()), Tables.size(sample),
+                        early ? Table.Cell.of(Words.BEFORE_LAST_UP, 0) : Tables.quantile(sample.median()),
+                        sample.longest() == 0 ? Tables.NONE : Tables.longest(sample),
+                        Tables.timeIfAny(sample.median().orElseThrow().error()),
+                        early ? Tables.NONE : Tables.median(recovery.detection()),
+                        early ? Tables.NONE : Tables.median(recovery.election()),
+                        early ? Tables.NONE : Tables.median(recovery.recognition()),
+                        sample.censoredCount() > 0 ? Tables.NONE : Tables.timeIfAny(sample.mean()),
+                        recovery.expectation().map(FailoverSection::prediction).orElse("–"));
+            }
+        }
+        return table;
+    }
+
+    private static String prediction(Expectation expected) {
+        return Stream.concat(Stream.of(expected.links()), expected.votes().stream())
+                .map(formula -> Double.isFinite(formula.mean())
+                        ? (expected.uniform() ? "" : "~") + Numbers.duration(formula.mean())
+                        : "never")
+                .collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,121 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.ClientView;
+import dev.longhaul.results.measure.SplitBrain;
+import dev.longhaul.results.measure.SplitWindow;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.measure.summary.RunTotals;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultNature;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Periods in which two nodes claimed leadership, and what clients saw in them. */
+record SplitBrainSection(Configurations run) {
+    private static final int MOST_PERIODS = 50;
+
+    void write(Section section) {
+        int partitions = new RunTotals(run.facts().analysis).partitionTrials();
+        Grid grid = grid();
+        RolesChart.worst(run).ifPresent(section::chart);
+        if (!grid.isEmpty()) {
+            section.text("Two leaders in the same term are a safety violation. A stale leader belongs to an older "
+                    + "term: it cannot commit writes, but it may still answer reads."
+                    + (run.facts().protections().contains("none")
+                            ? " “Protection none” disables PreVote, CheckQuorum and leader stickiness."
+                            : ""))
+                    .grid(grid);
+        } else if (partitions > 0) {
+            section.text("No two nodes were leader at the same time in "
+                    + Words.count(partitions, "partition trial", "partition trials") + ".");
+        }
+        Tables.collapsed(section, "split-brain-table", "Split-brain by fault", "The last six columns count the "
+                + "operations of all clients while two nodes claimed leadership.", byFault());
+        OptionalLong clocks = run.facts().analysis.clockError();
+        Tables.collapsed(section, "split-brain-windows", "The longest periods with two leaders",
+                "Each row counts the requests that the stale leader answered during the period, and the requests to "
+                        + "it that were never answered."
+                        + (clocks.isEmpty()
+                                ? ""
+                                : " The nodes’ timestamps are accurate to ± " + Numbers.duration(clocks.getAsLong())
+                                        + ", so a period shorter than twice that may not be real."),
+                periods());
+    }
+
+    private Grid grid() {
+        Grid grid = new Grid(List.of(Value.of("Configuration"), Value.of("Two leaders in one term"),
+                Value.of("Longest stale leader"), Value.of("Served by the stale leader"))).compact();
+        for (CellResult one : run.all()) {
+            KeyFigures.TwoLeaders two = run.figures(one).twoLeaders();
+            if (two.sameTerm() > 0 || !two.stale().isEmpty()) {
+                grid.row(List.of(run.label(one).note(Words.count(two.trials(), "trial", "trials")),
+                        two.sameTerm() == 0
+                                ? Value.of("Never")
+                                : Value.of(Words.count(two.sameTerm(), "time", "times")).status(Status.UNSAFE),
+                        two.stale().isEmpty() ? Value.of("None") : Value.of(Words.longest(two.stale())),
+                        Value.of(served(two.servedByStaleLeader()))));
+            }
+        }
+        return grid;
+    }
+
+    private static String served(ClientView.Outcomes outcomes) {
+        List<String> parts = Stream.of(Words.count(outcomes.writes(), "write", "writes"),
+                Words.count(outcomes.reads(), "linearizable read", "linearizable reads"),
+                Words.count(outcomes.local(), "local read", "local reads")).filter(part -> !part.startsWith("0 "))
+                .toList();
+        return parts.isEmpty() ? "Nothing" : String.join(", ", parts);
+    }
+
+    private Table byFault() {
+        Table table = new Table("Configuration", "Fault", "Trials", "With a stale leader", "Longest", "Total",
+                "Same term", "Acknowledged", "Refused", "Outcome unknown", "Stale reads, all", "Stale local reads",
+                "Lost writes");
+        for (CellResult one : run.all()) {
+            for (SplitBrain split : one.leaderless() ? List.<SplitBrain>of() : one.splitBrain()) {
+                // Only a network fault leaves the old leader running, so other faults are listed only if they split.
+                if (split.kind().nature().hits() == FaultNature.Hits.LINKS || !split.windows().isEmpty()
+                        || split.sameTerm() > 0) {
+                    ClientView seen = split.seen();
+                    table.row(run.name(one.cell()), Words.kind(split.kind()), Tables.count(split.trials()),
+                            Tables.count(split.affected().hits()), Tables.longest(split.windows()),
+                            Tables.timeIfAny(split.total()), Tables.count(split.sameTerm()),
+                            Tables.count(seen.acknowledged()), Tables.count(seen.refused()),
+                            Tables.count(seen.unknown()), Tables.count(seen.staleReads()),
+                            Tables.count(seen.staleLocal()), Tables.count(seen.lost()));
+                }
+            }
+        }
+        return table;
+    }
+
+    private Table periods() {
+        record Period(Cell cell, SplitWindow split) {}
+        Table table = new Table("Configuration", "Trial", "Stale leader", "Duration", "Writes", "Linearizable reads",
+                "Local reads", "Refused", "Never answered");
+        run.facts().analysis.clients().stream()
+                .flatMap(clients -> clients.windows().stream().map(split -> new Period(clients.cell(), split)))
+                .sorted(Comparator.comparing(period -> period.split().window(), RolesChart.SEVERITY.reversed()))
+                .limit(MOST_PERIODS).forEach(period -> {
+                    SplitWindow split = period.split();
+                    ClientView.Outcomes old = split.seen().atOldLeader();
+                    table.row(run.name(period.cell()), split.trial(),
+                            split.old()
+                                    .map(leader -> run.node(period.cell(), leader.node()) + ", term " + leader.term())
+                                    .orElse("both in the same term"),
+                            Tables.time(split.window().length()), Tables.count(old.writes()), Tables.count(old.reads()),
+                            Tables.count(old.local()), Tables.count(old.refused()), Tables.count(old.unknown()));
+                });
+        return table;
+    }
+}

@@ -1,0 +1,170 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.chart.WorldDrawing;
+import dev.longhaul.results.check.ForeignValues;
+import dev.longhaul.results.measure.LinkCheck;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.measure.summary.SiteRtts;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.report.page.Backends;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The second half of Method: topologies, calibration, limitations, the host, and how to repeat the run.
+ *
+ * @param service whether the run is one test of a user's service, which has no trials and no simulation
+ */
+record TestSetup(Facts facts, boolean service) {
+    void write(Section method) {
+        RunHeader run = facts.header();
+        Section topologies = method.details("topologies", "Topologies");
+        run.worlds().forEach(topology -> topology(topologies, topology));
+        calibration(method);
+        method.details("limits", "Limitations").list(limitations().stream().map(Prose::of).toList());
+        method.details("backend", "Host, images and versions").text(backend() + " " + Backends.clocks(facts.analysis))
+                .facts(environment());
+        Map<String, String> summary = new LinkedHashMap<>();
+        summary.put("Seed", Long.toString(run.seed()));
+        summary.put("Started", run.startedAt());
+        summary.put("Duration", run.wall() == 0 ? "unknown: the run recorded no end" : Numbers.duration(run.wall()));
+        summary.put("Status", run.status().replace('_', ' '));
+        summary.put("Exit code", run.exitCode() < 0 ? "none" : Integer.toString(run.exitCode()));
+        run.earlierRuns().forEach(earlier -> summary.put("Includes run " + earlier.id(), earlier.command()));
+        method.details("run", "Repeat this run").code(run.command()).facts(summary);
+        method.details("remarks", "Data that was skipped").list(
+                Stream.concat(facts.analysis.run().remarks().stream(),
+                        Stream.of(ForeignValues.told(facts.analysis.run())))
+                        .filter(remark -> !remark.isEmpty()).map(Prose::of).toList());
+    }
+
+    private static void topology(Section section, RunHeader.WorldRecord topology) {
+        if (!topology.links().isEmpty() || !topology.clientLinks().isEmpty()) {
+            section.chart(map(topology));
+        }
+        Table sources = new Table("Parameter", "Source");
+        new TreeMap<>(topology.sources()).forEach(sources::row);
+        section.details("Data sources of " + topology.name(), sources);
+    }
+
+    private static Picture map(RunHeader.WorldRecord topology) {
+        SiteRtts rtts = new SiteRtts(topology);
+        List<String> sites = rtts.sites();
+        Table data = new Table("From", "To", "RTT");
+        double[][] milliseconds = new double[sites.size()][];
+        for (int i = 0; i < sites.size(); i++) {
+            String from = sites.get(i);
+            milliseconds[i] = sites.stream().mapToDouble(to -> rtts.between(from, to) / Tables.MILLISECOND).toArray();
+            sites.stream().skip(i).filter(to -> Double.isFinite(rtts.between(from, to)))
+                    .forEach(to -> data.row(from, to, Tables.time(rtts.between(from, to))));
+        }
+        List<WorldDrawing.Region> drawn = sites.stream().map(site -> new WorldDrawing.Region(site,
+                IntStream.range(0, topology.nodes().size()).filter(node -> topology.nodes().get(node).equals(site))
+                        .mapToObj(Integer::toString).toList(),
+                topology.clients().contains(site))).toList();
+        String id = "world-" + Facts.slug(topology.name());
+        String title = topology.name() + ": " + (topology.title().isEmpty() ? "" : topology.title() + ", ")
+                + Words.count(topology.nodes().size(), "node", "nodes");
+        String description = "Each circle is a node with its ID. Each line is labeled with the RTT between two sites.";
+        return new Picture(id, title, description, WorldDrawing.draw(id, title, description, drawn, milliseconds),
+                false, data);
+    }
+
+    private void calibration(Section method) {
+        Table table = new Table("Topology", "Nodes", "Target RTT", "Median error", "Worst error", "Probes",
+                "Out of tolerance");
+        for (LinkCheck link : facts.analysis.links()) {
+            table.row(link.world(), link.a() + "–" + link.b(), Tables.time(link.configured()), signed(link.error()),
+                    signed(link.worst()), Tables.count(link.probes()), Tables.count(link.failed()));
+        }
+        String overhead = facts.header().backendFacts().getOrDefault("overhead_of_links", "");
+        Tables.collapsed(method, "calibration", "Link calibration", "Longhaul measures the RTT of every pair of nodes "
+                + (service ? "during the test" : "before and after each trial") + ". The error is the measured RTT "
+                + "minus the target. The tolerance is 1 ms or 2%, whichever is larger."
+                + (overhead.isEmpty() ? "" : " The target includes the proxy’s measured overhead: " + overhead + "."),
+                table);
+    }
+
+    private static Table.Cell signed(long nanos) {
+        return Table.Cell.of((nanos > 0 ? "+" : "") + Numbers.duration(nanos), nanos);
+    }
+
+    private List<String> limitations() {
+        List<String> all = new ArrayList<>();
+        if (!service) {
+            all.add("A few trials can miss a rare slow failover. " + (facts.twins().isEmpty()
+                    ? "Run more trials to estimate the p99."
+                    : "The p99 of time to leader and the daily election rates therefore come from the simulation."));
+        }
+        if (KeyFigures.existingCluster(facts.header())) {
+            return all;
+        }
+        if (!"simulated".equals(facts.header().backend())) {
+            all.add("All nodes shared one host’s clock, CPUs and disk. The run does not cover clock drift, and a host "
+                    + "stall pauses all nodes at once.");
+            all.add("The proxy adds latency above TCP. It delays bytes, but does not emulate congestion or limited "
+                    + "bandwidth, and drops no packets.");
+            all.add("Longhaul calibrates the links between nodes, but not the links from clients.");
+            all.add("Bytes in flight are still delivered after their sender is killed.");
+            all.add("A seed repeats the order and timing of faults, but real nodes can react differently.");
+        }
+        for (RunHeader.WorldRecord topology : facts.header().worlds()) {
+            List<String> assumed = new TreeMap<>(topology.sources()).entrySet().stream()
+                    .filter(source -> source.getValue().equals("assumed"))
+                    .map(source -> source.getKey().replace("episodes", "latency spikes")).toList();
+            if (!assumed.isEmpty()) {
+                all.add("In " + topology.name() + ", these parameters are assumed, not measured: "
+                        + Words.list(assumed) + ".");
+            }
+        }
+        return all;
+    }
+
+    private String backend() {
+        RunHeader run = facts.header();
+        return switch (run.backend()) {
+            case "processes" -> "The nodes ran on one host, each with its own data directory. A proxy on that host "
+                    + "added the latency between regions to all traffic.";
+            case "containers" -> "Each node ran in its own container on one host. "
+                    + (run.backendFacts().containsKey("links_image") ? "Longhaul’s proxy" : "Toxiproxy")
+                    + " added the latency between regions to all traffic.";
+            case "simulated" -> "The node’s code ran in a simulation of time, network and disks. The same seed gives "
+                    + "exactly the same figures.";
+            case "installation" -> "Longhaul tested an existing cluster with its own network, disks and settings. "
+                    + "Commands from the cluster’s file, or an operator, injected the faults. Longhaul polled the "
+                    + "nodes 20 times a second to find the leader.";
+            default -> "The backend was " + run.backend() + ".";
+        };
+    }
+
+    private Map<String, String> environment() {
+        RunHeader run = facts.header();
+        Map<String, String> all = new LinkedHashMap<>();
+        all.put("Backend", run.backend().replace("installation", "existing cluster")
+                + (run.backendReason().isEmpty() ? "" : " (" + run.backendReason() + ")"));
+        for (SystemRecord system : run.systems()) {
+            all.put("System " + system.name(), (system.title() + (system.version().isEmpty() ? "" : ", version ")
+                    + system.version()).strip() + (system.image().isEmpty() ? "" : ", image " + system.image()));
+        }
+        // Each system names its own image, and no node may have used the built-in node's image at all.
+        new TreeMap<>(run.backendFacts()).entrySet().stream()
+                .filter(fact -> run.systems().isEmpty() || !fact.getKey().equals("node_image"))
+                .forEach(fact -> all.put(Words.sentence(Backends.name(fact.getKey())), fact.getValue()));
+        new TreeMap<>(run.machine()).forEach((name, value) -> all.put("Host " + Backends.name(name), value));
+        new TreeMap<>(run.versions()).forEach((name, value) -> all.put(Words.sentence(name) + " version", value));
+        return all;
+    }
+}

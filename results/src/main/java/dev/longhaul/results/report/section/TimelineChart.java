@@ -1,0 +1,86 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.SwimLanes;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.chart.Timeline;
+import dev.longhaul.results.measure.Availability;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Takeover;
+import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.WriteOutage;
+import dev.longhaul.results.measure.summary.WriteTimeline;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The writes of one trial around its fault. */
+final class TimelineChart {
+    private TimelineChart() {
+    }
+
+    /** Returns the chart of a typical trial: the one with the median time to leader, in the preferred setting. */
+    static Optional<Picture> typical(Configurations run, String topology) {
+        for (TrialKind fault : DowntimeSection.FAULTS) {
+            for (CellResult configuration : run.preferred(topology)) {
+                List<TrialResult> trials = run.facts().trials(configuration.cell(), fault).stream()
+                        .filter(trial -> trial.takeover().isPresent() || configuration.leaderless())
+                        .sorted(Comparator.comparingLong(trial -> trial.takeover().map(Takeover::total).orElse(0L)))
+                        .toList();
+                Optional<Picture> chart = trials.isEmpty()
+                        ? Optional.empty()
+                        : of(run, trials.get((trials.size() - 1) / 2));
+                if (chart.isPresent()) {
+                    return chart;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    static Optional<Picture> of(Configurations run, TrialResult trial) {
+        return WriteTimeline.of(run.facts().analysis.run(), trial).map(timeline -> draw(run, trial, timeline));
+    }
+
+    private static Picture draw(Configurations run, TrialResult trial, WriteTimeline timeline) {
+        Table data = new Table("Client region", "Writes", "Acknowledged", "Longest write gap");
+        List<Timeline.Client> clients = new ArrayList<>();
+        for (WriteTimeline.Client client : timeline.clients()) {
+            String name = client.region() + (client.isolated() ? " (isolated)" : "");
+            data.row(name, Tables.count(client.writes().size()), Tables.count(client.acknowledged()),
+                    client.gap().map(gap -> Table.Cell.of(length(gap), gap.length())).orElse(Tables.NONE));
+            clients.add(new Timeline.Client(name, client.writes().stream()
+                    .map(op -> new Timeline.Dot(op.t(), op.end() - op.t(), op.outcome() == Operation.Outcome.OK))
+                    .toList(), client.available()));
+        }
+        Cell cell = trial.trial().cell();
+        FaultRecord fault = trial.fault().orElseThrow();
+        String kind = Words.kind(trial.trial().kind(), run.facts().header().leaderless(cell));
+        String title = "One " + kind + " (" + run.name(cell) + "): " + timeline.worst()
+                .map(client -> "the longest gap between acknowledged writes was "
+                        + length(client.gap().orElseThrow()) + ", in " + client.region())
+                .orElse("writes continued in every region that could reach a quorum");
+        String description = "The chart shows trial " + trial.trial().trial() + ". A dot is an acknowledged write "
+                + "and a cross is a write that failed or timed out. The strips show when each client region could "
+                + "write. A write gap starts at the last acknowledged write, whereas write downtime starts at the "
+                + "fault, so the two differ slightly.";
+        String id = "timeline-" + Facts.slug(cell.world());
+        long healed = fault.healBegun() > 0 ? Math.min(timeline.to(), fault.healBegun()) : timeline.to();
+        return new Picture(id, title, description,
+                Timeline.draw(id, title, description, clients, timeline.from(), timeline.to(), fault.inEffect(),
+                        Availability.WINDOW, List.of(new SwimLanes.Stretch(fault.inEffect(), healed, kind))),
+                true, data, trial.trial().trial());
+    }
+
+    private static String length(WriteOutage gap) {
+        return (gap.over() ? "" : "over ") + Numbers.duration(gap.length());
+    }
+}

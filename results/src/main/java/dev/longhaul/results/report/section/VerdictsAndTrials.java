@@ -1,0 +1,122 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Pauses;
+import dev.longhaul.results.measure.TrialError;
+import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.Verdict;
+import dev.longhaul.results.measure.summary.RunTotals;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.VerdictWords;
+import dev.longhaul.results.report.page.Words;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The first half of Method: how each verdict came about, and which trials count. */
+record VerdictsAndTrials(Configurations run) {
+    void write(Section method) {
+        verdicts(method.details("verdicts", "Verdicts and symbols"));
+        method.details("objectives", "Objectives").list(run.facts().analysis.objectives().stream()
+                .map(objective -> Prose.of(Words.sentence(VerdictWords.limit(objective.metric(), objective.limit()))
+                        + (objective.chosen() ? " (set for this run)" : " (default)")))
+                .toList()).text(Prose.of("Set an objective with ").code("-Dobjective.NAME=VALUE").text("."));
+        method.details("trials", "Trials planned and run").table("Trials planned and run", trials());
+        excluded(method);
+    }
+
+    private void verdicts(Section section) {
+        Table verdicts = new Table("Configuration", "Verdict", "Deciding finding");
+        run.all().forEach(one -> verdicts.row(run.name(one.cell()), VerdictWords.signed(one),
+                Words.sentence(VerdictWords.decided(one)) + unconfirmed(one)));
+        Table legend = new Table("Symbol", "Meaning");
+        Arrays.stream(Status.values()).forEach(status -> legend.row(status.text(), status.meaning()));
+        section.table("Symbols", legend).table("Verdict of each configuration", verdicts);
+        if (!run.facts().nobodyLeads()) {
+            section.text("A setting such as 150-300 ms is the range from which a follower draws its election timeout. "
+                    + "The heartbeat interval is half the minimum, unless the setting gives it after a slash.");
+        }
+        if (!run.facts().products()) {
+            section.text("A leader survives a pause of up to the minimum election timeout minus the heartbeat "
+                    + "interval. Pauses of up to " + Numbers.duration(Pauses.USUAL) + " are common: Linux throttles "
+                    + "a container for up to 100 ms, and Java’s default garbage collector targets 200 ms. Longhaul "
+                    + "therefore prefers a setting that survives such pauses to a faster one.");
+        }
+        if (run.all().stream().anyMatch(CellResult::leaderless)) {
+            section.text("A leaderless system has no election timeout. It fails if some region cannot write after "
+                    + "more than half of the node failures.");
+        }
+    }
+
+    /** Names what keeps a provisional pass from being a pass. */
+    private static String unconfirmed(CellResult one) {
+        List<String> open = one.verdict().findings().stream()
+                .filter(finding -> finding.status() == Verdict.Status.NOT_MEASURED)
+                .map(finding -> VerdictWords.metric(finding.metric())).distinct().toList();
+        return one.verdict().kind() != Verdict.Kind.NOTHING_AGAINST || one.leaderless() || open.isEmpty()
+                ? ""
+                : "; not confirmed: " + Words.list(open);
+    }
+
+    private Table trials() {
+        Table table = new Table("Configuration", "Kind of trial", "Planned", "Run", "Valid", "Timed out",
+                "Failed to start", "Failed to recover", "Skipped");
+        for (CellResult one : run.all()) {
+            one.trials().forEach((kind, count) -> table.row(run.name(one.cell()), Words.kind(kind, one.leaderless()),
+                    Tables.count(count.planned()), Tables.count(count.run()), Tables.count(count.valid()),
+                    Tables.count(count.censored()), Tables.count(count.failedToStart()),
+                    Tables.count(count.failedToRecover()), skipped(one.cell(), kind)));
+        }
+        return table;
+    }
+
+    private String skipped(Cell cell, TrialKind kind) {
+        return run.facts().header().cells().stream().filter(planned -> planned.cell().equals(cell))
+                .flatMap(planned -> planned.leftOut().stream()).filter(skipped -> skipped.kind() == kind)
+                .map(skipped -> (skipped.trials() == 0 ? "the rest" : Numbers.count(skipped.trials())) + ": "
+                        + skipped.why())
+                .collect(Collectors.joining("; "));
+    }
+
+    private void excluded(Section method) {
+        RunTotals totals = new RunTotals(run.facts().analysis);
+        Table table = new Table("Trial", "Configuration", "Kind of trial", "Outcome", "Excluded from", "Reason");
+        run.facts().analysis.trials().stream().map(TrialResult::trial).filter(trial -> !trial.valid()).forEach(
+                trial -> row(table, trial, "all figures", trial.reason().isEmpty() ? "not recorded" : trial.reason()));
+        totals.impreciseTrials().forEach(trial -> row(table, trial.trial(), "time to leader", cause(trial.error())));
+        Section section = method.details("invalid", "Excluded trials (" + Numbers.count(table.rows().size()) + ")");
+        if (!table.rows().isEmpty()) {
+            section.text("A trial’s measurement error is the sum of three times its RTT error, the time that its "
+                    + "fault took to apply, and any host stall. Longhaul excludes a trial from a figure if that error "
+                    + "exceeds " + Numbers.percent(TrialError.SMALL) + " of the figure’s median. It excludes "
+                    + "steady-state time if the RTT error exceeds the same share of the minimum election timeout.")
+                    .table("Excluded trials", table);
+        }
+        if (totals.lateClients() > 0) {
+            section.text("Time to first write excludes " + Words.count(totals.lateClients(), "measurement",
+                    "measurements") + " in which Longhaul’s own clients fell behind schedule. Use an idle host to "
+                    + "avoid this.");
+        }
+    }
+
+    private void row(Table table, TrialRecord trial, String figures, String reason) {
+        table.row(trial.trial(), run.name(trial.cell()),
+                Words.kind(trial.kind(), run.facts().header().leaderless(trial.cell())), Words.outcome(trial.outcome()),
+                figures, reason);
+    }
+
+    private static String cause(TrialError error) {
+        return Stream.of(error.links() == 0 ? "" : "an RTT was off by " + Numbers.duration(error.links()),
+                error.moment() == 0 ? "" : "the fault took " + Numbers.duration(error.moment()) + " to apply",
+                error.stalled() == 0 ? "" : "the host stalled for " + Numbers.duration(error.stalled()))
+                .filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.measure.summary.ViolationGroup;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Words;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** Names and descriptions of safety violations. */
+@API(status = API.Status.INTERNAL)
+public final class ViolationText {
+    private static final int LONGEST_VALUE = 28;
+
+    private ViolationText() {
+    }
+
+    /** Returns "‼ 26 acknowledged writes to key stock (v21 to v46) were lost: a read at 17.3 s returned v20." */
+    public static String describe(ViolationGroup group, boolean withTime) {
+        List<Violation> all = group.violations();
+        String when = withTime ? " at " + seconds(group.exposedAt()) + " s" : "";
+        Optional<Operation> read = group.witness().filter(operation -> !operation.writes());
+        if (group.kind() == Violation.Kind.LOST_WRITE && read.isPresent()) {
+            String values = written(all.get(0)) + (all.size() == 1 ? "" : " to " + written(all.get(all.size() - 1)));
+            return Status.UNSAFE.symbol() + " " + Words.count(all.size(), "acknowledged write", "acknowledged writes")
+                    + " to key " + group.key() + " (" + values + ") " + (all.size() == 1 ? "was" : "were")
+                    + " lost: a read from " + read.get().client() + when + " returned " + quoted(read.get().value())
+                    + ".";
+        }
+        return Status.UNSAFE.symbol() + " " + name(group.kind()) + when + ": " + all.get(0).detail()
+                + (all.size() == 1 ? "." : " (and " + Numbers.count(all.size() - 1) + " more).");
+    }
+
+    /** Returns a kind of violation in a few words. */
+    public static String name(Violation.Kind kind) {
+        return switch (kind) {
+            case SAME_TERM_LEADERS -> "Two leaders in one term";
+            case BROKEN_INVARIANT -> "Invariant violated in simulation";
+            case LOST_WRITE -> "Acknowledged writes lost";
+            case STALE_READ -> "Stale read";
+            case STALE_LOCAL_READ -> "Stale local read";
+            case NOT_LINEARIZABLE -> "History not linearizable";
+            case DUPLICATED_EFFECT -> "Write applied twice";
+            case READ_BACKWARDS -> "Monotonic reads violated";
+            case OWN_WRITE_MISSED -> "Read-your-writes violated";
+            case TWO_HOLDERS -> "Lock held by two clients";
+        };
+    }
+
+    /** Returns seconds since the run began, to the millisecond, so that close events keep their order. */
+    public static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%.3f", nanos / 1e9);
+    }
+
+    private static String written(Violation violation) {
+        return quoted(violation.evidence().get(0).value());
+    }
+
+    static String quoted(String value) {
+        if (value.isEmpty()) {
+            return "no value";
+        }
+        return "“" + (value.length() <= LONGEST_VALUE ? value : value.substring(0, LONGEST_VALUE - 1) + "…") + "”";
+    }
+}
