@@ -125,10 +125,9 @@ class PagesTest {
     @Test
     void thePagesKnowEveryColumnOfTheDecisionPage() throws IOException {
         String guide = Files.readString(ROOT.resolve("docs/guides/compare-systems.md"));
-        String explained = Files.readString(ROOT.resolve("results/README.md")).toLowerCase(Locale.ROOT);
         for (Question question : Question.values()) {
             assertTrue(guide.contains("`" + question.key() + "`"), question.key());
-            assertTrue(explained.contains(question.head().split(",")[0].toLowerCase(Locale.ROOT)), question.head());
+            assertTrue(guide.contains("| " + question.head().split(",")[0]), question.head());
         }
     }
 

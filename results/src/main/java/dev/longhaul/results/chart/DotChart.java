@@ -41,7 +41,10 @@ public final class DotChart {
     private static final List<Marker> SHAPES = List.of(SeriesMarkers.CIRCLE, SeriesMarkers.SQUARE,
             SeriesMarkers.TRIANGLE_UP);
     private static final int SIZE = 9;
-    private static final int ROW = 40;
+    private static final int ROW = 36;
+    /** Many rows share this height, down to {@link #LOWEST_ROW} each, so that the chart fits the first screen. */
+    private static final int ALL_ROWS = 180;
+    private static final int LOWEST_ROW = 18;
     /** Characters of a label. */
     private static final int LONGEST = 46;
     private static final double LANE = 0.24;
@@ -72,7 +75,8 @@ public final class DotChart {
         Axis x = axis(axisTitle, limit, rows);
         double left = rows.stream().mapToDouble(row -> ChartFrame.textWidth(row.label)).max().orElse(0) * WIDE_FONT
                 + 14;
-        ChartFrame frame = new ChartFrame(ChartFrame.WIDE, 48 + ROW * rows.size() + 42.0, left, 22, 48, 42);
+        int height = Math.max(LOWEST_ROW, Math.min(ROW, ALL_ROWS / Math.max(1, rows.size())));
+        ChartFrame frame = new ChartFrame(ChartFrame.WIDE, 48 + height * rows.size() + 42.0, left, 22, 48, 42);
         frame.axisX(x, 9);
         frame.baseline();
         List<Integer> used = rows.stream().flatMap(row -> row.dots.stream()).map(Dot::kind).distinct().sorted()
@@ -82,7 +86,7 @@ public final class DotChart {
         for (int row = 0; row < rows.size(); row++) {
             double middle = frame.y(1 - (row + 0.5) / rows.size());
             frame.back.text(frame.left - 10, middle + 4, "end", "", rows.get(row).label);
-            frame.back.line(0, middle + ROW / 2.0, frame.right, middle + ROW / 2.0, "g");
+            frame.back.line(0, middle + height / 2.0, frame.right, middle + height / 2.0, "g");
             for (Dot dot : rows.get(row).dots) {
                 if (dot.over) {
                     double y = frame.y(place(rows, row, dot.kind, used));

@@ -48,7 +48,8 @@ public record Documented(String name, String source, Map<String, String> figures
             return List.of(JSON.readValue(Files.readAllBytes(file), Documented[].class));
         } catch (JsonProcessingException wrong) {
             throw new RunFormatException(
-                    file + " cannot be read: " + wrong.getOriginalMessage() + ". Was it copied in part?");
+                    "Cannot read " + file + ": " + wrong.getOriginalMessage()
+                            + ". Check that the file was copied completely.");
         }
     }
 

@@ -2,14 +2,14 @@ package dev.longhaul.results.decision;
 
 /** What the decision page answers of each choice: its columns, in their order. */
 public enum Question {
-    DIES("dies", "The active node dies"),
-    REGION("region", "Its whole region is lost"),
-    CUT_OFF("cut_off", "It is cut off, both sides alive"),
-    LOST("lost", "Acknowledged writes lost"),
-    WITHDRAWN("withdrawn", "Withdrawn, but still honoured"),
-    TWO_ACTIVE("two_active", "Two active at once"),
-    WRITE("write", "A write takes"),
-    RUN("machines", "To run it");
+    DIES("dies", "Write downtime, leader kill"),
+    REGION("region", "Write downtime, region loss"),
+    CUT_OFF("cut_off", "Write downtime, leader partition"),
+    LOST("lost", "Lost writes"),
+    WITHDRAWN("withdrawn", "Revocation delay"),
+    TWO_ACTIVE("two_active", "Split-brain"),
+    WRITE("write", "Write latency"),
+    RUN("machines", "Machines");
 
     private final String key;
     private final String head;

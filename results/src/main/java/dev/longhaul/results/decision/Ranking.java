@@ -33,7 +33,7 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
     }
 
     /** Returns the ranking of one topology. A run that compares only Raft and Paxos ranks those two. */
-    public static Ranking of(RunHeader run, Decision decision, String topology) {
+    private static Ranking of(RunHeader run, Decision decision, String topology) {
         List<Assessment> all = decision.in(topology).stream()
                 .map(choice -> Assessment.of(run, decision.goals(), choice)).sorted(ORDER).toList();
         List<Assessment> builtIn = all.stream().filter(one -> one.choice().cell().cell().yardstick()).toList();

@@ -12,6 +12,7 @@ import dev.longhaul.results.report.export.MetricsJson;
 import dev.longhaul.results.report.export.SummaryCsv;
 import dev.longhaul.results.report.page.AtomicFile;
 import dev.longhaul.results.report.page.Document;
+import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.run.Headline;
 import dev.longhaul.results.report.run.RunReport;
@@ -84,7 +85,9 @@ public final class Report {
         List<Picture> pictures = new ArrayList<>(page.pictures());
         files.put(PAGE, page.html());
         if (facts.products() && failed.isEmpty()) {
-            files.put(DECISION, DecisionPage.of(facts, documented, pictures));
+            Document decision = DecisionPage.of(facts, documented);
+            files.put(DECISION, decision.html());
+            pictures.addAll(decision.pictures());
         }
         pictures.forEach(picture -> files.put(Document.file(picture), picture.file()));
         pictures.stream().map(Picture::trial).filter(trial -> !trial.isEmpty()).distinct()

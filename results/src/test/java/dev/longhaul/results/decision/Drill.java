@@ -40,6 +40,7 @@ public final class Drill {
     private final List<SystemRecord> systems = new ArrayList<>();
     private final List<Cell> cells = new ArrayList<>();
     private final String world;
+    private final int earlier;
     private String backend = "containers";
     private Cell cell;
     private final List<TrialRecord> trials = new ArrayList<>();
@@ -61,7 +62,13 @@ public final class Drill {
 
     /** In a world of another name. */
     public Drill(String world) {
+        this(world, 0);
+    }
+
+    /** Numbers its trials after so many earlier ones, for {@link #join}. */
+    public Drill(String world, int earlier) {
         this.world = world;
+        this.earlier = earlier;
         system("store", "A store");
     }
 
@@ -103,7 +110,7 @@ public final class Drill {
 
     /** What follows belongs to a new trial of this kind. */
     public Drill trial(TrialKind kind, int hit) {
-        int number = trials.size() + 1;
+        int number = earlier + trials.size() + 1;
         trial = "t" + number;
         long t = offset();
         trials.add(new TrialRecord(t, cluster(), trial, cell, backend, kind, List.of(), 1, 9000 * MS,
@@ -122,7 +129,7 @@ public final class Drill {
     }
 
     private long offset() {
-        return (trials.size() + 1L) * 20_000 * MS;
+        return (earlier + trials.size() + 1L) * 20_000 * MS;
     }
 
     private String cluster() {
@@ -228,6 +235,24 @@ public final class Drill {
                 1);
         return Run.of(Path.of("drill"), header).withTrials(trials).withEvents(events).withFaults(faults)
                 .withOperations(operations).withAccesses(accesses).withSteps(steps).withLate(late);
+    }
+
+    /** Returns one run with the topologies of two drills of the same systems. */
+    public static Run join(Run first, Run second) {
+        RunHeader h = first.header();
+        return first.withHeader(new RunHeader(h.format(), h.id(), h.startedAt(), h.command(), h.seed(), h.backend(), "",
+                Map.of(), both(h.worlds(), second.header().worlds()), h.systems(),
+                both(h.cells(), second.header().cells()), h.objectives(), Map.of(), Map.of(), h.status(), 0, 1, 1))
+                .withTrials(both(first.trials(), second.trials())).withEvents(both(first.events(), second.events()))
+                .withFaults(both(first.faults(), second.faults()))
+                .withOperations(both(first.operations(), second.operations()))
+                .withAccesses(both(first.accesses(), second.accesses()));
+    }
+
+    private static <T> List<T> both(List<T> first, List<T> second) {
+        List<T> all = new ArrayList<>(first);
+        all.addAll(second);
+        return all;
     }
 
     Choice choice() {

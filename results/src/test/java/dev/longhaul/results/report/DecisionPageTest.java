@@ -10,32 +10,66 @@ import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.Question;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.decision.DecisionWords;
+import dev.longhaul.results.report.decision.DecisionPage;
+import dev.longhaul.results.report.page.Facts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DecisionPageTest {
+    static final String KILL = "Write downtime, leader kill";
+    private static final int WORD_LIMIT = 300;
+
     static Map<String, String> files(Drill drill) {
         return Report.files(Analysis.of(drill.run()));
     }
 
-    /** What a reader sees: without markup, spaces as one. */
+    static String page(Run run, Documented... documented) {
+        return DecisionPage.of(new Facts(Analysis.of(run)), List.of(documented)).html();
+    }
+
     static String text(Drill drill) {
-        return files(drill).get("decision.html").replaceAll("(?s)<style>.*?</style>|<script>.*?</script>", "")
-                .replaceAll("<[^>]+>", " ").replace('\u00a0', ' ').replaceAll("\\s+", " ");
+        return plain(page(drill.run()));
+    }
+
+    static String plain(String html) {
+        return html.replaceAll("(?s)<style>.*?</style>|<script>.*?</script>", "").replaceAll("<[^>]+>", " ")
+                .replaceAll("[\\s\u00a0]+", " ").strip();
+    }
+
+    /** Returns the cells of a column below the first screen, from top to bottom. */
+    static List<String> column(String page, String head) {
+        return Pattern.compile("data-column=\"" + Pattern.quote(head) + "\">(.*?)</td>", Pattern.DOTALL)
+                .matcher(page.substring(page.indexOf("</header>"))).results().map(cell -> plain(cell.group(1)))
+                .toList();
+    }
+
+    /** Returns the first product's cell of a column. */
+    static String cell(Drill drill, String head) {
+        return column(page(drill.run()), head).get(0);
+    }
+
+    /** Returns the visible text down to the end of the navigation bar. */
+    static String firstScreen(String page) {
+        return plain(page.substring(page.indexOf("<main>"), page.indexOf("</nav>"))
+                .replaceAll("(?s)<(title|desc|details)\\b.*?</\\1>", ""));
+    }
+
+    static void assertHas(String text, String... parts) {
+        Stream.of(parts).forEach(part -> assertTrue(text.contains(part), () -> "no '" + part + "' in: " + text));
     }
 
     private static Drill quick() {
@@ -43,161 +77,185 @@ class DecisionPageTest {
                 .trial(TrialKind.CUT_OFF).write("eu", 1100, 4000, Outcome.OK);
     }
 
+    /** Returns products with every figure of the first screen. Those from the ninth on miss the RTO. */
+    static Drill products(String topology, int count) {
+        Drill drill = new Drill(topology).objective(Goals.RTO, 7000 * MS);
+        for (int product = 0; product < count; product++) {
+            drill.system("store" + product, "Store" + product + ", a secrets manager");
+            long served = 1800 + 800L * product;
+            for (TrialKind fault : List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF)) {
+                drill.trial(fault).write("eu", 1100, served + 17L * fault.ordinal(), Outcome.OK).readBack("eu",
+                        served + 200, served + 210);
+            }
+            drill.trial(TrialKind.WRITES).leads(0).write("us", 1100, 1170 + product, Outcome.OK).write("eu", 1100,
+                    1240 + product, Outcome.OK);
+            drill.trial(TrialKind.WITHDRAWAL).access("token", "eu", 100, 110, Answer.HONOURED)
+                    .access("token", "us", 200, 250, Answer.WITHDRAWN).access("token", "eu", 330, 340, Answer.HONOURED)
+                    .access("token", "eu", 400, 410, Answer.REFUSED);
+        }
+        return drill;
+    }
+
     @Test
-    void aRunOfAProductHasThePageAndOneOfLonghaulsNodeAloneDoesNot() {
+    void onlyARunWithAProductHasThePage() {
         assertTrue(files(quick()).containsKey("decision.html"));
         assertFalse(Report.files(Analysis.of(Runs.WHOLE)).containsKey("decision.html"));
     }
 
+    /** {@code -Dgolden=write} rewrites the file. */
     @Test
-    void itSaysWhatToTakeHowLongNobodyIsServedAndWhatWasInForce() {
-        String text = text(quick());
-        assertTrue(text.contains("In wide: store keeps your limits"), text);
-        assertTrue(
-                text.contains("○ no writes for 2 s no reads for 1.5 s one trial up to 95% may still miss your limit"),
-                text);
-        assertTrue(text.contains("Nobody has to act when its active node dies: writes are back after about 2 s."),
-                text);
-        assertTrue(text.contains("no node was ever seen to lead"), text);
-        assertTrue(text.contains("store A store ○ no writes"), text);
-        assertTrue(text.contains(
-                "store version 1.2, licence MIT, image store:1.2, shipped with timeouts of 1000-2000 ms"), text);
-        assertTrue(text.contains("Not looked at Price, support, certifications, the loss of a machine’s power"), text);
-        assertTrue(files(quick()).get("decision.html").contains("Three &lt;regions&gt;"));
+    void theWordingMatchesTheGoldenFile() throws IOException {
+        Drill drill = products("wide", 2).trial(TrialKind.REGION_LOSS).write("eu", 1100, 9000, Outcome.OK)
+                .step("promote", Purpose.RECOVERY, 1500, 2000).trial(TrialKind.QUIET).sent(9000);
+        String page = page(drill.run(), new Documented("A service", "its manual", Map.of("dies", "under 1 min")));
+        String text = Stream.of(page.substring(page.indexOf("<main>"), page.indexOf("</main>"))
+                .replaceAll("(?s)<svg.*?</svg>", "").split("</(p|h\\d|tr|li|summary|nav|pre)>"))
+                .map(line -> plain(line.replaceAll("</t[dh]>", " |"))).filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n", "", "\n"));
+        Path golden = Path.of("src/test/resources/golden-report/decision.txt");
+        if ("write".equals(System.getProperty("golden"))) {
+            Files.writeString(golden, text);
+        }
+        assertEquals(Files.readString(golden), text);
     }
 
-    /** How soon a product answers with what may be old is no merit beside one whose reads are linearizable. */
+    @Tag("long")
     @Test
-    void readsOfANodesOwnStateAreToldAsThat() {
-        String own = text(new Drill().trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK).readLocally("eu", 1100,
-                1500).trial(TrialKind.WRITES).write("eu", 1100, 1200, Outcome.OK).readBack("eu", 1210, 1220)
-                .readLocally("eu",
-                        1300, 1400));
-        assertTrue(own.contains("no reads for 500 ms; one may return an old value"), own);
-        assertFalse(text(quick()).contains("one may return an old value"));
-    }
-
-    /** Protections that can be switched, and twins, are Longhaul's own node's alone. */
-    @Test
-    void nothingIsSaidOfAProductThatOnlyLonghaulsNodeHas() {
-        String report = files(quick()).get("report.md");
-        assertTrue(report.contains("- No two nodes were leader at once in **1 trial**"), report);
-        assertTrue(report.contains("- Products have no simulated twin."), report);
-        assertFalse(report.contains("protections"), report);
-    }
-
-    /** As where the lost region had the only database half of the time: nobody ever waited for the mean of the two. */
-    @Test
-    void trialsOfTwoKindsHaveNoMedian() {
-        Sample both = Sample.of(LongStream.of(12_000 * MS), LongStream.of(150_000 * MS));
-        assertEquals(List.of("12 s to over 150 s", "in 2 trials, longest over 150 s"),
-                List.of(DecisionWords.typical(both), DecisionWords.seen(both)));
-        Sample alike = Sample.of(LongStream.of(12_000 * MS, 14_000 * MS));
-        assertEquals(List.of("13 s", "median of 2, longest 14 s"),
-                List.of(DecisionWords.typical(alike), DecisionWords.seen(alike)));
-    }
-
-    /** Its nodes are elsewhere, and it is compared with the others all the same. */
-    @Test
-    void anOptionThatPlacesItsNodesStandsInTheTableOfItsWorld() {
-        String text = text(new Drill("wide/replica").trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK)
-                .read("eu", 1100, 2500, Outcome.OK));
-
-        assertTrue(text.contains("In wide: store keeps your limits"), text);
-        assertTrue(text.contains("no writes for 2 s"), text);
+    void theFirstScreenHasAtMost300Words() {
+        for (int count : List.of(1, 3, 10)) {
+            String screen = firstScreen(page(products("wide", count).run()));
+            long words = Stream.of(screen.split(" ")).filter(word -> word.chars().anyMatch(Character::isLetterOrDigit))
+                    .count();
+            assertTrue(words <= WORD_LIMIT, words + " words: " + screen);
+            assertHas(screen, "Store0 meets the objectives", "Store" + (count - 1), "RTO 7 s", "140 ms",
+                    "Low confidence: 1 trial per fault", "longhaul run -Dadd=");
+        }
     }
 
     @Test
-    void whatMissesALimitIsMarkedAndTheSentenceNamesIt() {
-        String text = text(quick().objective(Goals.RTO, 1000 * MS));
-        assertTrue(text.contains("In wide: nothing that was tried keeps all your limits"), text);
-        assertTrue(text.contains("✕ no writes for 2 s"), text);
-        assertTrue(
-                text.contains("Clients of one region waited 2 s after the active node died; your limit is 1 s."),
-                text);
+    void everyFigureOfTheFirstScreenLinksToItsSection() {
+        String page = page(products("wide", 2).run());
+        String grid = page.substring(page.indexOf("<table class=\"grid"), page.indexOf("</header>"));
+        List<String> cells = Pattern.compile("(?s)<td.*?</td>").matcher(grid).results().map(cell -> cell.group())
+                .toList();
+        assertEquals(16, cells.size());
+        cells.forEach(cell -> assertTrue(cell.matches("(?s).*href=\"#(downtime|safety|cost)\".*"), cell));
     }
 
     @Test
-    void aTokenThatACutOffRegionGoesOnHonouringIsTold() {
-        String text = text(quick().objective(Goals.REVOCATION, 1000 * MS).access("token", "eu", 1500, 1600,
-                Answer.WITHDRAWN).access("token", "us", 1200, 1210, Answer.HONOURED)
-                .access("token", "us", 9900, 9950, Answer.HONOURED));
-        assertTrue(text.contains("revoked token, region cut off: still after 8.3 s"), text);
-        assertTrue(text.contains("A revoked token still works in us for as long as that region is cut off"), text);
+    void thePageGivesDowntimeTimeoutsAndVersions() {
+        assertHas(cell(quick(), KILL), "2 s n = 1", "Read downtime: 1.5 s");
+        assertEquals("0", cell(quick(), "Manual steps"));
+        assertHas(cell(quick(), "Split-brain"), "Not measured", "never saw a node become leader");
+        assertHas(cell(quick(), "Election timeout"), "1000-2000", "Vendor default");
+        assertHas(text(quick()), "store 1.2 MIT store:1.2", "price", "power loss", "Three &lt;regions&gt;");
+    }
+
+    /** A fast answer that may be stale is no merit beside a linearizable one. */
+    @Test
+    void localReadsAreMarked() {
+        Drill local = new Drill().trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK)
+                .readLocally("eu", 1100, 1500).trial(TrialKind.WRITES).write("eu", 1100, 1200, Outcome.OK)
+                .readBack("eu", 1210, 1220).readLocally("eu", 1300, 1400);
+        assertHas(cell(local, KILL), "Read downtime: 500 ms (local reads");
+        assertFalse(cell(quick(), KILL).contains("local reads"));
     }
 
     @Test
-    void aTokenThatComesBackToLifeWithACopyIsTold() {
-        String text = text(quick().trial(TrialKind.REGION_LOSS).write("eu", 1100, 2500, Outcome.OK)
-                .access("token", "us", 800, 900, Answer.WITHDRAWN)
-                .access("token", "eu", 2000, 2010, Answer.HONOURED).access("token", "eu", 9900, 9950, Answer.HONOURED)
-                .objective(Goals.REVOCATION, 1000 * MS));
-        assertTrue(text.contains("valid again after a region is lost revoked token, active region lost: still after 9"),
-                text);
-        assertTrue(text.contains("A revoked token works again in eu once the active region is lost (still after 9"),
-                text);
+    void trialsInTwoDistantGroupsGiveARangeInsteadOfAMedian() {
+        Drill distant = quick().trial(TrialKind.KILL).write("eu", 1100, 11_000, Outcome.UNKNOWN);
+        assertHas(cell(distant, KILL), "2 s to over 9 s n = 2");
+        assertHas(cell(quick().trial(TrialKind.KILL).write("eu", 1100, 4000, Outcome.OK), KILL),
+                "2.5 s n = 2 · max 3 s");
     }
 
     @Test
-    void whatWasNotMeasuredStandsBesideTheRestInTheWordsOfItsSource(@TempDir Path run) throws IOException {
+    void aDeploymentThatPlacesItsOwnNodesBelongsToItsTopology() {
+        Drill drill = new Drill("wide/replica").trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK);
+        assertHas(firstScreen(page(drill.run())), "store meets", KILL + " 2 s");
+    }
+
+    @Test
+    void aMissedRtoIsMarkedAndExplainedOnTheFirstScreen() {
+        assertHas(firstScreen(page(quick().objective(Goals.RTO, 1000 * MS).run())), "store misses an objective",
+                KILL + " ! 2 s", "waited 2 s after a leader kill; the RTO is 1 s");
+    }
+
+    @Test
+    void writeLatenciesWithDifferentLeaderRegionsAreFlaggedBeforeTheFigures() {
+        assertFalse(firstScreen(page(products("wide", 2).run())).contains("leader regions differ"));
+        Drill moved = products("wide", 1).system("other", "Other").trial(TrialKind.WRITES).leads(1).write("us", 1100,
+                1300, Outcome.OK);
+        assertHas(firstScreen(page(moved.run())), "Write latency not comparable: leader regions differ 140 ms");
+    }
+
+    @Test
+    void aTokenThatAPartitionedRegionStillAcceptsMissesTheObjective() {
+        Drill drill = quick().objective(Goals.REVOCATION, 1000 * MS).access("token", "eu", 1500, 1600, Answer.WITHDRAWN)
+                .access("token", "us", 1200, 1210, Answer.HONOURED).access("token", "us", 9900, 9950, Answer.HONOURED);
+        assertHas(cell(drill, "Revocation delay"), "! Over 8.3 s", "Revoked token in a partition");
+        assertHas(cell(drill, "Verdict"), "Misses an objective", "in us for over 8.3 s", "partitioned");
+    }
+
+    @Test
+    void aTokenThatAReplicaBringsBackMissesTheObjective() {
+        Drill drill = quick().trial(TrialKind.REGION_LOSS).write("eu", 1100, 2500, Outcome.OK)
+                .access("token", "us", 800, 900, Answer.WITHDRAWN).access("token", "eu", 2000, 2010, Answer.HONOURED)
+                .access("token", "eu", 9900, 9950, Answer.HONOURED).objective(Goals.REVOCATION, 1000 * MS);
+        assertHas(cell(drill, "Revocation delay"), "! Over 9 s", "Revoked token after a region loss");
+        assertHas(cell(drill, "Verdict"), "in eu for over 9 s", "region was lost");
+    }
+
+    @Test
+    void aDocumentedProductIsQuotedWithItsSourceAndNotJudged(@TempDir Path run) throws IOException {
         Documented.write(run, List.of(new Documented("Store <Enterprise>", "its manual, 2026",
-                Map.of("dies", "no figure published", "cost", "A licence."))));
+                Map.of("dies", "no figure published", "cost", "A license."))));
         String page = Report.files(Analysis.of(quick().run()), Documented.read(run)).get("decision.html");
-        assertTrue(page.contains("Store &lt;Enterprise&gt;"), page);
-        assertTrue(page.contains("documented, not measured"), page);
-        assertTrue(page.contains("A licence. Source: its manual, 2026"), page);
-        assertTrue(page.contains(">not documented<"), page);
+        assertHas(page, "Store &lt;Enterprise&gt;", "Documented, not measured");
+        assertEquals("Not measured A license. Source: its manual, 2026", column(page, "Verdict").get(1));
+        assertEquals("no figure published", column(page, KILL).get(1));
+        assertEquals("Not documented", column(page, "Lost writes").get(1));
     }
 
     @Test
-    void whatIsDocumentedStandsUnderTheHeadingOfItsName() {
+    void eachDocumentedFigureStandsInItsColumn() {
         Map<String, String> figures = Documented.FIGURES.stream()
-                .collect(Collectors.toMap(name -> name, name -> "said of " + name));
-        String page = Report.files(Analysis.of(quick().run()), List.of(new Documented("A service", "a page", figures)))
-                .get("decision.html");
-        List<String> heads = found("<th scope=\"col\">([^<]*)", page);
-        Map<String, String> byHead = Stream.of(Question.values())
-                .collect(Collectors.toMap(Question::head, Question::key));
-        assertEquals(heads.stream().skip(1).map(byHead::get).toList(),
-                found("<td data-s=[^>]*>said of ([a-z_]*)", page));
-    }
-
-    private static List<String> found(String pattern, String page) {
-        return Pattern.compile(pattern).matcher(page).results().map(found -> found.group(1)).toList();
+                .collect(Collectors.toMap(name -> name, name -> "about " + name));
+        String page = page(quick().run(), new Documented("A service", "a page", figures));
+        for (Question question : Question.values()) {
+            assertEquals("about " + question.key(), column(page, question.head()).get(1));
+        }
+        figures.values().forEach(figure -> assertHas(page, figure));
     }
 
     @Test
-    void aLostRegionItsReturnAndWhatPeopleHaveToDoAreTold() {
+    void aRegionLossShowsTheReturnTheManualStepsAndTheTraffic() {
         Drill drill = quick().trial(TrialKind.REGION_LOSS).write("eu", 1100, 2500, Outcome.OK)
                 .write("us", 10_100, 10_700, Outcome.OK).step("promote", Purpose.RECOVERY, 1500, 2000)
                 .trial(TrialKind.QUIET).sent(9000);
-        String text = text(drill);
-        assertTrue(text.contains("no writes for 1.5 s"), text);
-        assertTrue(text.contains("its own clients write 0.7 s after its return")
-                || text.contains("its own clients write 700 ms after its return"), text);
-        assertTrue(text.contains("3 machines 1 manual step after the active node’s region was lost, 500 ms"), text);
-        assertTrue(text.contains("5.26 GB a month between regions when idle"), text);
-        assertTrue(text.contains("Somebody has to act when a whole region is lost"), text);
-        String metrics = files(drill).get("metrics.json");
-        assertTrue(metrics.contains("\"manualSteps\"") && metrics.contains("\"idleBytesPerHour\" : 7200000.0"),
-                metrics);
+        assertHas(cell(drill, "Write downtime, region loss"), "1.5 s n = 1", "700 ms after the region returned");
+        assertHas(cell(drill, "Manual steps"), "1 step after a region loss", "500 ms");
+        assertEquals("3", cell(drill, "Machines"));
+        assertHas(cell(drill, "Inter-region traffic"), "5.26 GB per month");
+        assertHas(cell(drill, "Verdict"), "operator must act after a region loss");
+        assertHas(files(drill).get("metrics.json"), "\"manualSteps\"", "\"idleBytesPerHour\" : 7200000.0");
     }
 
     @Test
-    void whatTwoSidesCostThatSomebodyLetServeIsToldAsSuch() {
+    void lostWritesAreUnsafeAndAManualFailoverIsNamedAsTheCause() {
         Drill drill = new Drill().trial(TrialKind.CUT_OFF).write("eu", 300, 400, Outcome.OK)
                 .write("eu", 900, 950, Outcome.OK).found("eu", "keu", 1, 3000, 3010);
-        assertTrue(text(drill).contains("1 acknowledged write was gone afterwards, and clients were told 1 thing that"
-                + " cannot be true together."), text(drill));
-        String text = text(drill.step("promote", Purpose.RECOVERY, 1500, 2000));
-        assertTrue(text.contains("Both sides serve once somebody takes over from a region that is only cut off: "
-                + "1 acknowledged write was gone afterwards, and clients were told 1 thing"), text);
+        assertHas(cell(drill, "Verdict"), "‼ Unsafe", "1 acknowledged write was lost", "1 consistency violation");
+        assertHas(cell(drill, "Lost writes"), "! 1 of", "1 lost after a leader partition");
+        assertFalse(cell(drill, "Verdict").contains("both sides"));
+        assertHas(cell(drill.step("promote", Purpose.RECOVERY, 1500, 2000), "Verdict"), "both sides");
     }
 
     @Test
-    void theReportBesideItAnswersInTheSameWords() {
-        String report = files(quick()).get("report.md");
-        assertTrue(report.startsWith("# Longhaul: wide: store keeps your limits"), report);
-        assertTrue(report.contains("no writes for"), report);
+    void theReportHasTheSameTitleAndNothingThatOnlyTheBuiltInNodeHas() {
+        Map<String, String> files = files(quick());
+        String decision = files.get(Report.DECISION);
+        assertHas(files.get(Report.PAGE), decision.substring(decision.indexOf("<h1>"), decision.indexOf("</h1>")));
+        assertFalse(files.get("report.md").contains("protections"), files.get("report.md"));
     }
 }

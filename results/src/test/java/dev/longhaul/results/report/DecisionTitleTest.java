@@ -1,8 +1,13 @@
 package dev.longhaul.results.report;
 
+import static dev.longhaul.results.report.DecisionPageTest.KILL;
+import static dev.longhaul.results.report.DecisionPageTest.assertHas;
+import static dev.longhaul.results.report.DecisionPageTest.cell;
+import static dev.longhaul.results.report.DecisionPageTest.column;
+import static dev.longhaul.results.report.DecisionPageTest.firstScreen;
+import static dev.longhaul.results.report.DecisionPageTest.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.decision.Drill;
@@ -10,23 +15,26 @@ import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.decision.DecisionTitle;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Status;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class DecisionTitleTest {
-    private static final Pattern TITLE = Pattern.compile("<h1>(.*?)</h1>");
-
     private static String title(Drill drill) {
-        Matcher found = TITLE.matcher(DecisionPageTest.files(drill).get("decision.html"));
-        assertTrue(found.find());
-        return found.group(1).replace('\u00a0', ' ');
+        return DecisionTitle.of(new Facts(Analysis.of(drill.run()))).replace('\u00a0', ' ');
     }
 
-    /** Lost, lost with its region, and something withdrawn: all that can be asked of a choice. */
+    private static List<Status> statuses(Drill drill) {
+        Facts facts = new Facts(Analysis.of(drill.run()));
+        return facts.analysis.cells().stream().map(result -> DecisionTitle.status(facts, result.cell())).toList();
+    }
+
+    /** Adds a product with a trial for each objective. */
     private static Drill tried(Drill drill, String system, String title, long served) {
         return drill.system(system, title).trial(TrialKind.KILL).write("eu", 1100, served, Outcome.OK)
                 .readBack("eu", served + 10, served + 20)
@@ -41,56 +49,61 @@ class DecisionTitleTest {
     }
 
     @Test
-    void itTellsHowProductsDifferThatAllKeepTheLimits() {
-        assertEquals("All keep your limits: etcd writes again after 2.2 s, OpenBao after 8 s (1 trial each)",
-                title(three()));
+    void theFastestProductThatPassesIsRecommended() {
+        assertEquals("etcd meets the objectives with the least write downtime: 2.2 s after a leader kill"
+                + " (OpenBao: 8 s)", title(three()));
     }
 
     @Test
-    void aProductThatIsQuickAfterAKillAloneIsNotRankedByThat() {
+    void aSmallLeadInFewTrialsIsATie() {
+        assertHas(title(tried(tried(new Drill(), "a", "A", 3200), "b", "B", 3400)), "A and B meet",
+                "similar write downtime", "2.2 s", "2.4 s");
+    }
+
+    @Test
+    void aProductThatIsFastOnlyAfterAKillIsRankedByItsSlowestFault() {
         Drill drill = tried(new Drill(), "zookeeper", "ZooKeeper, a coordination service", 2000)
                 .trial(TrialKind.CUT_OFF).write("eu", 1100, 9000, Outcome.OK);
-        assertEquals("All keep your limits: etcd writes again after 2.2 s, ZooKeeper after 1 s but 8 s if cut off"
-                + " (1 trial each)", title(tried(drill, "etcd", "etcd, a key-value store", 3200)));
-    }
-
-    /** A region's loss in which nobody was served as long as anybody looked is no limit that was kept. */
-    @Test
-    void whatWasNotWatchedForLongEnoughIsNotCalledKept() {
-        Drill drill = tried(new Drill(), "etcd", "etcd, a key-value store", 3200).trial(TrialKind.REGION_LOSS)
-                .write("eu", 1100, 9900, Outcome.UNKNOWN);
-        assertEquals("etcd keeps your limits, as far as they were measured, and writes again after 2.2 s (1 trial)",
-                title(drill));
+        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "etcd meets",
+                "ZooKeeper: 8 s after a leader partition");
     }
 
     @Test
-    void itSaysWhichDoNotKeepThem() {
-        assertEquals("etcd keeps your limits and writes again after 2.2 s (1 trial); OpenBao does not keep them",
-                title(three().objective(Goals.RTO, 5000 * Drill.MS)));
-        assertEquals(
-                "etcd and OpenBao keep your limits: etcd writes again after 2.2 s, OpenBao after 8 s (1 trial each);"
-                        + " Vault was not measured",
-                title(three().system("vault", "Vault, a secrets manager")));
-        assertEquals("None of the products keeps all your limits",
-                title(three().objective(Goals.RTO, 1000 * Drill.MS)));
-        assertEquals("Nothing that was tried keeps all your limits",
-                title(three().objective(Goals.RTO, 100 * Drill.MS)));
+    void anObjectiveThatWasNotObservedForLongEnoughDoesNotCountAsMet() {
+        Drill drill = tried(new Drill(), "etcd", "etcd, a key-value store", 3200);
+        assertHas(title(drill), "etcd meets the objectives");
+        assertHas(title(drill.trial(TrialKind.REGION_LOSS).write("eu", 1100, 9900, Outcome.UNKNOWN)),
+                "etcd meets the tested objectives", "2.2 s");
     }
 
-    /** Nobody can buy it. */
     @Test
-    void longhaulsOwnNodeIsTheYardstickAndComesLast() {
-        String page = Report.files(Analysis.of(three().run()), List.of(new Documented("A cloud", "its manual",
-                Map.of()))).get("decision.html");
-        String table = page.substring(page.indexOf("What can be chosen"), page.indexOf("</table>", page.indexOf(
-                "What can be chosen")));
-        int yardstick = table.indexOf("Yardstick: Longhaul’s node");
-        assertTrue(yardstick > table.indexOf("A cloud") && table.indexOf("A cloud") > table.indexOf(">OpenBao<"),
-                table);
-        assertTrue(page.contains(">Yardstick: Longhaul’s node at 1000-2000/100 ms</text>"),
-                page.substring(page.indexOf("<svg"), page.indexOf("</svg>")));
-        String report = DecisionPageTest.files(three()).get("report.md");
-        assertTrue(report.indexOf("**Yardstick: ") > report.indexOf("**OpenBao**"), report);
-        assertFalse(page.replace("Yardstick: Longhaul’s node", "").contains("Longhaul’s node"), page);
+    void productsThatMissAnObjectiveOrWereNotMeasuredAreNotRecommended() {
+        Drill strict = three().objective(Goals.RTO, 5000 * Drill.MS);
+        assertHas(title(strict), "Only etcd meets");
+        strict.system("vault", "Vault, a secrets manager");
+        assertFalse(title(strict).contains("Only"), "Vault might pass too");
+        assertEquals(List.of(Status.MISSES_OBJECTIVE, Status.PROVISIONAL, Status.PROVISIONAL, Status.UNKNOWN),
+                statuses(strict));
+        assertEquals("No product meets all objectives", title(three().objective(Goals.RTO, 1000 * Drill.MS)));
+        assertEquals("Not enough data to recommend a product", title(new Drill()));
+    }
+
+    @Test
+    void severalTopologiesShareOneTitle() {
+        Run near = tried(tried(new Drill("near"), "a", "A", 2000), "b", "B", 5000).run();
+        assertEquals("A meets the objectives with the least write downtime in both topologies", DecisionTitle.of(
+                new Facts(Analysis.of(Drill.join(near, tried(tried(new Drill("far", 6), "a", "A", 3000), "b", "B", 8000)
+                        .run())))));
+        Run both = Drill.join(near, tried(tried(new Drill("far", 6), "a", "A", 8000), "b", "B", 3000).run());
+        assertHas(firstScreen(page(both)), "depends on the topology: A in near; B in far", "B in near", "A in far");
+    }
+
+    @Test
+    void theBuiltInNodeIsAReferenceAndComesLast() {
+        String page = page(three().run(), new Documented("A cloud", "its manual", Map.of("dies", "unknown")));
+        assertEquals(List.of("2.2 s", "8 s", "unknown", "500 ms"),
+                column(page, KILL).stream().map(cell -> cell.replaceFirst(" n = .*", "")).toList());
+        assertHas(page, "Built-in Raft node", "not a product");
+        assertFalse(firstScreen(page).contains("Built-in"), firstScreen(page));
     }
 }

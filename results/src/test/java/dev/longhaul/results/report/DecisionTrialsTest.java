@@ -1,7 +1,12 @@
 package dev.longhaul.results.report;
 
+import static dev.longhaul.results.report.DecisionPageTest.KILL;
+import static dev.longhaul.results.report.DecisionPageTest.assertHas;
+import static dev.longhaul.results.report.DecisionPageTest.cell;
+import static dev.longhaul.results.report.DecisionPageTest.firstScreen;
+import static dev.longhaul.results.report.DecisionPageTest.page;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.decision.Goals;
@@ -9,64 +14,66 @@ import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.TrialKind;
 import org.junit.jupiter.api.Test;
 
-/** How much the page makes of few trials, of late clients, and of clients that stand at one place. */
+/** What the page claims from few trials, from late clients, and from clients that all run on one host. */
 class DecisionTrialsTest {
     private static Drill killed(int times) {
         Drill drill = new Drill();
         for (int i = 0; i < times; i++) {
             drill.trial(TrialKind.KILL).write("eu", 900, 950, Outcome.OK).write("eu", 1100, 3000, Outcome.OK)
-                    .found("eu", "keu", 2 * i + 2, 4000, 4010);
+                    .readBack("eu", 4000, 4010);
         }
         return drill;
     }
 
     @Test
-    void whatWasKeptInFewTrialsHasASignOfItsOwnAndTheExactBound() {
-        String once = DecisionPageTest.text(killed(1));
-        assertTrue(once.contains("○ no writes for 2 s"), once);
-        assertTrue(once.contains("one trial up to 95% may still miss your limit"), once);
-        assertTrue(once.contains("○ none of 2 looked for after 1 failure; up to 95% may still lose some"), once);
-        assertTrue(DecisionPageTest.text(killed(3)).contains("up to 63% may still miss your limit"));
-        assertTrue(DecisionPageTest.text(killed(9)).contains("up to 28% may still miss your limit"));
-        assertFalse(DecisionPageTest.text(killed(58)).contains("✓ no writes"));
-        assertTrue(DecisionPageTest.text(killed(59)).contains("✓ no writes for 2 s"));
+    void anObjectiveMetInFewTrialsIsProvisionalAndHasItsExactBound() {
+        assertHas(cell(killed(1), KILL), "○ RTO met in 1 trial");
+        assertEquals("95%", cell(killed(1), "n = 1"));
+        assertHas(cell(killed(1), "Lost writes"), "0 of 2 checked", "○ RPO met in 1 trial");
+        assertHas(firstScreen(page(killed(3).run())), "Low confidence: 3 trials", "63%");
+        assertHas(firstScreen(page(killed(9).run())), "Moderate confidence: 9 trials", "28%");
+        assertHas(cell(killed(58), KILL), "○ RTO met");
+        assertHas(cell(killed(59), KILL), "✓ RTO met");
+        assertHas(cell(killed(59), "Verdict"), "Provisional pass");
     }
 
     @Test
-    void whereTheLimitWasMissedItSaysHowOften() {
-        String text = DecisionPageTest.text(killed(3).objective(Goals.RTO, 1000 * Drill.MS));
-        assertTrue(text.contains("✕ no writes for 2 s") && text.contains("over your limit in 3 of 3 trials"), text);
+    void aMissedObjectiveIsCounted() {
+        assertHas(cell(killed(3).objective(Goals.RTO, 1000 * Drill.MS), KILL), "! 2 s", "missed in 3 of 3 trials");
     }
 
     @Test
-    void neverSeenIsNoNever() {
-        Drill drill = killed(3);
-        assertTrue(DecisionPageTest.text(drill.leads(0))
-                .contains("never seen in 3 failures; up to 63% may still show it"), DecisionPageTest.text(drill));
+    void splitBrainThatWasNeverSeenHasABound() {
+        assertHas(cell(killed(3).leads(0), "Split-brain"), "None in 3 failures");
+        assertEquals("63%", cell(killed(3).leads(0), "n = 3"));
     }
 
     @Test
-    void aStalledHarnessIsToldAsSuch() {
-        String text = DecisionPageTest.text(killed(1).trial(TrialKind.KILL).write("eu", 1100, 5800, Outcome.OK)
-                .late("eu", 900, 5750));
-        assertTrue(text.contains("○ no writes for 2 s"), text);
-        assertTrue(text.contains("Longhaul’s own clients were late: 1 trial is left out"), text);
-        assertFalse(text.contains("4.8"), text);
+    void aStalledHarnessDoesNotCountAgainstTheProduct() {
+        Drill drill = killed(1).trial(TrialKind.KILL).write("eu", 1100, 5800, Outcome.OK).late("eu", 900, 5750);
+        assertHas(cell(drill, KILL), "2 s n = 1", "1 trial discarded");
+        assertFalse(DecisionPageTest.text(drill).contains("4.8"));
     }
 
     @Test
-    void clientsThatAllStandAtOnePlaceTellNoPricesOfRegions() {
+    void anUnmeasuredProductIsExplainedOnlyByTrialsThatWerePlanned() {
+        Drill drill = new Drill().leaderless().planned(TrialKind.KILL, 3).leftOut(TrialKind.QUIET, "no leader");
+        assertEquals("? Not enough data No node kill was measured.", cell(drill, "Verdict"));
+        assertHas(firstScreen(page(drill.leftOut(TrialKind.KILL, "the disk was full").run())), "the disk was full",
+                "-Dadd=");
+    }
+
+    @Test
+    void theClientsOfAnExistingClusterHaveNoRegion() {
         Drill drill = new Drill().trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK).trial(TrialKind.WRITES)
                 .leads(0);
         for (int i = 0; i < 9; i++) {
             drill.write("eu", 1100 + i, 1142 + i, Outcome.OK).write("ap", 1100 + i, 1142 + i, Outcome.OK);
         }
-        String regions = DecisionPageTest.text(drill);
-        assertTrue(regions.contains("The price is 42 ms for a write from "), regions);
-        String text = DecisionPageTest.text(drill.installation());
-        assertTrue(text.contains("The price is 42 ms for a write from where Longhaul ran."), text);
-        assertFalse(text.contains("from eu") || text.contains("from ap") || text.contains("region that waited"), text);
-        String report = DecisionPageTest.files(drill).get("report.html");
-        assertTrue(report.contains("writes from where Longhaul ran to a leader in us take 42"), report);
+        assertHas(cell(drill, "Write latency"), "42 ms from ", "from eu", "from ap");
+        assertHas(cell(drill.installation(), "Write latency"), "42 ms from the test host to a leader in us (n = 18)");
+        String text = DecisionPageTest.text(drill);
+        assertFalse(text.contains("from eu") || text.contains("from ap") || text.contains("Vendor default"), text);
+        assertHas(DecisionPageTest.files(drill).get("report.html"), "the test host");
     }
 }

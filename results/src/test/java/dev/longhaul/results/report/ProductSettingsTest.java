@@ -1,7 +1,6 @@
 package dev.longhaul.results.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.measure.Analysis;
@@ -56,10 +55,7 @@ class ProductSettingsTest {
                 .flatMap(world -> analysis.best(world, "store").stream()).findFirst().orElseThrow();
         String words = "--election-timeout=" + best.timeouts().min() / 1_000_000;
 
-        Map<String, String> files = Report.files(analysis);
-
-        assertTrue(files.get("report.md").contains(" was best for it: `` " + words + " ``"), files.get("report.md"));
-        assertTrue(files.get(Report.DECISION).contains("was best for it: <code>" + words + "</code>"));
+        assertTrue(DecisionPageTest.page(analysis.run()).contains("Set <code>" + words + "</code>"));
     }
 
     @Tag("long")
@@ -68,15 +64,15 @@ class ProductSettingsTest {
         Analysis analysis = Analysis.of(product(OTHER));
         Cell best = analysis.best(analysis.cells().get(0).cell().world(), "store").orElseThrow();
 
-        String report = Report.files(Analysis.of(product(best.timeouts()))).get("report.md");
+        String advice = ProductSettings.of(new Facts(Analysis.of(product(best.timeouts()))), best.world()).get(0)
+                .plain();
 
-        assertTrue(report.contains("it is shipped so, and nothing has to be set."), report);
+        assertTrue(advice.endsWith(best.timeouts().text() + ", the vendor default."), advice);
     }
 
     @Tag("long")
     @Test
     void ofLonghaulsOwnNodeNobodyIsToldAProductsSetting() {
-        assertFalse(Report.files(Analysis.of(Runs.WHOLE)).get("report.md").contains("best for it"));
         assertEquals(List.of(), ProductSettings.of(new Facts(Analysis.of(Runs.WHOLE)), "single-zone"));
     }
 }

@@ -9,8 +9,13 @@ import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.compare.ProtocolsPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ProtocolsReportTest {
     private static final List<String> REGIONS = List.of("us", "eu", "ap");
@@ -39,22 +44,17 @@ class ProtocolsReportTest {
         }
     }
 
-    private static String text(Analysis shared, Analysis own) {
-        return ProtocolsReport.of(shared, own).replaceAll("(?s)<style>.*?</style>|<script>.*?</script>", "")
-                .replaceAll("<[^>]+>", " ").replace('\u00a0', ' ').replaceAll("\\s+", " ");
-    }
-
     @Test
-    void whenToTakeWhichIsSaidInWordsWithFigures() {
-        String text = text(run(false), run(true));
+    void theTitleNamesTheFasterSystemForEachUseOfKeys(@TempDir Path folder) throws IOException {
+        String page = Files.readString(ProtocolsReport.write(run(false), run(true), folder));
 
-        assertTrue(text.contains("Where each region writes keys of its own, Free is the better choice : a write takes"
-                + " 100 ms to 100 ms with Free and 100 ms to 300 ms with Led, by region."), text);
-        assertTrue(text.contains("Where all regions write the same keys, Led is the better choice : a write takes"
-                + " 400 ms to 400 ms with Free"), text);
-        assertTrue(text.contains("cannot write for 600 ms with Free, whichever node it is, and for 2 s with Led if it"
-                + " was the leader (medians of 2 and 2 trials)"), text);
-        assertTrue(text.contains("Led in eu. Requests under another leader are left out."), text);
+        DecisionPageTest.assertHas(DecisionPageTest.firstScreen(page).replaceAll(" · CI \\S+ ms", ""),
+                "Free writes faster with per-region keys; Led writes faster with shared keys",
+                "Led leader in eu 300 ms n = 10 fastest region 100 ms 300 ms n = 10 fastest region 100 ms 2 s n = 2",
+                "Free leaderless 400 ms n = 10 fastest region 400 ms 100 ms n = 10 fastest region 100 ms 600 ms n = 2");
+        for (String chart : List.of("writes", "reads", "losses")) {
+            assertTrue(Files.exists(folder.resolve("pictures/protocols-" + chart + "-wide.svg")), chart);
+        }
     }
 
     @Test
@@ -68,12 +68,10 @@ class ProtocolsReportTest {
     }
 
     @Test
-    void runsInTheWrongOrderAreRefusedWithTheCure() {
-        assertEquals("drill: each region has keys of its own there; first comes a run without -Dclient.keys=own",
-                assertThrows(IllegalArgumentException.class, () -> ProtocolsReport.of(run(true), run(false)))
-                        .getMessage());
-        assertEquals("drill: regions use the same keys there; the second run needs -Dclient.keys=own",
-                assertThrows(IllegalArgumentException.class, () -> ProtocolsReport.of(run(false), run(false)))
-                        .getMessage());
+    void runsWithTheWrongKeysAreRefused() {
+        DecisionPageTest.assertHas(assertThrows(IllegalArgumentException.class,
+                () -> new ProtocolsPage(run(true), run(false))).getMessage(), "first run", "without -Dclient.keys=own");
+        DecisionPageTest.assertHas(assertThrows(IllegalArgumentException.class,
+                () -> new ProtocolsPage(run(false), run(false))).getMessage(), "second run", "with -Dclient.keys=own");
     }
 }

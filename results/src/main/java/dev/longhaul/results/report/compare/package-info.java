@@ -1,6 +1,6 @@
 /**
- * The pages that compare two runs.
- *
- * <p>Start reading at {@link dev.longhaul.results.report.compare.ComparedRuns}.
+ * The pages that compare two runs: {@link dev.longhaul.results.report.compare.ComparisonPage} for
+ * {@code longhaul compare}, and {@link dev.longhaul.results.report.compare.ProtocolsPage} for
+ * {@code longhaul protocols}.
  */
 package dev.longhaul.results.report.compare;

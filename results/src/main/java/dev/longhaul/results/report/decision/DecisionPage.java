@@ -1,181 +1,144 @@
 package dev.longhaul.results.report.decision;
 
-import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.chart.Picture;
-import dev.longhaul.results.decision.Decision;
+import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Documented;
+import dev.longhaul.results.decision.Ranking;
+import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
-import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.RunHeader.EarlierRun;
-import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
-import dev.longhaul.results.report.Report;
-import dev.longhaul.results.report.page.Backends;
 import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.page.Figures;
+import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.HarnessNotes;
-import dev.longhaul.results.report.page.Html;
-import dev.longhaul.results.report.page.Page;
-import dev.longhaul.results.report.page.Words;
-import java.util.Comparator;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** The page that a committee reads: what can be chosen, by the figures that it is ranked by, on one sheet. */
+/** {@code decision.html}: which product to choose, for a reader who must defend the choice. */
 @API(status = API.Status.INTERNAL)
 public final class DecisionPage {
-    private final Facts facts;
-    private final Decision decision;
-    private final DecisionTitle titles;
-    private final List<Documented> documented;
-    private final Html html;
+    /** The first screen has room for this many products, shared equally among the topologies. */
+    private static final int FIRST_SCREEN = 10;
 
-    private DecisionPage(Facts facts, List<Documented> documented, List<Picture> pictures) {
-        html = new Html(pictures);
+    private final Facts facts;
+    private final List<Documented> documented;
+    private final List<Ranking> rankings;
+    private final List<Product> products = new ArrayList<>();
+    private final List<Product> references = new ArrayList<>();
+    private final List<Product> shortlist = new ArrayList<>();
+
+    private DecisionPage(Facts facts, List<Documented> documented) {
         this.facts = facts;
         this.documented = documented;
-        decision = facts.decision();
-        titles = new DecisionTitle(facts.header(), decision);
-    }
-
-    /** @param pictures takes those that are on it */
-    public static String of(Facts facts, List<Documented> documented, List<Picture> pictures) {
-        return new DecisionPage(facts, documented, pictures).page();
-    }
-
-    private String page() {
-        RunHeader run = facts.header();
-        List<String> worlds = facts.worlds().stream().map(world -> world.replaceFirst("/.*", "")).distinct().toList();
-        boolean one = worlds.size() == 1;
-        String title = one ? titles.of(worlds.get(0)) : "What to run where, by your limits";
-        html.open("header");
-        html.add("p", "Longhaul, " + run.startedAt().replaceFirst("T.*", "") + ", run " + run.id()
-                + (run.earlierRuns().isEmpty()
-                        ? ""
-                        : ", with the trials of "
-                                + Words.list(run.earlierRuns().stream().map(EarlierRun::id).toList()))
-                + (one && !Backends.installation(run) ? ", in " + worlds.get(0) : ""),
-                "class", "meta");
-        Optional<String> failure = HarnessNotes.title(run);
-        html.add("h1", failure.orElse(title));
-        HarnessNotes.details(run).forEach(note -> html.add("p", note, "class", "alert"));
-        html.add("p", DecisionWords.limits(decision.goals()), "class", "meta").close("header");
-        for (String world : worlds) {
-            world(world, worlds.size() > 1);
-        }
-        settings();
-        return Page.of("Longhaul: " + failure.orElse(one ? "In " + worlds.get(0) + ": " + lower(title) : title),
-                DecisionWords.limits(decision.goals()), List.of(), html.toString());
-    }
-
-    private static String lower(String text) {
-        return text.startsWith("Nothing") || text.startsWith("None ") || text.startsWith("Too")
-                || text.startsWith("All ")
-                        ? Character.toLowerCase(text.charAt(0)) + text.substring(1)
-                        : text;
-    }
-
-    private void world(String world, boolean several) {
-        html.open("section", "id", Facts.slug(world));
-        if (several) {
-            html.add("h2", "In " + world + " " + lower(titles.of(world)));
-        }
-        OutagePicture.of(facts.header(), decision.goals(), world, decision.in(world))
-                .ifPresent(picture -> Figures.picture(html, picture));
-        html.open("div", "class", "scroll", "tabindex", "0", "role", "region", "aria-label", "Choices in " + world);
-        new DecisionTable(html, facts.header(), decision.goals(), stretched(world), facts.ownState()).write(
-                decision.in(world),
-                documented);
-        html.close("div");
-        ProductSettings.of(facts, world).forEach(setting -> html.prose("p", setting, "class", "note"));
-        html.close("section");
-    }
-
-    private boolean stretched(String world) {
-        return facts.worlds().stream().filter(one -> (one + "/").startsWith(world + "/")).anyMatch(facts::stretched);
-    }
-
-    private static String known(String what, String text) {
-        return text.isEmpty() ? "" : what + " " + text + ", ";
-    }
-
-    private void settings() {
-        RunHeader run = facts.header();
-        html.open("section", "id", "in-force").add("h2", "What was measured").open("dl");
-        for (SystemRecord system : run.systems().stream()
-                .sorted(Comparator.comparing(system -> Cell.isYardstick(system.name()))).toList()) {
-            item(Backends.installation(run) ? system.title() : ChoiceNames.of(system),
-                    known("version", system.version())
-                            + known("licence", system.licence()) + known("image", system.image())
-                            + (Backends.installation(run)
-                                    ? "with the settings that it has"
-                                    : system.leaderless()
-                                            ? Words.NO_LEADER + ", so each of its nodes is hit in turn"
-                                            : "shipped with timeouts of "
-                                                    + system.shipped().label().replaceFirst("/.*", "")
-                                                            .replaceFirst("^(\\d+)-\\1$", "$1")
-                                                    + " ms"
-                                                    + (system.timer() == FollowerTimer.RESET
-                                                            ? ""
-                                                            : ", by which " + system.timer().text(system.shipped()))));
-        }
-        if (!Backends.installation(run)) {
-            links(run);
-        }
-        run.worlds().forEach(world -> item(Backends.installation(run) ? "Where" : world.name(),
-                world(world) + (Backends.installation(run) ? "; all clients stood where Longhaul ran" : "")));
-        item("How", Words.sentence(Backends.phrase(run)) + ". A time is the longest after the failure in which "
-                + "nothing was acknowledged, " + DecisionWords.longest(run)
-                + ". The signs judge the longest time seen, not the median."
-                + moments());
-        item("Not looked at", "Price, support, certifications, " + (Backends.installation(run)
-                ? ""
-                : "the loss of a machine’s power (what a killed process had written was still there, on the disk or not yet), ")
-                + "and what a row calls not measured.");
-        item("Repeat it with", Stream.concat(run.earlierRuns().stream().map(EarlierRun::command),
-                Stream.of(run.command())).collect(Collectors.joining("; then ")));
-        html.close("dl");
-        html.open("p", "class", "note").text("All else, with every interval and the source of every distance: ")
-                .open("a", "href", Report.PAGE).text("the full report").close("a").text(".").close("p")
-                .close("section");
-    }
-
-    /** What stood between the nodes, of each system, or once where it is the same for all. */
-    private void links(RunHeader run) {
-        List<String> all = run.systems().stream().map(SystemRecord::links).filter(text -> !text.isEmpty()).distinct()
-                .toList();
-        if (all.size() == 1) {
-            item("Links", all.get(0));
-        } else if (!all.isEmpty()) {
-            item("Links", run.systems().stream().map(system -> ChoiceNames.of(system) + ": " + system.links())
-                    .collect(Collectors.joining("; ")));
+        rankings = Ranking.of(facts.header(), facts.decision());
+        for (Ranking ranking : rankings) {
+            List<Product> ranked = products(ranking, ranking.products());
+            products.addAll(ranked);
+            references.addAll(products(ranking, ranking.references()));
+            ranked.stream().limit(Math.max(1, FIRST_SCREEN / rankings.size())).forEach(shortlist::add);
         }
     }
 
-    /** Command lines and people need time to bring a fault about. */
-    private String moments() {
-        long longest = facts.analysis.run().faults().stream().mapToLong(fault -> fault.inEffect() - fault.t()).max()
-                .orElse(0);
-        return Backends.installation(facts.header()) && longest > 0
-                ? " Bringing a fault about took up to " + Numbers.duration(longest) + ": a time may be longer by that."
-                : "";
+    /** @param documented products that were not measured, as their documentation describes them */
+    public static Document of(Facts facts, List<Documented> documented) {
+        return new DecisionPage(facts, documented).document();
     }
 
-    private static String world(WorldRecord world) {
-        long longest = world.links().stream().mapToLong(there -> there.delay() + world.links().stream()
-                .filter(back -> back.from() == there.to() && back.to() == there.from()).mapToLong(back -> back.delay())
-                .findFirst().orElse(there.delay())).max().orElse(0);
-        return (world.title().isEmpty() ? "" : world.title() + "; ") + "nodes in "
-                + String.join(", ", world.nodes())
-                + (longest == 0 ? "" : "; longest round trip " + Numbers.duration(longest));
+    private List<Product> products(Ranking ranking, List<Assessment> all) {
+        List<Assessment> best = ranking.best();
+        return all.stream().map(one -> new Product(facts, one, new ChoiceNames(facts.header()).of(one.choice().cell()
+                .cell()) + (rankings.size() > 1 ? " in " + ranking.topology() : ""), best.contains(one))).toList();
     }
 
-    private void item(String name, String value) {
-        html.add("dt", name).add("dd", value);
+    private Document document() {
+        Document page = new Document(TestRecord.context(facts.header(), rankings),
+                HarnessNotes.title(facts.header()).orElseGet(() -> DecisionTitle.of(facts)));
+        new FirstScreen(facts, shortlist).write(page.top(), products.size() - shortlist.size(), documented);
+        verdicts(page.section("verdicts", "Verdicts"));
+        Section downtime = page.section("downtime", "Downtime");
+        if (shortlist.size() < products.size()) {
+            DowntimeChart.of(facts, "write-downtime-all", products).ifPresent(downtime::chart);
+        }
+        downtime.grid(figures("downtime")).note("Downtime is the longest time after a fault in which no request was "
+                + "acknowledged, for the slowest client that could reach a quorum. Each figure is the median of the "
+                + "trials, or their range if they fall into two distant groups. The RTO applies to the longest write "
+                + "or read downtime, not to the median.");
+        page.section("safety", "Safety").grid(figures("safety")).note("Revocation delay is how long any region still "
+                + "accepted a revoked token or served the old value of a rotated secret. Local reads do not count "
+                + "against the objective, because a client must ask for them. Split-brain is the longest period in "
+                + "which two nodes both claimed to be leader.");
+        page.section("cost", "Cost").grid(figures("cost")).note("Write latency is the median for the slowest route "
+                + "from a client region to a leader region. Manual steps are the most that an operator had to "
+                + "perform after one fault.");
+        TestRecord.limits(page.section("limits", "Limits"), facts, products.stream());
+        TestRecord.method(page.section("method", "Test record"), facts);
+        return page;
+    }
+
+    private void verdicts(Section section) {
+        Grid grid = new Grid(List.of(Value.of("Product"), Value.of("Verdict"),
+                Value.of("Election timeout").note("min-max/heartbeat")));
+        products.forEach(product -> grid.row(verdict(product)));
+        documented.forEach(one -> grid.row(List.of(label(one), Value.missing(Answer.NOT_MEASURED)
+                .note(one.figures().getOrDefault(Documented.COST, "")).note("Source: " + one.source()),
+                Value.missing("–"))));
+        references.forEach(reference -> grid.row(verdict(reference)));
+        section.grid(grid).list(
+                facts.worlds().stream().flatMap(world -> ProductSettings.of(facts, world).stream()).toList());
+    }
+
+    private List<Value> verdict(Product product) {
+        Value verdict = Value.of(product.status().label()).status(product.status());
+        Reasons.of(product).forEach(verdict::note);
+        Optional<SystemRecord> system = facts.header().system(product.cell());
+        return List.of(label(product).note(system.filter(any -> !product.cell().yardstick()).map(one -> one.title()
+                + (one.version().isEmpty() ? "" : "; version " + one.version())).orElse("")), verdict,
+                timeouts(product.cell(), system));
+    }
+
+    private Value timeouts(Cell cell, Optional<SystemRecord> system) {
+        if (facts.header().leaderless(cell)) {
+            return Value.missing("Leaderless");
+        }
+        if (KeyFigures.existingCluster(facts.header())) {
+            return Value.missing("As configured in the cluster");
+        }
+        Value value = Value.of(cell.timeouts().text());
+        system.filter(any -> !cell.yardstick()).ifPresent(one -> value
+                .note(one.shipped().equals(cell.timeouts()) ? "Vendor default" : "Default: " + one.shipped().text())
+                .note(one.timer() == FollowerTimer.RESET ? "" : "In effect, " + one.timer().text(cell.timeouts())));
+        return value;
+    }
+
+    private Grid figures(String section) {
+        List<Column> columns = Stream.of(Column.values()).filter(column -> column.section.equals(section)).toList();
+        Grid grid = new Grid(
+                FirstScreen.line(Value.of("Product"), columns, column -> Value.of(column.head(facts.nobodyLeads()))));
+        products.forEach(product -> grid.row(figures(product, columns)));
+        documented.forEach(one -> grid.row(FirstScreen.line(label(one), columns,
+                column -> Value.missing(one.figures().getOrDefault(column.key, "Not documented")))));
+        references.forEach(reference -> grid.row(figures(reference, columns)));
+        return grid;
+    }
+
+    private List<Value> figures(Product product, List<Column> columns) {
+        return FirstScreen.line(label(product), columns,
+                column -> column.answer.apply(product).detailed(product.cell()));
+    }
+
+    private Value label(Product product) {
+        return references.contains(product)
+                ? Value.missing(product.name()).note("A reference, not a product")
+                : Value.of(product.name());
+    }
+
+    private static Value label(Documented product) {
+        return Value.of(product.name()).note("Documented, not measured");
     }
 }

@@ -2,7 +2,6 @@ package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Assessment.Grade;
-import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Ranking;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
@@ -21,16 +20,14 @@ public final class DecisionTitle {
     private static final int MOST_NAMES = 3;
 
     private final RunHeader run;
-    private final Decision decision;
 
-    public DecisionTitle(RunHeader run, Decision decision) {
+    private DecisionTitle(RunHeader run) {
         this.run = run;
-        this.decision = decision;
     }
 
     /** Returns which product to choose and why, in one line. */
     public static String of(Facts facts) {
-        DecisionTitle title = new DecisionTitle(facts.header(), facts.decision());
+        DecisionTitle title = new DecisionTitle(facts.header());
         List<Ranking> rankings = Ranking.of(facts.header(), facts.decision());
         return rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings);
     }
@@ -46,12 +43,7 @@ public final class DecisionTitle {
         return Status.valueOf(product.grade().name());
     }
 
-    /** Returns the answer for one topology. */
-    public String of(String topology) {
-        return of(Ranking.of(run, decision, topology));
-    }
-
-    String of(Ranking ranking) {
+    private String of(Ranking ranking) {
         List<Assessment> passing = ranking.passing();
         List<Assessment> best = ranking.best();
         if (passing.isEmpty()) {
@@ -124,14 +116,14 @@ public final class DecisionTitle {
     }
 
     private static String downtime(Assessment product) {
-        return DecisionWords.typical(product.rankedDowntime()) + " after a "
+        return Answer.typical(product.rankedDowntime()) + " after a "
                 + Words.kind(product.rankedFault(), product.choice().cell().leaderless());
     }
 
     /** Names the fault only if it differs from that of the product before it. */
     private static String downtime(Assessment product, Assessment before) {
         return product.rankedFault() == before.rankedFault()
-                ? DecisionWords.typical(product.rankedDowntime())
+                ? Answer.typical(product.rankedDowntime())
                 : downtime(product);
     }
 }

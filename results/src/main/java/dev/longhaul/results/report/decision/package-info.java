@@ -1,5 +1,5 @@
 /**
- * The page that compares products and deployments, decision.html.
+ * {@code decision.html}: which product to choose.
  *
  * <p>Start reading at {@link dev.longhaul.results.report.decision.DecisionPage}.
  */

@@ -1,0 +1,250 @@
+package dev.longhaul.results.report.compare;
+
+import dev.longhaul.results.chart.BarChart;
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Comparison;
+import dev.longhaul.results.measure.Comparison.CellComparison;
+import dev.longhaul.results.measure.Difference;
+import dev.longhaul.results.measure.Difference.Answer;
+import dev.longhaul.results.measure.Difference.Figure;
+import dev.longhaul.results.measure.Distance;
+import dev.longhaul.results.measure.summary.Change;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.decision.DecisionTitle;
+import dev.longhaul.results.report.page.Backends;
+import dev.longhaul.results.report.page.Document;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** {@code comparison.html}: which figures differ between two runs, and which the trials cannot tell apart. */
+@API(status = API.Status.INTERNAL)
+public final class ComparisonPage {
+    private static final int FIRST_SCREEN_ROWS = 8;
+    private static final Set<Figure> DRAWN = Set.of(Figure.TIME_TO_LEADER, Figure.MEAN_TIME_TO_LEADER,
+            Figure.ELECTIONS);
+
+    private final Comparison comparison;
+    private final List<Change> changes;
+    private final Facts first;
+    private final Facts second;
+
+    public ComparisonPage(Comparison comparison) {
+        this.comparison = comparison;
+        changes = Change.of(comparison);
+        first = new Facts(comparison.before());
+        second = new Facts(comparison.after());
+    }
+
+    /** Returns the answer in one line. */
+    public String title() {
+        String runs = sameBackend()
+                ? "the two runs"
+                : "the " + first.header().backend() + " and " + second.header().backend() + " runs";
+        long different = count(Answer.DIFFERENT);
+        if (changes.isEmpty()) {
+            return Words.sentence(runs) + " have no measured figure in common";
+        }
+        if (different > 0) {
+            return different + " of " + Words.count(changes.size(), "figure", "figures")
+                    + (different == 1 ? " differs" : " differ") + " between " + runs;
+        }
+        return count(Answer.SAME) == 0 ? "Too few trials to compare " + runs : "No difference found between " + runs;
+    }
+
+    public Document document() {
+        Document page = new Document("Longhaul run comparison · first run " + first.header().id() + " · second run "
+                + second.header().id(), title());
+        if (!changes.isEmpty()) {
+            summary(page.top());
+        }
+        verdicts(page.section("verdicts", "Verdicts"));
+        page.section("differences", "All figures").charts(comparison.cells().stream()
+                .filter(cell -> !cell.differences().isEmpty()).map(this::chart).toList());
+        Section method = page.section("method", "Method");
+        method.details("rules", "When two figures count as different").list(Stream.of(
+                "Each ratio has a 95% confidence interval (CI): a bootstrap CI for times, and an exact CI for rates.",
+                "Different: the CI excludes 1 and extends beyond ±10%.",
+                "Same: the CI lies within ±10%, or it includes 1 and lies within ±20%.",
+                "Too few trials: every other case. A median needs " + Difference.LEAST_FOR_MEDIAN
+                        + " trials in each run, and a mean needs " + Difference.LEAST_FOR_MEAN + ".",
+                "For means of few trials, about 1 figure in 12 differs by chance.",
+                "The Kolmogorov-Smirnov distance compares two whole distributions, on a scale from 0 to 1. Two samples "
+                        + "of the same distribution stay within the listed range in 95% of cases.")
+                .map(Prose::of).toList());
+        method.details("runs", "How each run was set up").table("The two runs", setup());
+        return page;
+    }
+
+    private void summary(Section top) {
+        top.strip(Stream.of(Answer.DIFFERENT, Answer.SAME, Answer.NOT_ENOUGH)
+                .map(answer -> Value.of(answer(answer) + ": " + Words.count(count(answer), "figure", "figures"))
+                        .link("differences"))
+                .toList());
+        Grid grid = new Grid(List.of(Value.of("Figure"), head("First", first), head("Second", second),
+                Value.of("Second ÷ first").link("rules"), Value.of("Result")));
+        for (Change change : changes.stream().limit(FIRST_SCREEN_ROWS).toList()) {
+            Difference one = change.difference();
+            grid.row(List.of(Value.of(name(one)).note(Words.cell(change.cell())).link(id(change.cell())),
+                    Value.of(value(one, one.before()).text()).note("n = " + Numbers.count(one.nBefore())),
+                    Value.of(value(one, one.after()).text()).note("n = " + Numbers.count(one.nAfter())),
+                    Value.of(ratio(change)).note(one.ratio().bounded() ? "CI " + interval(one) : ""),
+                    change.differs() ? Value.of(answer(one.answer())) : Value.missing(answer(one.answer()))));
+        }
+        top.grid(grid).note("CI is the 95% confidence interval, so about 1 figure in 20 differs by chance.");
+    }
+
+    private void verdicts(Section section) {
+        Grid grid = new Grid(List.of(Value.of("Configuration"), head("First", first), head("Second", second),
+                Value.of("Changed"))).compact();
+        for (CellComparison cell : comparison.cells()) {
+            Optional<Status> before = status(first, cell.cell());
+            Optional<Status> after = status(second, cell.cell());
+            boolean both = before.isPresent() && after.isPresent();
+            grid.row(List.of(Value.of(Words.cell(cell.cell())), verdict(before), verdict(after),
+                    both && !before.equals(after) ? Value.of("Yes") : Value.missing(both ? "No" : "–")));
+        }
+        section.grid(grid);
+    }
+
+    private static Optional<Status> status(Facts run, Cell cell) {
+        return run.analysis.cell(cell)
+                .map(result -> run.products() ? DecisionTitle.status(run, cell) : Status.of(result));
+    }
+
+    private static Value verdict(Optional<Status> status) {
+        return status.map(known -> Value.of(known.label()).status(known)).orElse(Value.missing("Not in this run"));
+    }
+
+    private Picture chart(CellComparison cell) {
+        Table data = new Table("Figure", "First run", "Second run", "n", "Second ÷ first", "95% CI", "Result");
+        List<BarChart.Bar> bars = new ArrayList<>();
+        for (Difference one : cell.differences()) {
+            Change change = new Change(cell.cell(), one);
+            boolean bounded = one.ratio().bounded();
+            data.row(name(one), value(one, one.before()), value(one, one.after()),
+                    Numbers.count(one.nBefore()) + " / " + Numbers.count(one.nAfter()),
+                    Table.Cell.of(ratio(change), change.ratio()), bounded ? interval(one) : "–", answer(one.answer()));
+            if (DRAWN.contains(one.figure())) {
+                bars.add(new BarChart.Bar(Words.sentence(name(one).replace(" time to leader", "")),
+                        change.differs() ? 1 : 0, change.ratio(), bounded ? one.ratio().low() : Double.NaN,
+                        bounded ? one.ratio().high() : Double.NaN, 1,
+                        Double.isNaN(change.ratio()) ? "0 in the first run" : answer(one.answer())));
+            }
+        }
+        for (Distance distance : cell.distances()) {
+            data.row("Kolmogorov-Smirnov distance of time to leader, " + fault(distance.about()), "–", "–", "–",
+                    Table.Cell.of(Numbers.significant(distance.distance()), distance.distance()),
+                    "0–" + Numbers.significant(distance.critical()),
+                    distance.distance() > distance.critical() ? answer(Answer.DIFFERENT) : "No difference found");
+        }
+        String id = id(cell.cell());
+        String title = Words.cell(cell.cell());
+        String description = "Each bar is the second run’s figure divided by the first run’s, with its 95% confidence "
+                + "interval. The dashed mark at 1 means no difference.";
+        return new Picture(id, title, description,
+                BarChart.draw(id, title, description, "time to leader, elections: second ÷ first", bars), false, data);
+    }
+
+    private Table setup() {
+        Table table = new Table("", "First run", "Second run");
+        row(table, "Status", run -> run.run().header().status());
+        row(table, "Backend", run -> backend(run.run().header()));
+        row(table, "Clocks", Backends::clocks);
+        row(table, "Backend details", run -> list(run.run().header().backendFacts(), Backends::name));
+        row(table, "Versions", run -> list(run.run().header().versions(), Function.identity()));
+        row(table, "Host", run -> list(run.run().header().machine(), Function.identity()));
+        row(table, "Seed", run -> Long.toString(run.run().header().seed()));
+        row(table, "Command", run -> run.run().header().command());
+        return table;
+    }
+
+    private void row(Table table, String name, Function<Analysis, String> fact) {
+        table.row(name, fact.apply(first.analysis), fact.apply(second.analysis));
+    }
+
+    private static String backend(RunHeader run) {
+        return run.backend() + (run.backendReason().isEmpty() ? "" : " (" + run.backendReason() + ")");
+    }
+
+    private static String list(Map<String, String> facts, Function<String, String> name) {
+        return new TreeMap<>(facts).entrySet().stream().map(fact -> name.apply(fact.getKey()) + ": " + fact.getValue())
+                .collect(Collectors.joining("; "));
+    }
+
+    private boolean sameBackend() {
+        return first.header().backend().equals(second.header().backend());
+    }
+
+    private Value head(String which, Facts run) {
+        return Value.of(which + " run").note(sameBackend() ? "" : run.header().backend());
+    }
+
+    private long count(Answer answer) {
+        return changes.stream().filter(change -> change.difference().answer() == answer).count();
+    }
+
+    private String id(Cell cell) {
+        return "cell-" + comparison.cells().stream().map(CellComparison::cell).toList().indexOf(cell);
+    }
+
+    private static String name(Difference one) {
+        return switch (one.figure()) {
+            case TIME_TO_LEADER -> "Median time to leader, " + fault(one.about());
+            case MEAN_TIME_TO_LEADER -> "Mean time to leader, " + fault(one.about());
+            case TIME_TO_FIRST_WRITE -> "Median time to first write, " + fault(one.about());
+            case WRITE_LATENCY -> "Median write latency from " + one.about();
+            case ELECTIONS -> "Election frequency";
+            case CAMPAIGNS -> "Campaign frequency";
+        };
+    }
+
+    /** Turns "cut_off, eu-west-1" into "leader partition, eu-west-1". */
+    private static String fault(String about) {
+        String kind = about.split(",")[0];
+        return Words.kind(TrialKind.valueOf(kind.toUpperCase(Locale.ROOT))) + about.substring(kind.length());
+    }
+
+    private static Table.Cell value(Difference one, double value) {
+        if (one.figure() == Figure.ELECTIONS || one.figure() == Figure.CAMPAIGNS) {
+            return Table.Cell.of(Numbers.significant(value) + " per hour", value);
+        }
+        return Table.Cell.of(value == 0 ? Words.BEFORE_LAST_UP : Numbers.duration(value), value);
+    }
+
+    private static String ratio(Change change) {
+        return Double.isNaN(change.ratio()) ? "–" : Numbers.significant(change.ratio());
+    }
+
+    private static String interval(Difference one) {
+        return Numbers.significant(one.ratio().low()) + "–" + Numbers.significant(one.ratio().high());
+    }
+
+    private static String answer(Answer answer) {
+        return switch (answer) {
+            case SAME -> "Same";
+            case DIFFERENT -> "Different";
+            case NOT_ENOUGH -> "Too few trials";
+        };
+    }
+}

@@ -1,0 +1,40 @@
+package dev.longhaul.results.report.decision;
+
+import dev.longhaul.results.decision.Question;
+import dev.longhaul.results.record.TrialKind;
+import java.util.function.Function;
+
+/** The figures by which products are compared, each with the section that explains it. */
+enum Column {
+    KILL(Question.DIES, "downtime", product -> product.downtime(TrialKind.KILL)),
+    REGION_LOSS(Question.REGION, "downtime", product -> product.downtime(TrialKind.REGION_LOSS)),
+    PARTITION(Question.CUT_OFF, "downtime", product -> product.downtime(TrialKind.CUT_OFF)),
+    LATENCY(Question.WRITE, "cost", Product::writeLatency),
+    LOST_WRITES(Question.LOST, "safety", Product::lostWrites),
+    REVOCATION(Question.WITHDRAWN, "safety", Product::revocation),
+    SPLIT_BRAIN(Question.TWO_ACTIVE, "safety", Product::splitBrain),
+    STEPS("steps", "Manual steps", "cost", Product::manualSteps),
+    MACHINES(Question.RUN, "cost", Product::machines),
+    TRAFFIC("traffic", "Inter-region traffic", "cost", Product::traffic);
+
+    /** The key of the figure in a file of documented products. */
+    final String key;
+    final String section;
+    final Function<Product, Answer> answer;
+    private final String head;
+
+    Column(Question question, String section, Function<Product, Answer> answer) {
+        this(question.key(), question.head(), section, answer);
+    }
+
+    Column(String key, String head, String section, Function<Product, Answer> answer) {
+        this.key = key;
+        this.head = head;
+        this.section = section;
+        this.answer = answer;
+    }
+
+    String head(boolean leaderless) {
+        return leaderless ? head.replace("leader ", "node ") : head;
+    }
+}

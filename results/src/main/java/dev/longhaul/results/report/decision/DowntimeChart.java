@@ -1,0 +1,53 @@
+package dev.longhaul.results.report.decision;
+
+import dev.longhaul.results.chart.DotChart;
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Outage;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The write downtime of each trial, beside the RTO. */
+final class DowntimeChart {
+    private static final double SECOND = 1e9;
+
+    private DowntimeChart() {
+    }
+
+    /** Returns the chart, or nothing if no trial measured a write downtime. */
+    static Optional<Picture> of(Facts facts, String id, List<Product> products) {
+        List<DotChart.Row> rows = new ArrayList<>();
+        Table data = new Table("Product", "Fault", "Write downtime");
+        for (Product product : products) {
+            List<DotChart.Dot> dots = new ArrayList<>();
+            for (Outage trial : product.choice().outages()) {
+                Sample time = trial.writes();
+                if (!time.isEmpty() && Assessment.FAULTS.contains(trial.fault())) {
+                    dots.add(new DotChart.Dot(Assessment.FAULTS.indexOf(trial.fault()), time.longest() / SECOND,
+                            time.censoredCount() > 0));
+                    data.row(product.name(), Words.kind(trial.fault(), product.choice().cell().leaderless()),
+                            Table.Cell.of(Words.longest(time), time.longest()));
+                }
+            }
+            rows.add(new DotChart.Row(product.name(), dots));
+        }
+        if (data.rows().isEmpty()) {
+            return Optional.empty();
+        }
+        long rto = facts.decision().goals().service();
+        String title = "Write downtime, one mark per trial";
+        String description = "Each row is a product. Each mark shows how long no write was acknowledged after one "
+                + "fault. The dashed line is the RTO.";
+        String svg = DotChart.draw(id, title, description, "seconds",
+                Assessment.FAULTS.stream().map(fault -> Words.sentence(Words.kind(fault, facts.nobodyLeads())))
+                        .toList(),
+                new DotChart.Limit("RTO " + Numbers.duration(rto), rto / SECOND), rows);
+        return Optional.of(new Picture(id, title, description, svg, true, data));
+    }
+}

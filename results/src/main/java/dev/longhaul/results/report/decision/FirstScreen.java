@@ -1,0 +1,145 @@
+package dev.longhaul.results.report.decision;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Documented;
+import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.measure.Difference;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.RunNotes;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The whole answer in one screen: the objectives, the confidence, the chart, and the products side by side. */
+final class FirstScreen {
+    /** With more products, the table has a row for each and no notes. */
+    private static final int MOST_COLUMNS = 3;
+
+    private final Facts facts;
+    private final List<Product> products;
+
+    FirstScreen(Facts facts, List<Product> products) {
+        this.facts = facts;
+        this.products = products;
+    }
+
+    /** @param more the number of products that only the sections show */
+    void write(Section top, int more, List<Documented> documented) {
+        RunNotes.addWarnings(top, facts);
+        top.text(objectives(facts.decision().goals())).warning(confidence());
+        DowntimeChart.of(facts, "write-downtime", products).ifPresent(top::chart);
+        List<Column> columns = new ArrayList<>();
+        List<String> unmeasured = new ArrayList<>();
+        for (Column column : EnumSet.range(Column.KILL, Column.STEPS)) {
+            if (products.stream().allMatch(product -> column.answer.apply(product).text.equals(Answer.NOT_MEASURED))) {
+                unmeasured.add(column.head(facts.nobodyLeads()).toLowerCase(Locale.ROOT).replace(",", " after a"));
+            } else {
+                columns.add(column);
+            }
+        }
+        boolean few = products.size() <= MOST_COLUMNS;
+        top.grid(few ? productColumns(columns) : productRows(columns));
+        top.list(products.stream().filter(product -> few && !product.assessment().passes()).map(
+                product -> new Prose().figure(product.name(), "verdicts").text(": " + Reasons.of(product).get(0)))
+                .toList());
+        top.note(Stream.of(few ? "" : legend(), more == 0 ? "" : "The sections below have " + more + " more rows.",
+                unmeasured.isEmpty() ? "" : "Not measured: " + String.join(", ", unmeasured) + ".",
+                documented.isEmpty()
+                        ? ""
+                        : "The sections below also quote documentation for "
+                                + Words.count(documented.size(), "unmeasured product.", "unmeasured products."))
+                .filter(note -> !note.isEmpty()).collect(Collectors.joining(" ")));
+    }
+
+    private Prose objectives(Goals goals) {
+        return new Prose().strong("Objectives:").text(" RTO " + Numbers.duration(goals.service()) + "; RPO "
+                + (goals.loss() == 0 ? "0 (no acknowledged write lost)" : Numbers.duration(goals.loss()))
+                + "; revocation "
+                + (goals.revocation() == 0 ? "without delay" : "within " + Numbers.duration(goals.revocation())) + ".");
+    }
+
+    private Prose confidence() {
+        RunHeader run = facts.header();
+        IntSummaryStatistics n = products.stream().flatMapToInt(product -> product.assessment().trials())
+                .summaryStatistics();
+        Prose text = new Prose();
+        if (n.getCount() == 0) {
+            text.strong("No failover was measured.");
+        } else {
+            String level = n.getMin() < Difference.LEAST_FOR_MEDIAN
+                    ? "Low"
+                    : n.getMin() < Assessment.CONCLUSIVE_TRIALS ? "Moderate" : "High";
+            text.figure(level + " confidence: " + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
+                    + Words.count(n.getMax(), "trial", "trials") + " per fault.", "limits");
+        }
+        products.stream().map(Product::assessment).filter(Assessment::passes).flatMapToInt(Assessment::trials).min()
+                .ifPresent(least -> text.text(" A product that passed could still miss the RTO in up to "
+                        + Numbers.percent(Proportion.unseen(least)) + " of failures."));
+        // A scenario plans no leader kills, and refuses -Dadd.
+        boolean repeatable = n.getCount() > 0
+                || run.cells().stream().anyMatch(planned -> planned.trials().containsKey(TrialKind.KILL));
+        return repeatable ? text.text(" To add trials, run ").code(addTrials()) : text;
+    }
+
+    /** The page may be shared, so it shows no path of this host. The same seed would repeat the same trials. */
+    private String addTrials() {
+        String usual = "results/runs/" + facts.header().id();
+        boolean there = facts.analysis.run().directory().toAbsolutePath().normalize().endsWith(usual);
+        return facts.header().command().replaceAll(" -D(seed|add)=.*?(?= -D|$)", "")
+                + " -Dadd=" + (there ? usual : "PATH/TO/" + facts.header().id());
+    }
+
+    private Grid productColumns(List<Column> columns) {
+        Grid grid = new Grid(line(Value.of("Median figures").link("method"), products,
+                product -> name(product).note((product.best() ? "Recommended · " : "") + product.status().label())))
+                .compact();
+        columns.forEach(column -> grid.row(line(head(column), products,
+                product -> column.answer.apply(product).brief(product.cell()).link(column.section))));
+        return grid;
+    }
+
+    private Grid productRows(List<Column> columns) {
+        Grid grid = new Grid(line(Value.of("Product"), columns, this::head)).compact();
+        products.forEach(product -> grid.row(line(name(product), columns,
+                column -> column.answer.apply(product).bare(product.cell()).link(column.section))));
+        return grid;
+    }
+
+    private static Value name(Product product) {
+        return Value.of(product.name()).status(product.status()).highlight(product.best()).link("verdicts");
+    }
+
+    /** Write latency depends on where the leader is, so a difference in that must be stated before the figures. */
+    private Value head(Column column) {
+        boolean unlike = column == Column.LATENCY && products.stream().filter(one -> !one.leaderRegions().isEmpty())
+                .collect(Collectors.groupingBy(one -> one.cell().world(),
+                        Collectors.mapping(Product::leaderRegions, Collectors.toSet())))
+                .values().stream().anyMatch(placements -> placements.size() > 1);
+        return Value.of(column.head(facts.nobodyLeads())).note(unlike ? "not comparable: leader regions differ" : "");
+    }
+
+    private String legend() {
+        return products.stream().map(Product::status).distinct().sorted().map(Status::text)
+                .collect(
+                        Collectors.joining(" · ", "", ". Times are medians; write latency is for the slowest region."));
+    }
+
+    static <T> List<Value> line(Value label, List<T> items, Function<T, Value> value) {
+        return Stream.concat(Stream.of(label), items.stream().map(value)).toList();
+    }
+}

@@ -1,0 +1,252 @@
+package dev.longhaul.results.report.decision;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Choice;
+import dev.longhaul.results.decision.Interruptions.OfNodes;
+import dev.longhaul.results.decision.Lost;
+import dev.longhaul.results.decision.ManualWork;
+import dev.longhaul.results.decision.Withdrawn;
+import dev.longhaul.results.measure.ClientView;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.WorldWrites;
+import dev.longhaul.results.measure.WriteLatency;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+
+/**
+ * A product in one topology, and its figures in words.
+ *
+ * @param best whether the title recommends it
+ */
+record Product(Facts facts, Assessment assessment, String name, boolean best) {
+    Choice choice() {
+        return assessment.choice();
+    }
+
+    Cell cell() {
+        return choice().cell().cell();
+    }
+
+    Status status() {
+        return DecisionTitle.status(assessment);
+    }
+
+    /** Returns "after a leader kill". */
+    String after(TrialKind kind) {
+        return kind == TrialKind.QUIET || kind == TrialKind.WRITES
+                ? "without a fault"
+                : "after a " + Words.kind(kind, choice().cell().leaderless());
+    }
+
+    private KeyFigures figures() {
+        return facts.figures(cell());
+    }
+
+    Answer downtime(TrialKind fault) {
+        Sample writes = figures().writeDowntime(fault);
+        Sample reads = figures().readDowntime(fault);
+        Answer answer = Answer.missing(assessment.applies(fault) ? Answer.NOT_MEASURED : "Single region");
+        if (!writes.isEmpty()) {
+            boolean range = Assessment.bimodal(writes);
+            String n = "n = " + writes.n() + (writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "");
+            String interval = Words.interval(writes.median().orElseThrow());
+            answer = Answer.of(Answer.typical(writes)).brief(n)
+                    .detail(n + (interval.isEmpty() ? "" : " · 95% CI " + interval))
+                    .figure(range ? "" : "write-downtime-" + fault.name().toLowerCase(Locale.ROOT));
+        }
+        if (!reads.isEmpty()) {
+            answer.detail("Read downtime: " + Answer.typical(reads)
+                    + (facts.ownState().contains(cell()) ? " (local reads, which may be stale)" : ""));
+        }
+        Choice.Status rto = choice().service(fault, assessment.goals());
+        answer.flag(rto == Choice.Status.MISSED, Status.MISSES_OBJECTIVE)
+                .detail(objective("RTO", rto, choice().outages(fault).size(), assessment.missedRto(fault)));
+        downtimeNotes(fault).forEach(answer::detail);
+        return answer;
+    }
+
+    private List<String> downtimeNotes(TrialKind fault) {
+        List<String> notes = new ArrayList<>();
+        if (choice().cell().leaderless()) {
+            Optional<OfNodes> worst = choice().interruptions().worstNodes(fault);
+            worst.ifPresent(nodes -> notes.add("Leaderless. Worst of " + choice().interruptions().tried(fault)
+                    + " tried: " + nodes(nodes)));
+            choice().interruptions().worst(fault, false).filter(reads -> !worst.get().equals(reads.nodes()))
+                    .ifPresent(reads -> notes.add("Worst for reads: " + nodes(reads.nodes())));
+        }
+        if (fault == TrialKind.REGION_LOSS && !KeyFigures.existingCluster(facts.header())) {
+            choice().returned(true).ifPresent(gap -> notes.add("Clients in the lost region could write "
+                    + Answer.typical(gap.writes()) + " after the region returned"));
+        }
+        if (assessment.lateness(fault) > 0) {
+            notes.add("Longhaul’s clients ran late, so the downtime may be up to "
+                    + Numbers.duration(assessment.lateness(fault)) + " longer");
+        }
+        if (assessment.discarded(fault) > 0) {
+            notes.add(Words.count(assessment.discarded(fault), "trial", "trials")
+                    + " discarded because Longhaul’s clients ran late");
+        }
+        return notes;
+    }
+
+    private static String nodes(OfNodes lost) {
+        return lost.nodes().size() == 1 ? "node " + lost.nodes().get(0) + " in " + lost.region() : lost.region();
+    }
+
+    /** Returns how an objective fared. {@code missed} is 0 where the misses are not counted by trial. */
+    private static String objective(String name, Choice.Status status, long trials, long missed) {
+        String all = Words.count(trials, "trial", "trials");
+        return switch (status) {
+            case KEPT -> (trials < Assessment.CONCLUSIVE_TRIALS ? Status.PROVISIONAL : Status.PASS).symbol() + " "
+                    + name + " met" + (trials == 0 ? "" : " in " + all);
+            case MISSED -> name + " missed" + (missed == 0 ? "" : " in " + missed + " of " + all);
+            case OPEN -> trials == 0 ? "" : name + " neither met nor missed: the observation was too short";
+        };
+    }
+
+    Answer lostWrites() {
+        KeyFigures.LostWrites writes = figures().lostWrites();
+        if (writes.checked() == 0 && writes.lost() == 0) {
+            return Answer.missing(Answer.NOT_MEASURED);
+        }
+        Lost lost = choice().lost();
+        Choice.Status rpo = choice().loss(assessment.goals());
+        String checked = "of " + Numbers.count(writes.checked()) + " checked";
+        Answer answer = Answer.of(Numbers.count(writes.lost())).figure("lost-writes").brief(checked).detail(checked)
+                .flag(rpo == Choice.Status.MISSED, Status.MISSES_OBJECTIVE)
+                .detail(lost.failures() == 0 && writes.lost() == 0
+                        ? "RPO not tested: no failure was measured"
+                        : objective("RPO", rpo, lost.failures(), 0));
+        Stream.of(TrialKind.values()).filter(lost.after()::containsKey)
+                .forEach(kind -> answer.detail(Numbers.count(lost.after().get(kind)) + " lost " + after(kind)));
+        return answer.detail(writes.lost() == 0 ? "" : "Oldest lost write: " + Numbers.duration(lost.reach()) + " old");
+    }
+
+    Answer revocation() {
+        Sample delay = assessment.revocationDelay();
+        Choice.Status status = choice().revocation(assessment.goals());
+        Answer answer = delay.isEmpty() ? Answer.missing(Answer.NOT_MEASURED) : Answer.of(delay(delay));
+        for (Withdrawn slowest : assessment.slowestRevocations()) {
+            String when = slowest.honoured().longest() == 0 ? "" : switch (slowest.meanwhile()) {
+                case NOTHING -> "";
+                case CUT_OFF -> " in a partition";
+                case REGION_LOST -> " after a region loss";
+            };
+            String what = switch (slowest.thing()) {
+                case "token" -> "revoked token";
+                case "local" -> "local reads";
+                default -> "rotated secret";
+            };
+            answer.detail(Words.sentence(what) + when + ": " + delay(slowest.honoured()));
+            // Local reads are opt-in, so they come last and never hide a delay that counts.
+            boolean local = slowest.thing().equals("local");
+            if (!when.isEmpty() && (local ? delay.longest() == 0 : slowest.honoured().longest() == delay.longest())) {
+                answer.brief(what + when + (local ? ": " + delay(slowest.honoured()) : ""));
+            }
+        }
+        return answer.flag(status == Choice.Status.MISSED, Status.MISSES_OBJECTIVE)
+                .detail(objective("Objective", status, choice().withdrawals(), 0));
+    }
+
+    private static String delay(Sample sample) {
+        return sample.longest() == 0 && sample.censoredCount() == 0 ? "none" : Words.longest(sample);
+    }
+
+    Answer splitBrain() {
+        KeyFigures.TwoLeaders two = figures().twoLeaders();
+        if (choice().cell().leaderless()) {
+            return Answer.missing("Leaderless");
+        }
+        if (choice().cell().splitBrain().isEmpty() || !choice().seenToLead()) {
+            return Answer.missing(Answer.NOT_MEASURED)
+                    .detail(two.trials() == 0 ? "" : "Longhaul never saw a node become leader");
+        }
+        if (two.sameTerm() > 0) {
+            return Answer.of("Same term").flag(true, Status.UNSAFE)
+                    .detail(Words.count(two.sameTerm(), "period", "periods") + " with two leaders in one term");
+        }
+        if (two.stale().isEmpty()) {
+            int failures = assessment.watchedFailures();
+            return Answer.of("None").figure("split-brain").detail(failures == 0
+                    ? "No failure was measured"
+                    : "in " + Words.count(failures, "failure", "failures"));
+        }
+        ClientView seen = figures().duringSplitBrain();
+        ClientView.Outcomes served = two.servedByStaleLeader();
+        String requests = Words.list(Stream.of(some(served.writes(), "write"), some(served.reads(),
+                "linearizable read"), some(served.local(), "local read")).filter(text -> !text.isEmpty()).toList());
+        String note = "stale leader served " + (requests.isEmpty() ? "no request" : requests);
+        return Answer.of(Numbers.duration(two.stale().longest())).figure("split-brain").brief(note)
+                .detail("The " + note + (served.writes() == 0 && !requests.isEmpty() ? ", and no write" : ""))
+                .detail(some(seen.lost(), "lost write")).detail(some(seen.staleReads(), "stale read"));
+    }
+
+    private static String some(long n, String noun) {
+        return n == 0 ? "" : Words.count(n, noun, noun + "s");
+    }
+
+    /** Returns the regions that the leader was in while write latency was measured. */
+    List<String> leaderRegions() {
+        return figures().writeLatencies().stream().filter(WriteLatency::led).map(WriteLatency::leader).distinct()
+                .sorted().toList();
+    }
+
+    Answer writeLatency() {
+        List<WriteLatency> pairs = figures().writeLatencies();
+        if (pairs.isEmpty()) {
+            return Answer.missing(Answer.NOT_MEASURED);
+        }
+        Answer answer = Answer.of(Words.middle(figures().writeLatency())).figure("write-latency")
+                .detail(route(pairs.get(pairs.size() - 1)));
+        if (pairs.size() > 1) {
+            String fastest = Words.middle(pairs.get(0).latency());
+            answer.brief("slowest region; fastest " + fastest)
+                    .detail("Fastest: " + fastest + " " + route(pairs.get(0)));
+        }
+        facts.world(cell().world()).map(world -> WorldWrites.leadersMissing(world, pairs))
+                .filter(missing -> !missing.isEmpty())
+                .ifPresent(missing -> answer.detail("Not measured with the leader in " + String.join(" or ", missing)));
+        return answer;
+    }
+
+    private static String route(WriteLatency pair) {
+        return "from " + pair.client() + (pair.led() ? " to a leader in " + pair.leader() : "") + " (n = "
+                + Words.n(pair.latency()) + ")";
+    }
+
+    Answer manualSteps() {
+        List<ManualWork> all = choice().effort().work();
+        if (all.isEmpty()) {
+            return choice().gaps().isEmpty() ? Answer.missing(Answer.NOT_MEASURED) : Answer.of("0");
+        }
+        ManualWork most = assessment.mostWork().orElseThrow();
+        Answer answer = Answer.of(Numbers.count(most.most())).brief(after(most.fault()));
+        all.forEach(work -> answer.detail(some(work.most(), "step") + " " + after(work.fault()) + ", taking "
+                + Words.middle(work.time()) + (work.undone() == 0 ? "" : "; " + work.undone() + " failed")));
+        return answer;
+    }
+
+    Answer machines() {
+        return Answer.of(Numbers.count(choice().effort().machines()));
+    }
+
+    Answer traffic() {
+        OptionalDouble idle = assessment.monthlyIdleTraffic();
+        OptionalDouble write = choice().effort().traffic().write();
+        return idle.isEmpty()
+                ? Answer.missing(Answer.NOT_MEASURED)
+                : Answer.of(Numbers.bytes(idle.getAsDouble())).detail("per month when idle")
+                        .detail(write.isEmpty() ? "" : "plus " + Numbers.bytes(write.getAsDouble()) + " per write");
+    }
+}

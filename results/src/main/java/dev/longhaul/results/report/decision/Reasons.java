@@ -1,0 +1,87 @@
+package dev.longhaul.results.report.decision;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Choice;
+import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.decision.ManualWork;
+import dev.longhaul.results.decision.Withdrawn;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.VerdictWords;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The reasons for a product's verdict. */
+final class Reasons {
+    private Reasons() {
+    }
+
+    /** Returns at least one sentence, the gravest first. */
+    static List<String> of(Product product) {
+        Choice choice = product.choice();
+        Goals goals = product.assessment().goals();
+        List<TrialKind> manual = choice.effort().work().stream().map(ManualWork::fault).toList();
+        List<String> reasons = violations(choice, manual.contains(TrialKind.CUT_OFF));
+        if (product.status() == Status.FAIL || product.status() == Status.UNSAFE && reasons.isEmpty()) {
+            reasons.add(0, Words.sentence(VerdictWords.reason(product.facts(), choice.cell())) + ".");
+        }
+        Assessment.FAULTS.stream().filter(fault -> choice.service(fault, goals) == Choice.Status.MISSED)
+                .forEach(fault -> reasons.add("Clients waited " + Words.longest(product.assessment().waits(fault)) + " "
+                        + product.after(fault) + "; the RTO is " + Numbers.duration(goals.service()) + "."));
+        product.assessment().slowestRevocations().stream()
+                .filter(one -> choice.judged().contains(one) && one.honoured().longest() > goals.revocation())
+                .forEach(one -> reasons.add(revocation(one)));
+        if (reasons.isEmpty()) {
+            reasons.add(product.assessment().passes() ? "No trial missed an objective." : unknown(product));
+        }
+        if (!manual.isEmpty()) {
+            reasons.add("An operator must act " + Words.list(manual.stream().map(product::after).toList()) + ".");
+        }
+        return reasons;
+    }
+
+    private static List<String> violations(Choice choice, boolean promoted) {
+        List<String> reasons = new ArrayList<>();
+        long lost = choice.lost().writes();
+        if (lost > 0) {
+            reasons.add(Words.count(lost, "acknowledged write was", "acknowledged writes were") + " lost.");
+        }
+        if (choice.contradictions() > 0) {
+            reasons.add("Longhaul found " + Words.count(choice.contradictions(), "consistency violation",
+                    "consistency violations") + ".");
+        }
+        if (promoted && lost > 0 && choice.contradictions() > 0) {
+            reasons.add("After a manual failover during a partition, both sides of the partition served clients.");
+        }
+        return reasons;
+    }
+
+    private static String revocation(Withdrawn slowest) {
+        return (slowest.thing().equals("token")
+                ? "A revoked token was accepted"
+                : "The old value of a rotated secret was served") + " in " + slowest.client() + " for "
+                + Words.longest(slowest.honoured()) + switch (slowest.meanwhile()) {
+                    case NOTHING -> ".";
+                    case CUT_OFF -> ", while that region was partitioned.";
+                    case REGION_LOST -> ", after the leader’s region was lost.";
+                };
+    }
+
+    /** A busy host, or a trial that was never planned, says nothing about a product or its descriptor. */
+    private static String unknown(Product product) {
+        Choice choice = product.choice();
+        String kill = Words.kind(TrialKind.KILL, choice.cell().leaderless());
+        if (!choice.outages(TrialKind.KILL).isEmpty()) {
+            return "A " + kill + " trial was too short to show whether the product meets the RTO.";
+        }
+        boolean invisible = !choice.seenToLead() && !choice.cell().leaderless() && !choice.cell().trials().isEmpty();
+        return "No " + kill + " was measured" + product.facts().header().cells().stream()
+                .filter(planned -> planned.cell().equals(product.cell()))
+                .flatMap(planned -> planned.leftOut().stream()
+                        .filter(skipped -> planned.trials().containsKey(skipped.kind())))
+                .map(skipped -> ": " + skipped.why() + ".").findFirst()
+                .orElse(invisible ? ". Longhaul never saw a leader; check that the descriptor matches the log." : ".");
+    }
+}

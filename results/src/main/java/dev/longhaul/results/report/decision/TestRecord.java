@@ -1,0 +1,100 @@
+package dev.longhaul.results.report.decision;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Ranking;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunHeader.EarlierRun;
+import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.Backends;
+import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.RunNotes;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What was tested, what was not, and how to repeat the run. */
+final class TestRecord {
+    private TestRecord() {
+    }
+
+    /** Returns the line above the title. */
+    static String context(RunHeader run, List<Ranking> rankings) {
+        String where = rankings.size() == 1
+                ? run.worlds().get(0).nodes().stream().distinct().collect(Collectors.joining(", "))
+                : rankings.size() + " topologies";
+        String rtt = rankings.size() == 1 ? RunNotes.roundTrips(run.worlds().get(0)) : "";
+        String how = KeyFigures.existingCluster(run)
+                ? "existing cluster"
+                : run.backend().equals("simulated") ? "simulated" : "emulated on one host";
+        return Stream.of("Longhaul product comparison", where, rtt, how, RunNotes.date(run))
+                .filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
+    }
+
+    static void limits(Section section, Facts facts, Stream<Product> products) {
+        List<Integer> sizes = IntStream.concat(products.flatMapToInt(product -> product.assessment().sampleSizes()),
+                IntStream.of(Assessment.CONCLUSIVE_TRIALS)).distinct().sorted().boxed().toList();
+        section.grid(new Grid(FirstScreen.line(Value.of("Trials without a miss"), sizes, n -> Value.of("n = " + n)))
+                .row(FirstScreen.line(Value.of("The true miss rate may be up to"), sizes,
+                        n -> Value.of(Numbers.percent(Proportion.unseen(n))))));
+        List<String> limits = new ArrayList<>(List.of(
+                "The miss rates are exact upper bounds at 95% confidence. A pass stays provisional ("
+                        + Status.PROVISIONAL.symbol() + ") until each fault has " + Assessment.CONCLUSIVE_TRIALS
+                        + " trials without a miss.",
+                "Longhaul does not assess price, support or certifications."));
+        if (KeyFigures.existingCluster(facts.header())) {
+            limits.add("All clients ran on the test host, so the figures do not show what clients elsewhere would see."
+                    + " Longhaul added no latency to the cluster’s own network.");
+            long injection = Assessment.slowestInjection(facts.analysis.run());
+            if (injection > 0) {
+                limits.add("Injecting a fault took up to " + Numbers.duration(injection)
+                        + ", so a downtime may be longer by that much.");
+            }
+        } else {
+            limits.add("A kill does not test power loss: a killed process keeps its writes, even without fsync.");
+        }
+        section.list(limits.stream().map(Prose::of).toList());
+        Table skipped = new Table("Product", "Topology", "Trial", "Skipped", "Reason");
+        facts.header().cells().forEach(planned -> planned.leftOut().stream()
+                .filter(left -> left.trials() > 0 && planned.trials().containsKey(left.kind()))
+                .forEach(left -> skipped.row(new ChoiceNames(facts.header()).of(planned.cell()), planned.cell().world(),
+                        Words.kind(left.kind()), Table.Cell.of(Numbers.count(left.trials()), left.trials()),
+                        left.why())));
+        section.details("Planned trials that did not run", skipped);
+    }
+
+    static void method(Section section, Facts facts) {
+        RunHeader run = facts.header();
+        section.text(Prose.of("The ").link("full report", Report.PAGE)
+                .text(" has every confidence interval and the source of every RTT."));
+        Table systems = new Table("Product", "Version", "License", "Image", "Proxy");
+        run.systems().forEach(system -> systems.row(
+                KeyFigures.existingCluster(run) ? system.title() : ChoiceNames.of(system), system.version(),
+                system.licence(), system.image(), KeyFigures.existingCluster(run) ? "none" : system.links()));
+        Table worlds = new Table("Topology", "Description", "Node regions", "Added latency");
+        run.worlds().forEach(world -> worlds.row(world.name(), world.title(), String.join(", ", world.nodes()),
+                RunNotes.roundTrips(world)));
+        section.details("", "Versions and topologies").text("The trials ran " + Backends.phrase(run) + ".")
+                .table("Products", systems)
+                .table("Topologies", worlds);
+        section.details("", "Repeat run " + run.id())
+                .text(run.earlierRuns().isEmpty()
+                        ? ""
+                        : "This page includes the trials of these earlier runs: "
+                                + Words.list(run.earlierRuns().stream().map(EarlierRun::id).toList()) + ".")
+                .code(Stream.concat(run.earlierRuns().stream().map(EarlierRun::command), Stream.of(run.command()))
+                        .collect(Collectors.joining("\n")));
+    }
+}
