@@ -87,7 +87,7 @@ class CompanionsOfASystemTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"count: 1 | regions: [4] | it has us-east-1, eu-west-1, ap-northeast-1",
+    @CsvSource(delimiter = '|', value = {"count: 1 | regions: [4] | Use us-east-1, eu-west-1, ap-northeast-1",
             "count: 1 | regions: [mars] | 'postgres' in region mars, but topology us-eu-ap has no such region",
             "{sql: nodes} | {sql: node} | unknown source of connections 'node'; did you mean 'nodes'?",
             "{sql: nodes} | {sql: clients} | Clients connect only to the nodes ('openbao')",
