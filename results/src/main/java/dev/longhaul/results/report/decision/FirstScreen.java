@@ -57,7 +57,7 @@ final class FirstScreen {
         top.list(products.stream().filter(product -> few && !product.assessment().passes()).map(
                 product -> new Prose().figure(product.name(), "verdicts").text(": " + Reasons.of(product).get(0)))
                 .toList());
-        top.note(Stream.of(few ? "" : legend(), more == 0 ? "" : "The sections below have " + more + " more rows.",
+        top.note(Stream.of(few ? "" : legend(), more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts).",
                 unmeasured.isEmpty() ? "" : "Not measured: " + String.join(", ", unmeasured) + ".",
                 documented.isEmpty()
                         ? ""
@@ -105,7 +105,7 @@ final class FirstScreen {
     }
 
     private Grid productColumns(List<Column> columns) {
-        Grid grid = new Grid(line(Value.of("Median figures").link("method"), products,
+        Grid grid = new Grid(line(Value.of("Figure").note("downtime and latency are medians"), products,
                 product -> name(product).note((product.best() ? "Recommended · " : "") + product.status().label())))
                 .compact();
         columns.forEach(column -> grid.row(line(head(column), products,
@@ -136,7 +136,7 @@ final class FirstScreen {
     private String legend() {
         return products.stream().map(Product::status).distinct().sorted().map(Status::text)
                 .collect(
-                        Collectors.joining(" · ", "", ". Times are medians; write latency is for the slowest region."));
+                        Collectors.joining(" · ", "", ". Downtime and latency are medians for the slowest region."));
     }
 
     static <T> List<Value> line(Value label, List<T> items, Function<T, Value> value) {
