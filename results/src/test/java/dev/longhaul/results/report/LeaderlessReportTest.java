@@ -30,12 +30,10 @@ class LeaderlessReportTest {
     @Test
     void theDecisionPageSaysThatItHasNoLeaderAndNamesTheWorstNode() {
         String text = DecisionPageTest.text(LeaderlessTest.drill());
-        assertTrue(text.contains("no writes for 3 s no reads for 2.9 s"), text);
-        assertTrue(text.contains("without node 1 in eu, the worst of 3"), text);
-        assertTrue(text.contains("Nobody has to act when one of its nodes dies: writes are back after about 3 s."),
-                text);
-        assertTrue(text.contains("has no leader") && text.contains("a node died"), text);
-        assertFalse(text.contains("ever seen to lead") || text.contains("its descriptor"), text);
+        DecisionPageTest.assertHas(DecisionPageTest.cell(LeaderlessTest.drill(), "Write downtime, node kill"),
+                "3 s n = 2", "Read downtime: 2.9 s", "Worst of 3 tried: node 1 in eu");
+        DecisionPageTest.assertHas(text, "3 s after a node kill", "Split-brain Leaderless", "Manual steps 0");
+        assertFalse(text.contains("never saw") || text.contains("descriptor") || text.contains("leader kill"), text);
     }
 
     @Test

@@ -203,9 +203,9 @@ class ReportTest {
         Path page = ComparisonReport.write(compared(first, first), base);
         String html = Files.readString(page);
         assertEquals(base.resolve("comparison.html"), page);
-        assertTrue(html.matches("(?s).*<h1>Two runs on processes: of \\d+ figures, 0 differ, .*"),
-                html.substring(0, 200));
-        assertTrue(html.contains("<figure") && html.contains("not enough trials"));
+        DecisionPageTest.assertHas(DecisionPageTest.firstScreen(html), "No difference found", "Different: 0 figures",
+                "Too few trials");
+        assertTrue(html.contains("<figure"));
     }
 
     @Tag("long")
@@ -217,9 +217,9 @@ class ReportTest {
         record(Runs.on("containers", Map.of("engine", "Docker 20.10.24", "node_image", "longhaul-node sha256:12ab")),
                 second);
         String html = Files.readString(ComparisonReport.write(compared(first, second), base)).replace('\u00a0', ' ');
-        assertTrue(html.matches("(?s).*<h1>Processes against containers: of \\d+ figures.*"));
-        assertTrue(html.contains("first run (processes)") && html.contains("second run (containers)"));
-        assertTrue(html.contains("containers / processes") && html.contains("container engine: Docker 20.10.24"));
+        DecisionPageTest.assertHas(DecisionPageTest.firstScreen(html), "the processes and containers runs",
+                "First run processes Second run containers");
+        assertTrue(html.contains("engine: Docker 20.10.24"));
     }
 
     private static Comparison compared(Path before, Path after) throws IOException {

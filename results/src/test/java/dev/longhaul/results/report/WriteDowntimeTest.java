@@ -2,7 +2,6 @@ package dev.longhaul.results.report;
 
 import static dev.longhaul.results.decision.Drill.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.decision.Drill;
@@ -49,9 +48,10 @@ class WriteDowntimeTest {
         drill.trial(TrialKind.CUT_OFF, 1).write("us", 1100, 9000, Outcome.OK).write("eu", 1100, 11_000, Outcome.OK);
         String page = Report.files(Analysis.of(drill.system("other", "Another store").trial(TrialKind.KILL)
                 .write("eu", 1100, 1500, Outcome.OK).run())).get("decision.html").replace('\u00a0', ' ');
-        assertTrue(page.contains("no writes for 2 s to 8 s"), page);
-        assertTrue(page.contains("in 2 trials, longest 8 s"), page);
-        assertFalse(page.contains("no writes for 8 s"), page);
+        DecisionPageTest.assertHas(String.join("|", DecisionPageTest.column(page, "Write downtime, leader partition")),
+                "2 s to 8 s n = 2");
+        DecisionPageTest.assertHas(DecisionPageTest.plain(page), "store leader partition 2 s",
+                "store leader partition 8 s");
     }
 
     private static Drill kill() {
