@@ -10,7 +10,7 @@ import dev.longhaul.results.record.RunEvent;
  * @param since when it came up, or was first heard of; when it went down while it is down
  */
 record Standing(long t, Role role, long term, boolean up, boolean paused, int leader, long leaderTerm, long since) {
-    /** What a process that was killed may still report, ns: as RUN_DIRECTORY.md has it. */
+    /** What a process that was killed may still report, ns: see docs/explanation/methodology.md. */
     private static final long DYING = 50_000_000;
 
     static Standing first(boolean up) {
