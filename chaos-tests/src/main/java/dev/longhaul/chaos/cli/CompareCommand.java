@@ -8,6 +8,7 @@ import dev.longhaul.results.measure.Comparison;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.ComparisonReport;
+import dev.longhaul.results.report.compare.ComparisonPage;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,6 +38,7 @@ final class CompareCommand implements Callable<Integer> {
         Comparison comparison = Comparison.of(Analysis.of(before), Analysis.of(after));
         Path page = ComparisonReport.write(comparison, file);
         System.out.println(Agreement.told(comparison));
+        System.out.println(new ComparisonPage(comparison).title());
         System.out.println("comparison: " + page.toAbsolutePath().normalize());
         return (unsafe(comparison.before()) || unsafe(comparison.after()) ? ExitCode.UNSAFE : ExitCode.AS_WANTED)
                 .code();

@@ -4,6 +4,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.ProtocolsReport;
+import dev.longhaul.results.report.compare.ProtocolsPage;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,7 +31,10 @@ final class ProtocolsCommand implements Callable<Integer> {
         Run withOwnKeys = RunReader.read(own);
         Path file = out == null ? own.resolve("protocols.html") : out;
         Writable.file("--out", file);
-        Path page = ProtocolsReport.write(Analysis.of(withSharedKeys), Analysis.of(withOwnKeys), file);
+        Analysis first = Analysis.of(withSharedKeys);
+        Analysis second = Analysis.of(withOwnKeys);
+        Path page = ProtocolsReport.write(first, second, file);
+        System.out.println(new ProtocolsPage(first, second).title());
         System.out.println("protocols: " + page.toAbsolutePath().normalize());
         return 0;
     }

@@ -64,6 +64,12 @@ class DecisionTrialsTest {
     }
 
     @Test
+    void theDescriptorIsSuspectedOnlyIfATrialRan() {
+        assertFalse(cell(new Drill(), "Verdict").contains("descriptor"));
+        assertHas(cell(new Drill().trial(TrialKind.QUIET), "Verdict"), "descriptor");
+    }
+
+    @Test
     void theClientsOfAnExistingClusterHaveNoRegion() {
         Drill drill = new Drill().trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK).trial(TrialKind.WRITES)
                 .leads(0);

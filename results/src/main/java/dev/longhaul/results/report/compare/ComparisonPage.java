@@ -79,7 +79,7 @@ public final class ComparisonPage {
             summary(page.top());
         }
         verdicts(page.section("verdicts", "Verdicts"));
-        page.section("differences", "All figures").charts(comparison.cells().stream()
+        page.section("differences", "Ratios").charts(comparison.cells().stream()
                 .filter(cell -> !cell.differences().isEmpty()).map(this::chart).toList());
         Section method = page.section("method", "Method");
         method.details("rules", "When two figures count as different").list(Stream.of(
@@ -111,6 +111,7 @@ public final class ComparisonPage {
                     Value.of(ratio(change)).note(one.ratio().bounded() ? "CI " + interval(one) : ""),
                     change.differs() ? Value.of(answer(one.answer())) : Value.missing(answer(one.answer()))));
         }
+        top.heading(changes.get(0).differs() ? "Largest differences" : "Main figures");
         top.grid(grid).note("CI is the 95% confidence interval, so about 1 figure in 20 differs by chance.");
     }
 

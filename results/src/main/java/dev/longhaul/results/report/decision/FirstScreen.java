@@ -57,12 +57,15 @@ final class FirstScreen {
         top.list(products.stream().filter(product -> few && !product.assessment().passes()).map(
                 product -> new Prose().figure(product.name(), "verdicts").text(": " + Reasons.of(product).get(0)))
                 .toList());
-        top.note(Stream.of(few ? "" : legend(), more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts).",
-                unmeasured.isEmpty() ? "" : "Not measured: " + String.join(", ", unmeasured) + ".",
-                documented.isEmpty()
-                        ? ""
-                        : "The sections below also quote documentation for "
-                                + Words.count(documented.size(), "unmeasured product.", "unmeasured products."))
+        top.note(Stream
+                .of(few ? "" : legend(), more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts).",
+                        unmeasured.isEmpty() || columns.isEmpty()
+                                ? ""
+                                : "Not measured: " + String.join(", ", unmeasured) + ".",
+                        documented.isEmpty()
+                                ? ""
+                                : "The sections below also quote documentation for "
+                                        + Words.count(documented.size(), "unmeasured product.", "unmeasured products."))
                 .filter(note -> !note.isEmpty()).collect(Collectors.joining(" ")));
     }
 
@@ -106,7 +109,8 @@ final class FirstScreen {
 
     private Grid productColumns(List<Column> columns) {
         Grid grid = new Grid(line(Value.of("Figure").note("downtime and latency are medians"), products,
-                product -> name(product).note((product.best() ? "Recommended · " : "") + product.status().label())))
+                product -> name(product).note(
+                        (product.best() && products.size() > 1 ? "Recommended · " : "") + product.status().label())))
                 .compact();
         columns.forEach(column -> grid.row(line(head(column), products,
                 product -> column.answer.apply(product).brief(product.cell()).link(column.section))));

@@ -61,7 +61,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             boolean range = Assessment.bimodal(writes);
             String n = "n = " + writes.n() + (writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "");
             String interval = Words.interval(writes.median().orElseThrow());
-            answer = Answer.of(Answer.typical(writes)).brief(n)
+            answer = Answer.of(Answer.typical(writes)).brief(n + (choice().cell().leaderless() ? " · worst node" : ""))
                     .detail(n + (interval.isEmpty() ? "" : " · 95% CI " + interval))
                     .figure(range ? "" : "write-downtime-" + fault.name().toLowerCase(Locale.ROOT));
         }

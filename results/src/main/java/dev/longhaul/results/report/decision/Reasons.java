@@ -76,7 +76,8 @@ final class Reasons {
         if (!choice.outages(TrialKind.KILL).isEmpty()) {
             return "A " + kill + " trial was too short to show whether the product meets the RTO.";
         }
-        boolean invisible = !choice.seenToLead() && !choice.cell().leaderless() && !choice.cell().trials().isEmpty();
+        boolean invisible = !choice.seenToLead() && !choice.cell().leaderless()
+                && product.facts().analysis.trials().stream().anyMatch(t -> t.trial().cell().equals(product.cell()));
         return "No " + kill + " was measured" + product.facts().header().cells().stream()
                 .filter(planned -> planned.cell().equals(product.cell()))
                 .flatMap(planned -> planned.leftOut().stream()
