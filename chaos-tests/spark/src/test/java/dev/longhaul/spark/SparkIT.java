@@ -111,7 +111,7 @@ class SparkIT {
 
         assertSame("killed");
         String told = cluster.told("second");
-        assertTrue(told.contains(before + " of them there already") && told.contains("Lost executor"), told);
+        assertTrue(told.contains(before + " already finished") && told.contains("Lost executor"), told);
     }
 
     @Test

@@ -66,6 +66,11 @@ class RealDistancesTest {
                 .toString();
         String page = Files.readString(directory.resolve(RoundTripPage.PAGE));
         assertTrue(page.contains("runs/" + run + "/report.html"), page);
-        assertTrue(page.contains("On real nodes a write from another region takes 1"), page);
+        assertTrue(page.matches("(?s).*Write latency from outside the leader’s region \\(real nodes\\)"
+                + ".*?<td[^>]*><b>1[\\d.]+\u00a0ms</b>.*"), page);
+        assertTrue(
+                page.matches(
+                        "(?s).*Write downtime after a leader kill \\(real nodes\\).*?</th><td[^>]*><b>\\d+\u00a0ms.*"),
+                page);
     }
 }

@@ -130,43 +130,46 @@ class SweepPlanTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
             "title: Right|titel: Right|1:1: titel: unknown key; did you mean 'title'?",
-            "- us-eu-ap|- us-eu-app|3:5: worlds: there is no world 'us-eu-app'; did you mean 'us-eu-ap'?",
-            "us-east-1, eu-west-1|us-east-1, eu-wst-1|4:53: worlds.nodes: no region 'eu-wst-1' in the world us-eu-ap; "
+            "- us-eu-ap|- us-eu-app|3:5: worlds: unknown topology 'us-eu-app'; did you mean 'us-eu-ap'?",
+            "us-east-1, eu-west-1|us-east-1, eu-wst-1|4:53: worlds.nodes: unknown region 'eu-wst-1' in the topology "
+                    + "us-eu-ap; "
                     + "did you mean 'eu-west-1'?",
             "world: us-eu-ap|wold: us-eu-ap|4:6: worlds.wold: unknown key; did you mean 'world'?",
-            "1 ms, 40 ms|1 ms, 40 sek|5:39: worlds.roundTrip: 'sek' is no unit of time; did you mean 'sec'?",
-            "1 ms, 40 ms|1 ms, 40|5:39: worlds.roundTrip: '40' is no time; a time with its unit is needed",
-            "[3, 5]|[3, 500]|5:17: worlds.nodes: '500' is no number of nodes; allowed is 1 to 101",
-            "[3, 5]|[2]|2:1: worlds: '2@1ms' has 2 nodes, which cannot spare their leader",
+            "1 ms, 40 ms|1 ms, 40 sek|5:39: worlds.roundTrip: unknown time unit 'sek'; did you mean 'sec'?",
+            "1 ms, 40 ms|1 ms, 40|5:39: worlds.roundTrip: invalid duration '40'. Use a number and a unit",
+            "[3, 5]|[3, 500]|5:17: worlds.nodes: invalid node count '500'. Use a whole number from 1 to 101",
+            "[3, 5]|[2]|2:1: worlds: '2@1ms' has 2 nodes, too few to keep a quorum",
             "400-600]|400]|6:24: timeouts: '400': invalid election timeout."
                     + " Use MIN-MAX or MIN-MAX/HEARTBEAT in milliseconds",
-            "400-600]|600-400]|6:24: timeouts: '600-400': it must be 0 < HEARTBEAT < MIN <= MAX",
-            "400-600]|150-300/50]|6:24: timeouts: stands there twice",
-            "50 ms|400 ms|7:18: heartbeat: 400 ms is impossible with the timeouts 400-600",
+            "400-600]|600-400]|6:24: timeouts: '600-400': the values must satisfy 0 < HEARTBEAT < MIN <= MAX",
+            "400-600]|150-300/50]|6:24: timeouts: this entry is listed twice",
+            "50 ms|400 ms|7:18: heartbeat: 400 ms is invalid for the election timeouts 400-600",
             "stickiness, prevote|stickyness|8:26: protection: 'stickyness': unknown value; did you mean 'stickiness'?",
-            "kill, cut-off|kill, cutof|9:16: faults: there is no 'cutof'; did you mean 'cut-off'?",
-            "kill, cut-off|kill, ring|9:16: faults: ring needs 5 nodes, and us-eu-ap has 3",
-            "kill, cut-off|flapping, flapping|9:20: faults: stands there twice",
-            "kill, cut-off|kill, {fault: slwo, for: 1 s}|9:24: faults.fault: there is no 'slwo'; did you mean 'slow'?",
+            "kill, cut-off|kill, cutof|9:16: faults: unknown value 'cutof'; did you mean 'cut-off'?",
+            "kill, cut-off|kill, ring|9:16: faults: the fault 'ring' needs at least 5 nodes, but topology us-eu-ap "
+                    + "has 3",
+            "kill, cut-off|flapping, flapping|9:20: faults: this entry is listed twice",
+            "kill, cut-off|kill, {fault: slwo, for: 1 s}|9:24: faults.fault: unknown value 'slwo'; did you mean "
+                    + "'slow'?",
             "kill, cut-off|{fault: slow, dely: 5 ms}|9:24: faults.dely: unknown key; did you mean 'delay'?",
-            "kill, cut-off|{fault: slow, delay: 5, for: 1 s}|9:31: faults.delay: '5' is no time",
-            "kill, cut-off|{fault: slow, delay: [5 ms, 2 h], for: 1 s}|9:38: faults.delay: 2 h is impossible",
-            "kill, cut-off|{fault: slow, delay: 5 ms}|9:10: faults.for: is missing",
+            "kill, cut-off|{fault: slow, delay: 5, for: 1 s}|9:31: faults.delay: invalid duration '5'",
+            "kill, cut-off|{fault: slow, delay: [5 ms, 2 h], for: 1 s}|9:38: faults.delay: 2 h is out of range",
+            "kill, cut-off|{fault: slow, delay: 5 ms}|9:10: faults.for: required key is missing",
             "kill, cut-off|{fault: kill, delay: 5 ms, for: 1 s}|9:24: faults.delay: the fault 'kill' does not take"
                     + " this key",
-            "kill, cut-off|{fault: kill, target: region us-est-1, for: 1 s}|9:24: faults.target: no node of us-eu-ap is "
-                    + "in 'us-est-1'; did you mean 'us-east-1'?",
-            "clients: resting|clients: sleeping|10:10: clients: there is no 'sleeping'",
-            "most: 400|most: 0|11:30: failovers.most: 0 is impossible; allowed is 1 to 20000",
-            "least: 50|least: 401|11:20: failovers.least: 401 is impossible; allowed is 1 to 400",
-            "precision: 5 %|precision: tight|11:46: failovers.precision: 'tight' is no share; write for example 5 % or 0.05",
-            "of: p99|of: p95|11:55: failovers.of: there is no 'p95'; did you mean 'p99'?",
-            "most: 400|most: 298|11:51: failovers.of: a p99 needs 299 trials, and there are at most 298",
-            "150-300/50, 400-600|150-300/50|7:1: heartbeat: means nothing, since all timeouts name theirs",
+            "kill, cut-off|{fault: kill, target: region us-est-1, for: 1 s}|9:24: faults.target: topology us-eu-ap "
+                    + "has no node in region 'us-est-1'; did you mean 'us-east-1'?",
+            "clients: resting|clients: sleeping|10:10: clients: unknown value 'sleeping'",
+            "most: 400|most: 0|11:30: failovers.most: 0 is out of range. Use a value from 1 to 20000",
+            "least: 50|least: 401|11:20: failovers.least: 401 is out of range. Use a value from 1 to 400",
+            "precision: 5 %|precision: tight|11:46: failovers.precision: invalid fraction 'tight'",
+            "of: p99|of: p95|11:55: failovers.of: unknown value 'p95'; did you mean 'p99'?",
+            "most: 400|most: 298|11:51: failovers.of: a p99 needs at least 299 trials, but 'most' is 298",
+            "150-300/50, 400-600|150-300/50|7:1: heartbeat: this key has no effect",
             "roundTrip: [1 ms, 40 ms]|roundtrip: 1 ms|5:21: worlds.roundtrip: unknown key; did you mean 'roundTrip'?",
-            "elections: 100|elections: 4d|12:31: quiet.elections: '4d' is no number",
-            "most: 2 d|most: 2 dayz|12:15: quiet.most: 'dayz' is no unit of time; did you mean 'day'?",
-            "windows: 2|windows: 1.5|13:19: writes.windows: 1.5 is no whole number"})
+            "elections: 100|elections: 4d|12:31: quiet.elections: invalid number '4d'",
+            "most: 2 d|most: 2 dayz|12:15: quiet.most: unknown time unit 'dayz'; did you mean 'day'?",
+            "windows: 2|windows: 1.5|13:19: writes.windows: 1.5 is not an integer"})
     void aMistakeIsNamedWithItsPlaceTheReasonAndTheNearestWord(String right, String wrong, String expected)
             throws IOException {
         String text = RIGHT.replace(right, wrong);
@@ -180,7 +183,7 @@ class SweepPlanTest {
     void aFaultThatNobodyWouldFeelIsRefused() throws IOException {
         String unfelt = RIGHT.replace("clients: resting\n", "").replace("cut-off", "disk-slow");
         String message = assertThrows(ProfileException.class, () -> read(unfelt)).getMessage();
-        assertTrue(message.contains(":9:16: faults: disk-slow does nothing to a cluster that nobody writes to; add "
+        assertTrue(message.contains(":9:16: faults: disk-slow has no effect on a cluster without writes. Add "
                 + "'clients: working'"), message);
         assertEquals(List.of("disk-slow"), disturbances(read(RIGHT.replace("cut-off", "disk-slow"))));
     }
@@ -189,10 +192,10 @@ class SweepPlanTest {
     void aMissingFileAndOneThatMeasuresNothingAreRefused() {
         String missing = assertThrows(ProfileException.class, () -> SweepPlan.read(folder.resolve("none.yaml")))
                 .getMessage();
-        assertTrue(missing.contains("there is no such file"), missing);
+        assertTrue(missing.contains("no such file"), missing);
         String nothing = assertThrows(ProfileException.class,
                 () -> read("title: t\nworlds: [us-eu-ap]\ntimeouts: [150-300]\n")).getMessage();
-        assertTrue(nothing.contains("nothing is to be measured"), nothing);
+        assertTrue(nothing.contains("the sweep measures nothing"), nothing);
     }
 
     @Test

@@ -26,7 +26,7 @@ final class SideBySide implements Reel {
             + "(Paxos) has no leader: a key that only one region writes needs just the local node and its nearest "
             + "neighbor. A write to a key that another region wrote last is forwarded to that region’s node.";
     private static final long PAUSE = 60_000_000;
-    private static final List<String> TITLES = List.of("Raft (with a leader)", "Paxos (leaderless)");
+    private static final List<String> TITLES = List.of("Raft", "Paxos");
 
     private final WritesOfOne led;
     private final WritesOfOne free;

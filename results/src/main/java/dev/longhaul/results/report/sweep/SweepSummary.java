@@ -44,7 +44,9 @@ final class SweepSummary {
         if (!sweep.unsafe().isEmpty()) {
             return "Safety violation in " + Words.count(sweep.unsafe().size(), "configuration", "configurations");
         }
-        if (!complete() || sweep.timeouts().size() == 1 || sweep.protections().get(0).equals("none")) {
+        boolean comparable = sweep.timeouts().size() > 1 && !sweep.protections().get(0).equals("none")
+                && sweep.finished().stream().anyMatch(SweepFigures::steadyStateObserved);
+        if (!complete() || !comparable) {
             return sweep.header().title();
         }
         List<Optional<Timeouts>> best = sweep.topologies().stream()
@@ -90,7 +92,9 @@ final class SweepSummary {
         if (shown.isEmpty()) {
             return;
         }
-        top.heading(sweep.timeouts().size() == 1 ? "Results by topology" : "Best setting for each topology");
+        boolean chosen = sweep.timeouts().size() > 1
+                && shown.stream().map(sweep::recommended).allMatch(Optional::isPresent);
+        top.heading(chosen ? "Best setting for each topology" : "Results by topology");
         top.grid(grid());
         String protection = sweep.protections().get(0);
         top.note("All results are simulated with the built-in Raft node"
