@@ -63,8 +63,10 @@ class OwnServiceIT {
                 "what clients did stands in the report");
         for (String file : List.of("report.html", "report.md")) {
             String report = Files.readString(directory.resolve(file));
-            assertTrue(report.contains("cut off of node 0 (us-east-1) is over") && report.contains("Lost write"), file);
-            assertFalse(report.contains("to choose") || report.contains("Nobody led"), file);
+            assertTrue(report.contains("Network partition: node 0 (us-east-1); healed after"), file);
+            assertTrue(report.contains("1 acknowledged write to key cart (“pen”) was lost"), file);
+            assertFalse(report.contains("election timeout") || report.contains("no leader")
+                    || report.contains("trial"), file);
         }
         assertFalse(Files.exists(directory.resolve("decision.html")));
         assertEquals(0, children());

@@ -110,7 +110,7 @@ class RoundsTest {
         Path tries = runs.resolve(Flaky.class.getName());
         String report = Files.readString(tries.resolve("flaky/report.html"));
         assertTrue(report.contains("<h1>" + Flaky.class.getName() + "#flaky failed</h1>"));
-        assertTrue(report.contains("the first &lt;time&gt;") && report.contains(" leads, in term "));
+        assertTrue(report.contains("the first &lt;time&gt;") && report.contains(" becomes leader in term "));
         assertTrue(Files.exists(tries.resolve("flaky-2/run.json")));
         assertFalse(Files.exists(tries.resolve("flaky-2/report.html")));
     }

@@ -40,7 +40,7 @@ public final class BarChart {
         double rest = width - names - 12;
         // The plot is as wide as possible while every note still fits behind its bar.
         double plot = bars.stream()
-                .mapToDouble(bar -> (rest - ChartFrame.textWidth(bar.note) - 10) / Math.max(0.01, x.at(end(bar))))
+                .mapToDouble(bar -> (rest - ChartFrame.textWidth(bar.note) - 18) / Math.max(0.01, x.at(end(bar))))
                 .reduce(rest - 20, Math::min);
         ChartFrame frame = new ChartFrame(width, bars.size() * ROW + 52, names + 12, rest - Math.max(LEAST_PLOT, plot),
                 6, 46);

@@ -41,7 +41,7 @@ public final class RateChart {
             Row row = rows.get(i);
             double middle = frame.top + (i + 0.5) * ROW;
             frame.front.text(frame.left - 8, middle + 4, "end", "s", row.label);
-            line(frame, x, row.measured, "real: ", middle - APART, "var(--muted)", true);
+            line(frame, x, row.measured, "trials: ", middle - APART, "var(--muted)", true);
             line(frame, x, row.simulated, "simulated: ", middle + APART, Theme.series(row.colour), false);
         }
         frame.front.line(frame.left, frame.top, frame.left, frame.bottom, "a");

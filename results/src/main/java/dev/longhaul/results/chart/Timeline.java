@@ -38,7 +38,7 @@ public final class Timeline {
             double left = frame.x(x.at((fault.from() - zero) / SECOND));
             double right = frame.x(x.at((fault.to() - zero) / SECOND));
             frame.back.rect(left, frame.top, right - left, frame.height - 44 - frame.top, "var(--fault)");
-            frame.front.text(left + 4, frame.top + 13, "start", "s m halo", fault.word());
+            frame.front.text(left + 4, frame.bottom - 4, "start", "s m halo", fault.word());
         }
         frame.front.text(frame.right, frame.top - 9, "end", "s m",
                 "● acknowledged write · ✕ failed write · strips: when each region could write");

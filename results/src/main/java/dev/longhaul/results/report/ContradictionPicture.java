@@ -12,6 +12,8 @@ import java.util.List;
 /** An illegal history's explaining piece as a picture. */
 public final class ContradictionPicture {
     private static final int WIDE = 40;
+    /** A chart with so few bars is narrow, and would be blown up at the full width of a page. */
+    private static final int NARROW_BARS = 3;
 
     private ContradictionPicture() {
     }
@@ -33,7 +35,8 @@ public final class ContradictionPicture {
             table.row(op.process(), op.text(), op.line(), op.invoked(), op.pending() ? "never" : op.returned());
         }
         return new Picture("contradiction", title, alternative,
-                OperationLanes.draw("contradiction", title, alternative, lanes, bars), true, table);
+                OperationLanes.draw("contradiction", title, alternative, lanes, bars), bars.size() > NARROW_BARS,
+                table);
     }
 
     private static String lane(Op op) {

@@ -84,7 +84,7 @@ class PicturesTest {
     void rateOfWhichNoneWasSeenHasALineAndNoDot() {
         RateChart.Line none = new RateChart.Line(Double.NaN, 0, 0.9, "none in 4 d");
         String svg = RateChart.draw("r", "t", "a", "a day", List.of(new RateChart.Row("x", 0, none, none)));
-        assertTrue(svg.contains("real: none in 4 d") && svg.contains("simulated: none in 4 d"), svg);
+        assertTrue(svg.contains("trials: none in 4 d") && svg.contains("simulated: none in 4 d"), svg);
         assertFalse(svg.contains("a4 4"), "a dot of radius 4: " + svg);
         RateChart.Line some = new RateChart.Line(0.5, 0.1, 0.9, "0.5 a day, n = 2");
         assertTrue(RateChart.draw("r", "t", "a", "a day", List.of(new RateChart.Row("x", 0, none, some)))

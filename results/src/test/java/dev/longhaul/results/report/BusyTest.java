@@ -49,7 +49,7 @@ class BusyTest {
         Map<String, String> files = Report.files(Analysis.of(busy(Runs.WHOLE)));
         files.forEach((name, text) -> CONDEMNING.forEach(word -> assertFalse(
                 text.replaceAll("(?s)id=\"verdicts\".*?</table>", "").contains(word), name + " says " + word)));
-        assertTrue(files.get("junit.xml").contains("this machine was busy"));
+        assertTrue(files.get("junit.xml").contains("the host was busy"));
     }
 
     @Tag("long")

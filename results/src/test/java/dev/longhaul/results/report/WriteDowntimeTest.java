@@ -28,7 +28,7 @@ class WriteDowntimeTest {
     @Test
     void writesThatALateClientHeldDoNotCountAgainstTheSystem() {
         Analysis analysis = Analysis.of(held(kill().late("eu", 1050, 1980)));
-        assertTrue(title(analysis).endsWith("writes continued in every region that could reach a quorum"),
+        assertTrue(title(analysis).endsWith("no write gap filled a 100 ms window"),
                 title(analysis));
         assertEquals(Sample.EMPTY, analysis.cells().get(0).availability().get(0).outages());
     }

@@ -78,9 +78,10 @@ record Configurations(Facts facts) {
         return Value.of(name(configuration.cell())).note(rejection(configuration));
     }
 
-    /** Returns "✕ Fail" or "‼ Unsafe", or nothing for any other verdict. */
-    static String rejection(CellResult configuration) {
-        return Facts.rejected(configuration) ? Status.of(configuration).text() : "";
+    /** Returns "✕ Fail", "‼ Unsafe" or nothing. Whether a product fails is for the decision page to say. */
+    String rejection(CellResult configuration) {
+        Status status = Status.of(configuration);
+        return status == Status.UNSAFE || status == Status.FAIL && !facts.products() ? status.text() : "";
     }
 
     /** Returns "node 1 (eu-west-1)". */

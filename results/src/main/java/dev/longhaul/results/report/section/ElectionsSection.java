@@ -24,17 +24,20 @@ import java.util.Optional;
 record ElectionsSection(Configurations run) {
     void write(Section section) {
         List<CellResult> observed = run.shown(one -> run.figures(one).spuriousElections().isPresent());
+        Table table = table();
         chart(observed.stream().filter(this::hadSpurious).toList()).ifPresent(section::chart);
         if (!observed.isEmpty()) {
             section.text("A spurious election replaces a healthy leader in steady state, when no fault is active. "
                     + "A latency spike can trigger one by delaying heartbeats beyond the election timeout.");
             section.grid(grid(observed));
+        } else if (!table.rows().isEmpty()) {
+            section.text("The run observed too little steady state to estimate how often spurious elections occur.");
         }
-        Tables.collapsed(section, "steady-state", "Steady state of the real nodes", "An election is necessary if the "
+        Tables.collapsed(section, "steady-state", "Steady state in the trials", "An election is necessary if the "
                 + "leader was down or had lost its quorum. Elections that a host stall caused count in no rate. A "
                 + "campaign is a term with at least one candidate, and it fails if no candidate wins. When a cluster "
                 + "has no leader for more than " + Numbers.percent(Quiet.LEADERLESS_LIMIT) + " of the time, that "
-                + "share decides the verdict.", table());
+                + "share decides the verdict.", table);
         section.details("traffic", "Traffic between nodes in steady state").table("Traffic", traffic());
     }
 
@@ -63,7 +66,7 @@ record ElectionsSection(Configurations run) {
             return Optional.empty();
         }
         List<RateChart.Row> rows = new ArrayList<>();
-        Table data = new Table("Configuration", "Real, per day (95% CI)", "Simulated, per day (95% CI)");
+        Table data = new Table("Configuration", "Trials, per day (95% CI)", "Simulated, per day (95% CI)");
         Rate unobserved = Rate.of(0, 0);
         for (CellResult one : affected) {
             Rate real = one.quiet().spurious();
@@ -75,7 +78,7 @@ record ElectionsSection(Configurations run) {
         String id = run.facts().twins().isEmpty() ? "quiet-elections" : "simulated-rates";
         String title = "Spurious elections per day, in the configurations that had any";
         String description = "Each dot is a rate, and its line is the exact 95% Poisson confidence interval. Gray "
-                + "lines come from real trials and colored lines from the simulation.";
+                + "lines come from the trials and colored lines from the simulation.";
         return Optional.of(new Picture(id, title, description,
                 RateChart.draw(id, title, description, "spurious elections per day", rows), true, data));
     }

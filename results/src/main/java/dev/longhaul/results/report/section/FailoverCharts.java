@@ -37,17 +37,17 @@ record FailoverCharts(Configurations run, String topology) {
         List<Picture> charts = new ArrayList<>();
         for (int i = 0; i < measured.size(); i += PER_CHART) {
             List<CellResult> part = measured.subList(i, Math.min(i + PER_CHART, measured.size()));
-            String suffix = i == 0 ? "" : "-" + (i / PER_CHART + 1);
+            int number = measured.size() <= PER_CHART ? 0 : i / PER_CHART + 1;
             boolean few = part.stream()
                     .allMatch(one -> run.figures(one).timeToLeader(TrialKind.KILL).n() < LEAST_FOR_CURVE);
             int first = charts.size();
-            KeyFigures.LEADER_FAILURES.forEach(fault -> distribution(part, fault, suffix).ifPresent(charts::add));
-            charts.add(few ? first : charts.size(), phases(part, suffix));
+            KeyFigures.LEADER_FAILURES.forEach(fault -> distribution(part, fault, number).ifPresent(charts::add));
+            charts.add(few ? first : charts.size(), phases(part, number));
         }
         return charts;
     }
 
-    private Optional<Picture> distribution(List<CellResult> configurations, TrialKind fault, String suffix) {
+    private Optional<Picture> distribution(List<CellResult> configurations, TrialKind fault, int number) {
         List<CdfChart.Curve> curves = new ArrayList<>();
         Table data = new Table("Configuration", "Time to leader", "Share of trials");
         for (CellResult one : configurations) {
@@ -65,11 +65,12 @@ record FailoverCharts(Configurations run, String topology) {
                     .map(loss -> loss.timeToLeader().percentiles()).orElse(new long[0]);
             IntStream.rangeClosed(1, simulated.length).filter(PERCENTILES_IN_TABLE::contains).forEach(
                     p -> data.row(name + ", simulated", Tables.time(simulated[p - 1]), Tables.percent(p / 100.0)));
-            curves.add(new CdfChart.Curve(name, curves.size(), curves.size(), seconds(sample.observed()),
+            int style = run.facts().marker(one.cell());
+            curves.add(new CdfChart.Curve(name, style, style, seconds(sample.observed()),
                     sample.censoredCount(), seconds(Arrays.stream(simulated))));
         }
-        String id = "cdf-" + Facts.slug(topology) + "-" + Facts.slug(fault.name()) + suffix;
-        String title = "Time to leader after a " + Words.kind(fault) + " in " + topology;
+        String id = "cdf-" + Facts.slug(topology) + "-" + Facts.slug(fault.name()) + suffix(number);
+        String title = "Time to leader after a " + Words.kind(fault) + " in " + topology + numbered(number);
         String description = "Each curve shows the share of trials that had a new leader by a given time. A curve "
                 + "ends below 100% if some trials timed out without a leader.";
         return curves.isEmpty()
@@ -78,7 +79,7 @@ record FailoverCharts(Configurations run, String topology) {
                         false, data));
     }
 
-    private Picture phases(List<CellResult> configurations, String suffix) {
+    private Picture phases(List<CellResult> configurations, int number) {
         List<StackChart.Group> groups = new ArrayList<>();
         Table data = new Table("Configuration", "Fault", "Trial", "Detection", "Election", "Recognition",
                 "First write", "Measurement error", "Outcome");
@@ -101,13 +102,22 @@ record FailoverCharts(Configurations run, String topology) {
                 }
             }
         }
-        String id = "parts-" + Facts.slug(topology) + suffix;
-        String title = "Phases of failover in " + topology + ", one bar per trial";
+        String id = "parts-" + Facts.slug(topology) + suffix(number);
+        String title = "Phases of failover in " + topology + ", one bar per trial" + numbered(number);
         String description = "Detection lasts until a node starts an election, and the election until a candidate "
                 + "wins. Recognition lasts until a quorum follows the winner. The last phase ends with the first "
                 + "acknowledged write. An arrow marks a trial that ended without a leader or without a write.";
         return new Picture(id, title, description, StackChart.draw(id, title, description, AXIS,
                 List.of("detection", "election", "recognition", "first write"), groups), false, data);
+    }
+
+    /** The first chart keeps the id that it has in a run with few settings. */
+    private static String suffix(int number) {
+        return number <= 1 ? "" : "-" + number;
+    }
+
+    private static String numbered(int number) {
+        return number == 0 ? "" : " (part " + number + ")";
     }
 
     private static Table.Cell firstWrite(FailoverPhases phases) {

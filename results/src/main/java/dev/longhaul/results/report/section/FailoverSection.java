@@ -63,7 +63,7 @@ record FailoverSection(Configurations run) {
             double unit = Words.interval(median).isEmpty() ? Double.NaN : Tables.SECOND;
             bars.add(new BarChart.Bar(run.name(one.cell()), run.color(one), median.value() / Tables.SECOND,
                     median.interval().low() / unit, median.interval().high() / unit, Double.NaN,
-                    (Words.middle(sample) + ", n = " + sample.n() + " " + Configurations.rejection(one)).strip()));
+                    (Words.middle(sample) + ", n = " + sample.n() + " " + run.rejection(one)).strip()));
             data.row(run.name(one.cell()), Tables.quantile(sample.median()), Tables.size(sample),
                     Status.of(one).text());
         }

@@ -3,6 +3,7 @@ package dev.longhaul.results.report.section;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.check.IllegalHistory;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.Analysis;
@@ -49,26 +50,31 @@ record SafetySection(Configurations run, boolean service) {
         if (analysis.clients().isEmpty() && safety.violations().isEmpty()) {
             return;
         }
+        safety.illegal().stream().findFirst().ifPresent(history -> contradiction(section, history));
         violations(section, ViolationGroup.of(safety.violations()));
         Grid grid = new Grid(List.of(Value.of("Check"), Value.of("Result"))).compact();
         checks(safety).forEach(check -> grid.row(List.of(Value.of(name(check)), result(check))));
-        section.grid(grid);
+        section.grid(grid).text(grid.isEmpty() ? "The run recorded nothing that Longhaul could check." : "");
         Sample stale = new RunTotals(analysis).staleLocalReads();
         if (!stale.isEmpty()) {
             section.text(Words.count(stale.n(), "local read was", "local reads were") + " stale, by up to "
                     + Words.longest(stale) + ". This is not a violation: local reads do not guarantee freshness.");
         }
-        safety.illegal().stream().findFirst().ifPresent(history -> section
-                .details("history", "The operations that are not linearizable")
-                .chart(ContradictionPicture.of(history.contradiction()))
-                .text(Prose.of("The same operations are listed in ").code(VerdictFiles.name(history) + ".txt").text(
-                        ". Sequentially consistent (a weaker guarantee): " + VerdictFiles.yes(history.sequential())
-                                + ".")));
         examples(section.details("examples", "The operations behind the worst findings"));
         if (!service && analysis.clients().size() > 1) {
             section.details("client-checks", "Safety checks by configuration").table("Safety checks", table());
         }
         section.details("stale-reads", "Stale reads by client region").table("Stale reads", staleReads());
+    }
+
+    private static void contradiction(Section section, IllegalHistory history) {
+        section.chart(ContradictionPicture.of(history.contradiction())).note(Prose.of("The file ")
+                .code(VerdictFiles.name(history) + ".txt")
+                .text(" lists these operations. " + switch (history.sequential()) {
+                    case OK -> "The history does meet the weaker guarantee of sequential consistency.";
+                    case ILLEGAL -> "The history is not sequentially consistent either.";
+                    case UNKNOWN -> "The check for sequential consistency reached its limit without a result.";
+                }));
     }
 
     private void violations(Section section, List<ViolationGroup> groups) {
@@ -99,10 +105,8 @@ record SafetySection(Configurations run, boolean service) {
                         + violation.trial() + ")";
     }
 
-    private List<CheckResult> checks(Safety safety) {
-        return safety.checks().stream().filter(check -> !run.facts().nobodyLeads()
-                || check.answer() == CheckResult.Answer.ILLEGAL || !check.name().startsWith(CheckResult.ONE_LEADER))
-                .toList();
+    private static List<CheckResult> checks(Safety safety) {
+        return safety.checks().stream().filter(check -> check.examined() > 0 || !check.violations().isEmpty()).toList();
     }
 
     /** The checks' own names are frozen in the machine-readable files. */
@@ -121,8 +125,8 @@ record SafetySection(Configurations run, boolean service) {
             case OK -> Value.of(Status.PASS.label()).status(Status.PASS);
             case ILLEGAL -> Value.of(Words.count(check.violations().size(), "violation", "violations"))
                     .status(Status.UNSAFE);
-            case UNKNOWN -> Value.of(check.examined() == 0 ? "Nothing to check" : "Undecided").status(Status.UNKNOWN);
-        }).note(check.examined() == 0 ? "" : counts);
+            case UNKNOWN -> Value.of("Undecided").status(Status.UNKNOWN);
+        }).note(counts);
     }
 
     private Table table() {

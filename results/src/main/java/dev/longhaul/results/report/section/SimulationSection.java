@@ -36,8 +36,8 @@ record SimulationSection(Configurations run) {
         List<String> distrusted = simulated.stream().filter(one -> simulation(one).disagrees())
                 .map(one -> run.name(one.cell())).toList();
         if (!distrusted.isEmpty()) {
-            section.warning(Prose.of("The simulation differs from the real trials by more than chance, so it decides "
-                    + "no verdict for: " + String.join("; ", distrusted) + "."));
+            section.warning(Prose.of("Verdicts ignore the simulation where it differs from the real trials by more "
+                    + "than chance: " + String.join("; ", distrusted) + "."));
         }
         Tables.collapsed(section, "simulation-agreement", "Real and simulated figures compared", "A figure matches "
                 + "if the 95% CI of simulated ÷ real lies within ±10%, or contains 1 and lies within ±20%. It "

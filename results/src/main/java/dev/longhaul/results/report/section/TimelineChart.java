@@ -7,7 +7,7 @@ import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.chart.Timeline;
 import dev.longhaul.results.measure.Availability;
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.Takeover;
+import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.WriteOutage;
 import dev.longhaul.results.measure.summary.WriteTimeline;
@@ -27,17 +27,22 @@ final class TimelineChart {
     private TimelineChart() {
     }
 
-    /** Returns the chart of a typical trial: the one with the median time to leader, in the preferred setting. */
+    /**
+     * Returns the chart of one trial in the preferred setting: the trial with the median time to leader. A leaderless
+     * system is judged by its worst node, so there it is the trial with the longest wait.
+     */
     static Optional<Picture> typical(Configurations run, String topology) {
         for (TrialKind fault : DowntimeSection.FAULTS) {
             for (CellResult configuration : run.preferred(topology)) {
+                boolean leaderless = configuration.leaderless();
                 List<TrialResult> trials = run.facts().trials(configuration.cell(), fault).stream()
-                        .filter(trial -> trial.takeover().isPresent() || configuration.leaderless())
-                        .sorted(Comparator.comparingLong(trial -> trial.takeover().map(Takeover::total).orElse(0L)))
+                        .filter(trial -> leaderless || trial.takeover().isPresent())
+                        .sorted(Comparator.comparingLong(trial -> leaderless
+                                ? trial.firstWrite().values().stream().mapToLong(Sample::longest).max().orElse(0)
+                                : trial.takeover().orElseThrow().total()))
                         .toList();
-                Optional<Picture> chart = trials.isEmpty()
-                        ? Optional.empty()
-                        : of(run, trials.get((trials.size() - 1) / 2));
+                Optional<Picture> chart = trials.stream().skip(Math.max(0, trials.size() - 1) / (leaderless ? 1 : 2))
+                        .findFirst().flatMap(trial -> of(run, trial));
                 if (chart.isPresent()) {
                     return chart;
                 }
@@ -46,7 +51,7 @@ final class TimelineChart {
         return Optional.empty();
     }
 
-    static Optional<Picture> of(Configurations run, TrialResult trial) {
+    private static Optional<Picture> of(Configurations run, TrialResult trial) {
         return WriteTimeline.of(run.facts().analysis.run(), trial).map(timeline -> draw(run, trial, timeline));
     }
 
@@ -67,7 +72,8 @@ final class TimelineChart {
         String title = "One " + kind + " (" + run.name(cell) + "): " + timeline.worst()
                 .map(client -> "the longest gap between acknowledged writes was "
                         + length(client.gap().orElseThrow()) + ", in " + client.region())
-                .orElse("writes continued in every region that could reach a quorum");
+                .orElse("no write gap filled a 100 ms window"
+                        + (trial.cutOffClients().isEmpty() ? "" : " outside the isolated region"));
         String description = "The chart shows trial " + trial.trial().trial() + ". A dot is an acknowledged write "
                 + "and a cross is a write that failed or timed out. The strips show when each client region could "
                 + "write. A write gap starts at the last acknowledged write, whereas write downtime starts at the "

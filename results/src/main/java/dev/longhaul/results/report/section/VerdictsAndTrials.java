@@ -44,7 +44,10 @@ record VerdictsAndTrials(Configurations run) {
             section.text("A setting such as 150-300 ms is the range from which a follower draws its election timeout. "
                     + "The heartbeat interval is half the minimum, unless the setting gives it after a slash.");
         }
-        if (!run.facts().products()) {
+        if (run.facts().products()) {
+            section.text("These verdicts judge failover, elections and write latency. The first screen and the "
+                    + "decision page judge each system against the RTO and RPO instead.");
+        } else {
             section.text("A leader survives a pause of up to the minimum election timeout minus the heartbeat "
                     + "interval. Pauses of up to " + Numbers.duration(Pauses.USUAL) + " are common: Linux throttles "
                     + "a container for up to 100 ms, and Java’s default garbage collector targets 200 ms. Longhaul "
