@@ -27,14 +27,14 @@ final class ServedTable {
             return List.of();
         }
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("Writes accepted by", "From", "Downtime before", "Writes", "Median latency", "Max latency"));
+        rows.add(List.of("Writes accepted by", "From", "Gap before", "Writes", "Median latency", "Max latency"));
         for (Served part : parts.subList(0, Math.min(MOST, parts.size()))) {
             rows.add(List.of("n" + part.node() + " in " + part.region(), Console.time(part.from()),
                     part.without() == 0 ? "-" : Console.time(part.without()), Integer.toString(part.latency().n()),
                     part.latency().median().map(Quantile::value).map(Console::time).orElse("-"),
                     part.latency().max().map(Console::time).orElse("-")));
         }
-        rows.add(List.of("Longest write downtime", "", Console.time(Served.longestWithout(run, trial)), "", "", ""));
+        rows.add(List.of("Longest write gap", "", Console.time(Served.longestWithout(run, trial)), "", "", ""));
         return rows;
     }
 }
