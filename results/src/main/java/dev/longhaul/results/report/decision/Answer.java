@@ -62,7 +62,11 @@ final class Answer {
         return this;
     }
 
-    Value bare(Cell cell) {
+    Value terse(Cell cell) {
+        return text.equals(NOT_MEASURED) ? Value.missing("–") : bare(cell);
+    }
+
+    private Value bare(Cell cell) {
         Value value = (known ? Value.of(text) : Value.missing(text)).status(status);
         return figure.isEmpty() ? value : value.figure(figure, cell);
     }

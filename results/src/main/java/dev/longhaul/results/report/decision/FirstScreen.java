@@ -84,10 +84,13 @@ final class FirstScreen {
         if (n.getCount() == 0) {
             text.strong("No failover was measured.");
         } else {
-            String level = n.getMin() < Difference.LEAST_FOR_MEDIAN
-                    ? "Low"
-                    : n.getMin() < Assessment.CONCLUSIVE_TRIALS ? "Moderate" : "High";
-            text.figure(level + " confidence: " + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
+            // A miss is conclusive after one trial; only a pass needs many.
+            String level = products.stream().noneMatch(product -> product.assessment().passes())
+                    ? "Based on "
+                    : n.getMin() < Difference.LEAST_FOR_MEDIAN
+                            ? "Low confidence: "
+                            : n.getMin() < Assessment.CONCLUSIVE_TRIALS ? "Moderate confidence: " : "High confidence: ";
+            text.figure(level + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
                     + Words.count(n.getMax(), "trial", "trials") + " per fault.", "limits");
         }
         products.stream().map(Product::assessment).filter(Assessment::passes).flatMapToInt(Assessment::trials).min()
@@ -120,7 +123,7 @@ final class FirstScreen {
     private Grid productRows(List<Column> columns) {
         Grid grid = new Grid(line(Value.of("Product"), columns, this::head)).compact();
         products.forEach(product -> grid.row(line(name(product), columns,
-                column -> column.answer.apply(product).bare(product.cell()).link(column.section))));
+                column -> column.answer.apply(product).terse(product.cell()).link(column.section))));
         return grid;
     }
 
@@ -140,7 +143,8 @@ final class FirstScreen {
     private String legend() {
         return products.stream().map(Product::status).distinct().sorted().map(Status::text)
                 .collect(
-                        Collectors.joining(" · ", "", ". Downtime and latency are medians for the slowest region."));
+                        Collectors.joining(" · ", "",
+                                " · – Not measured. Downtime and latency are medians for the slowest region."));
     }
 
     static <T> List<Value> line(Value label, List<T> items, Function<T, Value> value) {
