@@ -2,6 +2,7 @@ package dev.longhaul.chaos.system;
 
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
+import dev.longhaul.text.Aliases;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.UserPaths;
 import java.nio.file.Files;
@@ -46,10 +47,11 @@ public final class SystemFiles {
             }
             return read(nameOrPath, ProjectFiles.stem(file), Yaml.read(file)).in(file.toAbsolutePath().getParent());
         }
+        String name = Aliases.WORDS.resolve(nameOrPath, names());
         // A descriptor that a user has added to 'systems' keeps its name.
-        ProjectFiles files = FILES.names().contains(nameOrPath) ? FILES : packing(nameOrPath);
-        Path checkout = Path.of(files.file(nameOrPath)).toAbsolutePath();
-        return files.document(nameOrPath).map(document -> read(files.file(nameOrPath), nameOrPath, document))
+        ProjectFiles files = FILES.names().contains(name) ? FILES : packing(name);
+        Path checkout = Path.of(files.file(name)).toAbsolutePath();
+        return files.document(name).map(document -> read(files.file(name), name, document))
                 .map(system -> Files.exists(checkout) ? system.in(checkout.getParent()) : system)
                 .orElseThrow(() -> new ProfileException("unknown system '" + nameOrPath + "'"
                         + Nearest.hint(nameOrPath, names()) + " (valid systems: " + OWN + ", "

@@ -54,6 +54,11 @@ class SystemReaderTest {
                 galera.roles().leaderless() && galera.stay().isPresent() && galera.operations().get(Kind.GET).strict());
     }
 
+    @Test
+    void anAliasLoadsTheDescriptorUnderItsReleasedName() {
+        assertEquals("openbao-far-copy", SystemFiles.load("openbao-far-replica").name());
+    }
+
     /** Whoever has copied one, to change it, goes on with it. */
     @Test
     void everyReleasedDescriptorCanStillBeRead(@TempDir Path folder) throws IOException {
