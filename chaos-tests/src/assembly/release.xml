@@ -36,7 +36,6 @@
         <include>regions/data/**</include>
         <include>regions/profiles/**</include>
         <include>results/*.md</include>
-        <include>results/agreement/**</include>
         <include>results/example/**</include>
         <include>chaos-tests/*.md</include>
         <include>chaos-tests/clients/**</include>
