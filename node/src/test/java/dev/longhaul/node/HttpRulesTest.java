@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What any client, cache or proxy may expect of an HTTP server: conditions, HEAD, what may be kept, and an answer to what is too much. */
 class HttpRulesTest {
-    private static final String TOO_LONG = "{\"error\":\"the body is too long\",\"cure\":\"at most 1048576 bytes\"}";
+    private static final String TOO_LONG = "{\"error\":\"the body is too long\",\"cure\":\"use at most 1048576 bytes\"}";
 
     @TempDir
     private static Path temporary;
