@@ -94,7 +94,7 @@ class CommandIT {
         node.kill();
         assertRefused(new NodeProcess("1", "--listen", "127.0.0.1:0", "--rest", "127.0.0.1:0", "--data-dir",
                 temporary.resolve("data").toString()), 2,
-                "--data-dir " + temporary.resolve("data") + ": belongs to node 0, this is node 1");
+                "--data-dir " + temporary.resolve("data") + ": the directory belongs to node 0, but this is node 1");
     }
 
     private static HttpResponse<String> ask(String method, Address rest, int key, byte[] body) throws Exception {
