@@ -34,7 +34,6 @@ final class ServedTable {
                     part.latency().median().map(Quantile::value).map(Console::time).orElse("-"),
                     part.latency().max().map(Console::time).orElse("-")));
         }
-        rows.add(List.of("Longest write gap", "", Console.time(Served.longestWithout(run, trial)), "", "", ""));
         return rows;
     }
 }

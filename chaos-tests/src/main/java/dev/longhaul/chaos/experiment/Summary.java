@@ -7,9 +7,11 @@ import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.Words;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,9 +30,10 @@ public final class Summary {
     /** The tables of a run: key figures, and where they apply, write downtime by fault and fault schedules. */
     public static String of(Analysis analysis) {
         FigureTables figures = new FigureTables(KeyFigures.of(analysis).values());
-        return Stream
-                .of(figures.main() + missingLeaders(analysis), figures.downtime(), schedules(Schedules.of(analysis)),
-                        table(ServedTable.of(analysis.run())))
+        // Schedules measure no setting, so its verdict would always be "Not enough data".
+        String main = ScenarioFigures.onlySchedules(analysis) ? "" : figures.main() + missingLeaders(analysis);
+        return Stream.of(main, figures.downtime(), schedules(Schedules.of(analysis)),
+                table(ServedTable.of(analysis.run())), clientRegions(ScenarioFigures.of(analysis)))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE));
     }
@@ -80,13 +83,25 @@ public final class Summary {
             return "";
         }
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("Fault schedules", "Run", "Unsafe", "Discarded", "Never ready", "No recovery",
+        rows.add(List.of("Fault schedules", "Run", "Unsafe", "Invalid", "Never ready", "No recovery",
                 "Time without a leader"));
         for (Schedules played : schedules) {
             rows.add(List.of(played.cell().label(), Long.toString(played.unsafe().n()), hits(played.unsafe()),
                     hits(played.invalid()), hits(played.unready()), hits(played.unrecovered()),
                     Numbers.percent(played.leaderless())));
         }
+        return table(rows);
+    }
+
+    private static String clientRegions(List<ScenarioFigures> schedules) {
+        if (schedules.size() != 1 || schedules.get(0).regions().isEmpty()) {
+            return "";
+        }
+        List<List<String>> rows = new ArrayList<>(
+                List.of(List.of("Client region", "Longest write downtime", "Median write latency", "Failed writes")));
+        schedules.get(0).regions().forEach(region -> rows.add(List.of(region.name(),
+                region.downtime().isEmpty() ? "-" : Words.longest(region.downtime()),
+                FigureTables.median(region.latency()), Numbers.count(region.failed()))));
         return table(rows);
     }
 

@@ -33,6 +33,13 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions) {
      */
     public record Region(String name, Sample downtime, Sample latency, long failed) {}
 
+    /** Returns whether a run consists of schedules. A cold start only precedes them. */
+    public static boolean onlySchedules(Analysis analysis) {
+        List<TrialKind> kinds = analysis.trials().stream().map(trial -> trial.trial().kind()).toList();
+        return kinds.contains(TrialKind.SCHEDULE)
+                && kinds.stream().allMatch(kind -> kind == TrialKind.SCHEDULE || kind == TrialKind.COLD_START);
+    }
+
     /** Returns the figures of every trial that ran a schedule, in the order of the run. */
     public static List<ScenarioFigures> of(Analysis analysis) {
         Lateness lateness = Lateness.of(analysis.run());

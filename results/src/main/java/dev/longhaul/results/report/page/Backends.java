@@ -2,6 +2,7 @@ package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.RunHeader;
 import java.util.OptionalLong;
 import org.apiguardian.api.API;
@@ -9,14 +10,12 @@ import org.apiguardian.api.API;
 /** Describes the backend of a run. */
 @API(status = API.Status.INTERNAL)
 public final class Backends {
-    private static final String INSTALLATION = "installation";
-
     private Backends() {
     }
 
     /** Returns whether the run tested an existing cluster. */
     public static boolean installation(RunHeader run) {
-        return run.backend().equals(INSTALLATION);
+        return KeyFigures.existingCluster(run);
     }
 
     /** Returns where the trials ran, as part of a sentence: "in containers". */
@@ -25,7 +24,7 @@ public final class Backends {
             case "processes" -> "on local processes";
             case "containers" -> "in containers";
             case "simulated" -> "in simulation";
-            case INSTALLATION -> "on an existing cluster";
+            case "installation" -> "on an existing cluster";
             default -> "on " + run.backend();
         };
     }

@@ -11,9 +11,6 @@ import org.apiguardian.api.API;
 /** The names of the products and deployments of a run. */
 @API(status = API.Status.INTERNAL)
 public final class ChoiceNames {
-    // LEGACY
-    public static final String YARDSTICK = "Built-in Raft node";
-
     private final RunHeader run;
 
     public ChoiceNames(RunHeader run) {

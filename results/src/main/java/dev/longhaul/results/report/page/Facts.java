@@ -6,7 +6,6 @@ import dev.longhaul.results.decision.OwnState;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Recommendation;
-import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Verdict;
@@ -24,12 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.apiguardian.api.API;
 
-/** An analysis as the sections ask for it: worlds and settings in a fixed order, each with its colour and marker on all pictures. */
+/** A view of an analysis for pages. It orders topologies and settings, and gives each its color and marker. */
 @API(status = API.Status.INTERNAL)
 public final class Facts {
-    /** The ways of losing a leader that the page holds against each other. */
-    public static final List<TrialKind> LOSSES = List.of(TrialKind.KILL, TrialKind.CUT_OFF);
-
     public final Analysis analysis;
     private final List<String> worlds;
     private final List<Setting> settings;
@@ -68,23 +64,23 @@ public final class Facts {
         return worlds;
     }
 
-    /** System by system, the fastest first. */
+    /** Returns the settings by system, the shortest timeouts first. */
     public List<Setting> settings() {
         return settings;
     }
 
-    /** Names of what stood in the nodes' place, in the order of the run. */
+    /** Returns the names of the systems, in the order of the run. */
     public List<String> systems() {
         return systems;
     }
 
-    /** The same run as somebody needs it who chooses between systems. */
+    /** Returns the figures by which products are compared. */
     public Decision decision() {
         decision = decision == null ? Decision.of(analysis) : decision;
         return decision;
     }
 
-    /** What the loss of a node, or a region, cost the clients of a cell; empty where it lost none while clients were there. */
+    /** Returns the downtime of each trial; empty if no trial had both a failure and clients. */
     public Optional<Interruptions> interruptions(Cell cell) {
         return Optional.of(figures(cell).interruptions()).filter(all -> !all.trials().isEmpty());
     }
@@ -95,28 +91,18 @@ public final class Facts {
         return figures.get(cell);
     }
 
-    /** Cells in which reads are the own state of the node that is asked. */
+    /** Returns the configurations that offer only local reads. */
     public Set<Cell> ownState() {
         ownState = ownState == null ? OwnState.of(analysis.run()) : ownState;
         return ownState;
     }
 
-    /** Whether there is no system with leaders among those of the run. */
+    /** Returns whether every system of the run is leaderless. */
     public boolean nobodyLeads() {
         return !analysis.cells().isEmpty() && analysis.cells().stream().allMatch(CellResult::leaderless);
     }
 
-    /** A sentence that names the systems in which nobody leads, for what is about leaders; empty where there are none. */
-    public Optional<String> leaderless() {
-        List<String> names = analysis.cells().stream().filter(CellResult::leaderless)
-                .map(cell -> new ChoiceNames(header()).of(cell.cell())).distinct().toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Words.list(names) + (names.size() == 1 ? " has" : " have")
-                        + " no leader: nothing of this is about " + (names.size() == 1 ? "it." : "them."));
-    }
-
-    /** Whether it holds products against each other, or against Longhaul's own node; else only settings of that. */
+    /** Returns whether the run tested any system other than the built-in Raft node. */
     public boolean products() {
         return systems.stream().anyMatch(system -> !system.equals(Cell.OWN));
     }
@@ -125,7 +111,7 @@ public final class Facts {
         return protections;
     }
 
-    /** What became of schedules of faults; empty where none was played. */
+    /** Returns the outcomes of the schedules of faults. */
     public List<Schedules> schedules() {
         return Schedules.of(analysis);
     }
@@ -146,7 +132,7 @@ public final class Facts {
         return analysis.cell(new Cell(world, setting.system(), setting.timeouts(), protection));
     }
 
-    /** The cells of a world, fastest setting first, the usual protection before others. */
+    /** Returns the configurations of a topology, the shortest timeouts first and the controls last. */
     public List<CellResult> cells(String world) {
         List<CellResult> found = new ArrayList<>();
         for (String protection : protections) {
@@ -157,23 +143,22 @@ public final class Facts {
         return found;
     }
 
-    /** The cells of a world in which the whole programme ran: those with the usual protection. */
+    /** Returns the configurations of a topology that have the run's main protections. */
     public List<CellResult> usual(String world) {
         return cells(world).stream().filter(c -> c.cell().protection().equals(protections.get(0))).toList();
     }
 
-    /** A cell's name within its world. */
-    public String name(Cell cell) {
+    private String name(Cell cell) {
         return Setting.of(cell).label()
                 + (cell.protection().equals(protections.get(0)) ? "" : ", protection " + cell.protection());
     }
 
-    /** The same for sentences, with the unit where it has numbers. */
+    /** Returns the name of a configuration within its topology: "150-300 ms". */
     public String text(Cell cell) {
         return name(cell) + (cell.timeouts().adaptive() ? "" : " ms");
     }
 
-    /** The setting to take; between products the reader chooses. */
+    /** Returns the recommended setting. A run with products has none, because the decision page ranks those. */
     public Optional<CellResult> recommended(String world) {
         return products()
                 ? Optional.empty()
@@ -185,18 +170,12 @@ public final class Facts {
         return recommended(cell.world()).filter(c -> c.cell().equals(cell)).isPresent();
     }
 
-    /** Time to leader over all losses of the leader. */
-    public static Sample losing(CellResult cell) {
-        return cell.timeToLeader();
-    }
-
-    /** Whether the setting can be used at all, by its verdict. */
+    /** Returns whether the verdict allows the setting to be used. */
     public static boolean usable(CellResult cell) {
-        Verdict.Kind kind = cell.verdict().kind();
-        return kind == Verdict.Kind.FITS || kind == Verdict.Kind.NOTHING_AGAINST || kind == Verdict.Kind.AT_A_COST;
+        return cell.verdict().kind().usable();
     }
 
-    /** Whether the setting was found not to work, by its verdict. */
+    /** Returns whether the verdict is Fail or Unsafe. */
     public static boolean rejected(CellResult cell) {
         Verdict.Kind kind = cell.verdict().kind();
         return kind == Verdict.Kind.UNFIT || kind == Verdict.Kind.UNSAFE;
@@ -207,27 +186,23 @@ public final class Facts {
         return !usual(world).isEmpty() && usual(world).stream().allMatch(Facts::rejected);
     }
 
-    /** Whether its nodes stand in several regions. */
+    /** Returns whether a topology has nodes in more than one region or zone. */
     public boolean stretched(String world) {
         return world(world).filter(w -> w.nodes().stream().distinct().count() > 1).isPresent();
     }
 
-    public boolean simulated() {
-        return analysis.trials().stream().anyMatch(t -> "simulated".equals(t.trial().backend()));
-    }
-
-    /** The cells that have a simulated twin. */
+    /** Returns the configurations that were also simulated. */
     public List<CellResult> twins() {
         return analysis.cells().stream().filter(cell -> cell.twin().isPresent()).toList();
     }
 
-    /** Valid trials of a cell and kind. */
+    /** Returns the valid trials of one kind. */
     public List<TrialResult> trials(Cell cell, TrialKind kind) {
         return analysis.trials().stream()
                 .filter(t -> t.trial().valid() && t.trial().kind() == kind && t.trial().cell().equals(cell)).toList();
     }
 
-    /** A part of an id that is safe in a link. */
+    /** Reduces text to characters that are safe in an id and a file name. */
     public static String slug(String text) {
         return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
     }

@@ -7,34 +7,25 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /** Writes HTML. It escapes all text and attribute values; only charts and fixed markup go through {@link #raw}. */
-@API(status = API.Status.INTERNAL)
-public final class Html {
+final class Html {
     private static final Pattern UNIT = Pattern.compile("(\\d) ((?:ms|s|min|h|d|kB|MB|GB|B)\\b|×)");
     private final StringBuilder out = new StringBuilder();
-    private final List<Picture> pictures;
+    private final List<Picture> pictures = new ArrayList<>();
     private final Set<String> ids = new HashSet<>();
     private final Set<String> targets;
 
-    public Html() {
+    Html() {
         this(Set.of());
     }
 
     /** @param targets the ids that links may point to */
     Html(Set<String> targets) {
         this.targets = targets;
-        pictures = new ArrayList<>();
     }
 
-    // LEGACY
-    public Html(List<Picture> pictures) {
-        this.targets = null;
-        this.pictures = pictures;
-    }
-
-    public void keep(Picture picture) {
+    void keep(Picture picture) {
         pictures.add(picture);
     }
 
@@ -47,7 +38,7 @@ public final class Html {
     }
 
     /** Writes a start tag. Attributes are pairs of name and value; those with an empty value are left out. */
-    public Html open(String tag, String... attributes) {
+    Html open(String tag, String... attributes) {
         out.append('<').append(tag);
         for (int i = 0; i < attributes.length; i += 2) {
             if (!attributes[i + 1].isEmpty()) {
@@ -61,7 +52,7 @@ public final class Html {
         return this;
     }
 
-    public Html close(String tag) {
+    Html close(String tag) {
         out.append("</").append(tag).append('>');
         if (tag.length() > 2 && !Set.of("span", "small", "strong", "code").contains(tag)) {
             out.append('\n');
@@ -70,16 +61,16 @@ public final class Html {
     }
 
     /** Writes text in which no line breaks between a number and its unit. */
-    public Html text(String text) {
+    Html text(String text) {
         return raw(Svg.escape(UNIT.matcher(text).replaceAll("$1\u00a0$2").replace("n = ", "n\u00a0=\u00a0")));
     }
 
     /** Writes an element with text in it. */
-    public Html add(String tag, String text, String... attributes) {
+    Html add(String tag, String text, String... attributes) {
         return open(tag, attributes).text(text).close(tag);
     }
 
-    public Html prose(String tag, Prose prose, String... attributes) {
+    Html prose(String tag, Prose prose, String... attributes) {
         prose.html(open(tag, attributes));
         return close(tag);
     }
@@ -91,7 +82,7 @@ public final class Html {
 
     /** Writes content as a link to an id of the page, or without a link if the page has no such id. */
     void link(String id, Runnable content) {
-        if (targets == null ? !id.isEmpty() : targets.contains(id)) {
+        if (targets.contains(id)) {
             open("a", "href", "#" + id);
             content.run();
             close("a");
@@ -100,7 +91,7 @@ public final class Html {
         }
     }
 
-    public Html raw(String markup) {
+    Html raw(String markup) {
         out.append(markup);
         return this;
     }

@@ -43,10 +43,14 @@ public final class RunNotes {
         return "RTT " + (least.equals(most) ? "" : least + "–") + most + " ms";
     }
 
-    /** Adds a banner for a run that did not finish, for each harness failure, and for a busy host. */
+    /** Adds a banner for a run that did not finish, for harness failures, for skipped trials and for a busy host. */
     public static void addWarnings(Section top, Facts facts) {
         top.error(Prose.of(unfinished(facts.header())));
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
+        if (facts.analysis.trials().isEmpty() && HarnessNotes.title(facts.header()).isEmpty()) {
+            facts.header().cells().stream().flatMap(planned -> planned.leftOut().stream()).map(RunHeader.LeftOut::why)
+                    .distinct().forEach(why -> top.warning(Prose.of("Longhaul skipped trials: " + why + ".")));
+        }
         MachineLoad host = facts.analysis.machine();
         if (host.busy()) {
             top.warning(new Prose().strong("Other programs kept the host busy. ").add(symptoms(host))

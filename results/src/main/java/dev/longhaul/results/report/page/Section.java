@@ -121,7 +121,7 @@ public final class Section {
 
     /** Adds a sortable table of data. The label is read by screen readers only. */
     public Section table(String label, Table table) {
-        return add(!table.rows().isEmpty(), html -> Figures.table(html, label, table), () -> Markdown.table(table));
+        return add(!table.rows().isEmpty(), html -> DataHtml.table(html, label, table), () -> Markdown.table(table));
     }
 
     /** Adds a chart under its title, with its data collapsed below it. */
@@ -133,7 +133,7 @@ public final class Section {
     public Section charts(List<Picture> pictures) {
         return add(!pictures.isEmpty(), html -> {
             html.open("div", "class", "figures");
-            pictures.forEach(picture -> Figures.picture(html, picture));
+            pictures.forEach(picture -> DataHtml.picture(html, picture));
             html.close("div");
         }, () -> pictures.stream()
                 .map(picture -> "![" + Markdown.escape(picture.title()) + "](" + Document.file(picture) + ")\n")
@@ -155,11 +155,6 @@ public final class Section {
             html.close("details");
         }, () -> "**" + Markdown.escape(summary) + "**\n\n" + folded.markdown(), folded));
         return folded;
-    }
-
-    /** Adds HTML of the old writer, until its caller has moved to the methods above. */
-    public Section legacy(Consumer<Html> writer) {
-        return add(true, writer, () -> "");
     }
 
     public boolean isEmpty() {

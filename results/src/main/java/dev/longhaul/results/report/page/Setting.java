@@ -4,19 +4,19 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
 import org.apiguardian.api.API;
 
-/** What is chosen for a world: a system and its timeouts. */
+/** A system with its election timeouts. */
 @API(status = API.Status.INTERNAL)
 public record Setting(String system, Timeouts timeouts) {
     public static Setting of(Cell cell) {
         return new Setting(cell.system(), cell.timeouts());
     }
 
-    /** "150-300" of Longhaul's own node, "etcd 1000-2000/100" of another system: in milliseconds. */
+    /** Returns "150-300" for the built-in node and "etcd 1000-2000/100" for a product, in milliseconds. */
     public String label() {
         return (Cell.OWN.equals(system) ? "" : system + " ") + timeouts.label();
     }
 
-    /** The same for sentences, with the unit where it has numbers. */
+    /** Returns the label with its unit. */
     public String text() {
         return label() + (timeouts.adaptive() ? "" : " ms");
     }

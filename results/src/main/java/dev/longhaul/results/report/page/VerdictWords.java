@@ -34,11 +34,6 @@ public final class VerdictWords {
                 && result.verdict().kind() != Verdict.Kind.UNSAFE ? " (simulated)" : "";
     }
 
-    // LEGACY
-    public static String sign(Verdict.Kind kind) {
-        return Status.of(kind).symbol();
-    }
-
     /** Returns the name of a metric. */
     public static String metric(Verdict.Metric metric) {
         return switch (metric) {

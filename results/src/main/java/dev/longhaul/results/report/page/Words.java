@@ -178,12 +178,6 @@ public final class Words {
                 .orElse("not measured");
     }
 
-    /** Returns the number of trials: "6 trials, 2 timed out". */
-    public static String atTheEnd(Sample sample) {
-        return count(sample.n(), "trial", "trials")
-                + (sample.censoredCount() == 0 ? "" : ", " + sample.censoredCount() + " timed out");
-    }
-
     /** Returns a rate: "412 per hour (380–446)", or "none in 12 s". */
     public static String rate(Rate rate) {
         if (rate.nanos() == 0) {

@@ -2,6 +2,7 @@ package dev.longhaul.results.report.run;
 
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Verdict;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
@@ -42,7 +43,7 @@ public final class Headline {
         if (failure.isPresent()) {
             return failure.get();
         }
-        if (ScenarioSummary.applies(facts)) {
+        if (ScenarioFigures.onlySchedules(facts.analysis)) {
             return new ScenarioSummary(facts).title();
         }
         return facts.products() ? DecisionTitle.of(facts) : settings(facts);

@@ -1,6 +1,7 @@
 package dev.longhaul.results.report.run;
 
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.report.Report;
@@ -34,7 +35,7 @@ public final class RunReport {
             ReportSections.addForService(page, facts);
             return page;
         }
-        if (!ScenarioSummary.applies(facts)) {
+        if (!ScenarioFigures.onlySchedules(facts.analysis)) {
             page.section("schedules", "Schedules").table("Schedules", ScenarioSummary.table(facts));
         }
         ReportSections.addTo(page, facts);
@@ -60,7 +61,7 @@ public final class RunReport {
         if (test.isPresent()) {
             return failedTest(test.get());
         }
-        boolean scenario = ScenarioSummary.applies(facts);
+        boolean scenario = ScenarioFigures.onlySchedules(facts.analysis);
         Document page = new Document(
                 "Longhaul " + (scenario ? "scenario" : "latency-impact") + " report · " + subject(scenario)
                         + RunNotes.context(facts),

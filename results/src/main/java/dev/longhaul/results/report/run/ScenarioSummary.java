@@ -8,7 +8,6 @@ import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
-import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -30,13 +29,6 @@ final class ScenarioSummary {
     ScenarioSummary(Facts facts) {
         this.facts = facts;
         trials = ScenarioFigures.of(facts.analysis);
-    }
-
-    /** Returns whether the run consists of schedules. A cold start only precedes them. */
-    static boolean applies(Facts facts) {
-        List<TrialKind> kinds = facts.analysis.trials().stream().map(trial -> trial.trial().kind()).toList();
-        return kinds.contains(TrialKind.SCHEDULE)
-                && kinds.stream().allMatch(kind -> kind == TrialKind.SCHEDULE || kind == TrialKind.COLD_START);
     }
 
     /** Returns the trial to show: the first unsafe one, or else the valid one with the longest write downtime. */

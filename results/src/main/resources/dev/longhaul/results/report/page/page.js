@@ -1,4 +1,4 @@
-// Tables sort by a click on their head; without script they stay as they are.
+// A click on a column head sorts a data table.
 document.querySelectorAll('table.data').forEach(function (table) {
   var body = table.tBodies[0];
   table.querySelectorAll('thead th').forEach(function (head, column) {
@@ -23,7 +23,7 @@ document.querySelectorAll('table.data').forEach(function (table) {
     });
   });
 });
-// A link to something folded unfolds it.
+// A link into a collapsed part opens it.
 function unfold() {
   var target = location.hash.length > 1 && document.getElementById(decodeURIComponent(location.hash.slice(1)));
   for (var e = target; e; e = e.parentElement) { if (e.tagName === 'DETAILS') { e.open = true; } }
@@ -31,7 +31,7 @@ function unfold() {
 }
 addEventListener('hashchange', unfold);
 unfold();
-// Paper shows the folded tables of evidence too.
+// A printout includes the method, which is the last section, but not the other raw tables.
 addEventListener('beforeprint', function () {
-  document.querySelectorAll('details.evidence').forEach(function (e) { e.open = true; });
+  document.querySelectorAll('section:last-of-type details.evidence').forEach(function (e) { e.open = true; });
 });

@@ -3,20 +3,17 @@ package dev.longhaul.results.report.page;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.play.FilmPages;
-import org.apiguardian.api.API;
 
-/** How a picture and a table stand on the page. */
-@API(status = API.Status.INTERNAL)
-public final class Figures {
-    private static final int LONG = 14;
+/** Writes charts and data tables as HTML. */
+final class DataHtml {
     /** A table cell with more characters may wrap. */
     private static final int WRAP = 48;
 
-    private Figures() {
+    private DataHtml() {
     }
 
-    /** A picture with its finding above it and, folded, what it shows in words and as a table. */
-    public static void picture(Html html, Picture picture) {
+    /** Writes a chart under its title, with its description and data collapsed below it. */
+    static void picture(Html html, Picture picture) {
         html.keep(picture);
         html.open("figure", "id", picture.id(), "class",
                 picture.wide() ? "wide" : "narrow");
@@ -32,23 +29,7 @@ public final class Figures {
         html.close("details").close("figure");
     }
 
-    /** Opens a group of pictures that stand side by side where there is room. */
-    public static void open(Html html) {
-        html.open("div", "class", "figures");
-    }
-
-    /** A table, folded where it is long. */
-    public static void evidence(Html html, String caption, Table table) {
-        if (table.rows().size() <= LONG) {
-            table(html, caption, table);
-            return;
-        }
-        html.open("details", "class", "evidence").add("summary", caption + ": " + table.rows().size() + " rows");
-        table(html, caption, table);
-        html.close("details");
-    }
-
-    public static void table(Html html, String caption, Table table) {
+    static void table(Html html, String caption, Table table) {
         html.open("div", "class", "scroll", "tabindex", "0", "role", "region", "aria-label", caption);
         html.open("table", "class", "data").open("thead").open("tr");
         for (int i = 0; i < table.head().size(); i++) {
