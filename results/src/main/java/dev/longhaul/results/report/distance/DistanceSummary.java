@@ -63,10 +63,14 @@ final class DistanceSummary {
     private Grid stability() {
         Grid grid = new Grid(Stream.of("System", "RTT alone", "Packet loss", "Slow links",
                 Numbers.duration(Pauses.USUAL) + " leader pause").map(Value::of).toList());
-        systems.forEach(system -> grid.row(List.of(
-                Value.of(system.name()).link(system.id()).note(detail(system.setting().timeouts().text())),
-                steadyState(system), degraded(system, What.LOSS, "%"), degraded(system, What.SLOW, "% of the time"),
-                pause(system))));
+        for (TestedSystem system : systems) {
+            String timeouts = system.setting().timeouts().text();
+            grid.row(List.of(
+                    Value.of(system.name()).link(system.id())
+                            .note(system.name().endsWith(timeouts) ? "" : detail(timeouts)),
+                    steadyState(system), degraded(system, What.LOSS, "%"), degraded(system, What.SLOW, "% of the time"),
+                    pause(system)));
+        }
         return grid;
     }
 

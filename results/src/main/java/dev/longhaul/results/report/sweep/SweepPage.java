@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialCount;
 import dev.longhaul.results.measure.summary.SweepFigures;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.record.Timeouts;
@@ -23,12 +24,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** The files of a sweep: the page in HTML and Markdown, its heat maps, and the CSV table. */
 @API(status = API.Status.INTERNAL)
 public final class SweepPage {
+    /** A wider table does not fit on paper. */
+    private static final int COLUMNS_PER_TABLE = 5;
+
     private final Sweep sweep;
     private final Document page;
 
@@ -51,7 +56,8 @@ public final class SweepPage {
         safety(page.section("safety", "Safety"));
         Section method = page.section("method", "Method");
         method(method.details("", "How the sweep measures"));
-        method.details("All configurations", configurations());
+        method.details("Evidence for each verdict", configurations());
+        figures(method.details("", "All figures, with their 95% CIs"));
         settings(method.details("", "Settings and sources"));
     }
 
@@ -107,21 +113,38 @@ public final class SweepPage {
     }
 
     private Table configurations() {
-        List<String> head = new ArrayList<>(
-                List.of("Topology", "Election timeout (ms)", "Protection", "Verdict", "Evidence"));
-        sweep.columns().forEach(column -> head.add(column.title()));
-        head.addAll(List.of("Trials", "Trials that timed out", "Longest stale leader", "Steady state observed"));
-        Table table = new Table(head.toArray(String[]::new));
+        return table(List.of("Verdict", "Evidence", "Trials", "Timed out", "Longest stale leader", "Steady state"),
+                figures -> {
+                    CellResult result = figures.result();
+                    List<Object> cells = new ArrayList<>(
+                            List.of(Status.of(result).text(), VerdictWords.decided(result)));
+                    Stream.of(figures.trials(TrialCount::run), figures.trials(TrialCount::censored))
+                            .forEach(count -> cells.add(Table.Cell.of(Numbers.count(count), count)));
+                    Stream.of(figures.longestStaleLeader(), result.quiet().nanos())
+                            .forEach(time -> cells
+                                    .add(Table.Cell.of(time == 0 ? "none" : Numbers.duration(time), time)));
+                    return cells;
+                });
+    }
+
+    private void figures(Section section) {
+        List<Column> all = sweep.columns();
+        for (int first = 0; first < all.size(); first += COLUMNS_PER_TABLE) {
+            List<Column> some = all.subList(first, Math.min(all.size(), first + COLUMNS_PER_TABLE));
+            section.table("Figures", table(some.stream().map(Column::title).toList(), figures -> some.stream()
+                    .map(column -> column.metric().cell(column.estimate().apply(figures))).toList()));
+        }
+    }
+
+    /** Returns a table with one row for each finished configuration. */
+    private Table table(List<String> head, Function<SweepFigures, List<?>> cells) {
+        Table table = new Table(
+                Stream.concat(Stream.of("Topology", "Election timeout (ms)", "Protection"), head.stream())
+                        .toArray(String[]::new));
         for (SweepFigures figures : sweep.finished()) {
-            CellResult result = figures.result();
-            List<Object> row = new ArrayList<>(List.of(result.cell().world(), result.cell().timeouts().label(),
-                    result.cell().protection(), Status.of(result).text(), VerdictWords.decided(result)));
-            sweep.columns().forEach(column -> row.add(column.metric().cell(column.estimate().apply(figures))));
-            Stream.of(figures.trials(TrialCount::run), figures.trials(TrialCount::censored))
-                    .forEach(count -> row.add(Table.Cell.of(Numbers.count(count), count)));
-            Stream.of(figures.longestStaleLeader(), result.quiet().nanos())
-                    .forEach(time -> row.add(Table.Cell.of(time == 0 ? "none" : Numbers.duration(time), time)));
-            table.row(row.toArray());
+            Cell cell = figures.result().cell();
+            table.row(Stream.concat(Stream.of(cell.world(), cell.timeouts().label(), cell.protection()),
+                    cells.apply(figures).stream()).toArray());
         }
         return table;
     }
