@@ -2,7 +2,6 @@ package dev.longhaul.results.report;
 
 import static dev.longhaul.results.decision.Drill.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
