@@ -18,7 +18,7 @@ final class BadUsage implements IParameterExceptionHandler {
         } else {
             line.getErr().println("longhaul: " + (wrong instanceof UnmatchedArgumentException unmatched
                     ? unknown(unmatched.getUnmatched().get(0), line.getCommandSpec())
-                    : wrong.getMessage()));
+                    : wrong.getMessage().replaceFirst("is not an? (int|long)$", "is not a whole number")));
             line.getErr().println("Run '" + line.getCommandSpec().qualifiedName() + " --help' for usage.");
         }
         return ExitCode.UNKNOWN.code();

@@ -13,6 +13,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +37,7 @@ final class FigureTables {
             new Column("Two\nleaders", "Two leaders: longest time for which a stale leader kept its role.",
                     FigureTables::twoLeaders),
             new Column("Lost\nwrites", "", FigureTables::lostWrites),
-            new Column("Verdict", "", figures -> verdict(figures.result())));
+            new Column("Verdict", "", figures -> isUnjudged(figures.result()) ? NONE : verdict(figures.result())));
 
     private final Collection<KeyFigures> all;
 
@@ -123,6 +124,11 @@ final class FigureTables {
     private static String lostWrites(KeyFigures figures) {
         KeyFigures.LostWrites writes = figures.lostWrites();
         return writes.checked() == 0 && writes.lost() == 0 ? NONE : writes.lost() + "/" + writes.checked();
+    }
+
+    /** Fault schedules alone never yield a verdict on the timeouts, so "Not enough data" would mislead. */
+    private static boolean isUnjudged(CellResult result) {
+        return Status.of(result) == Status.UNKNOWN && result.trials().keySet().equals(Set.of(TrialKind.SCHEDULE));
     }
 
     /** An output that cannot encode the symbol would print "?", which is the symbol of another verdict. */

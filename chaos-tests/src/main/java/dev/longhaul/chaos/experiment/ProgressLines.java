@@ -69,9 +69,9 @@ final class ProgressLines {
                 + TrialWords.byKind(trials) + "): " + reason;
         if (reason.equals(CellTrials.NO_TIME)) {
             trials.forEach((kind, count) -> lackedTime.merge(kind, count, Integer::sum));
-            console.detail(line);
+            console.detail(line + "  (" + progress.now().text() + ")");
         } else {
-            console.line(line);
+            console.line(line + (console.verbose() ? "  (" + progress.now().text() + ")" : ""));
         }
     }
 

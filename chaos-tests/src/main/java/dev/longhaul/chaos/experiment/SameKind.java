@@ -89,16 +89,23 @@ final class SameKind {
                     + before.systems().stream().map(SystemRecord::name).collect(Collectors.joining(",")));
         }
         return Stream.<Map.Entry<String, Function<SystemRecord, Object>>>of(
-                Map.entry("kind",
-                        system -> EarlierText
-                                .title(system.title().replace("Longhaul's own node, on Raft", RunSystems.OWN_TITLE))),
+                Map.entry("kind", system -> EarlierText.title(reworded(system.title()))),
                 Map.entry("version", SystemRecord::version),
                 Map.entry("image", SystemRecord::image),
-                Map.entry("proxy", SystemRecord::links),
+                Map.entry("proxy", system -> reworded(system.links())),
                 Map.entry("default election timeout", system -> system.shipped().label()))
                 .flatMap(part -> other(now.name() + "'s " + part.getKey(), part.getValue().apply(there.get()),
                         part.getValue().apply(now)).stream())
                 .findFirst();
+    }
+
+    /** Earlier versions recorded the same node and the same proxies in other words. */
+    private static String reworded(String recorded) {
+        return recorded.replace("Longhaul's own node, on Raft", RunSystems.OWN_TITLE)
+                .replace("Longhaul's own link server, in the harness", "Longhaul's built-in proxy, in process")
+                .replace("none of Longhaul's", "not emulated")
+                .replaceFirst("^none between nodes, for clients (.*)",
+                        "direct connections between nodes; $1 for clients");
     }
 
     private static Optional<String> cell(RunHeader before, Cell now) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BadUsageTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"fuzz --seeds many | --seeds",
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"fuzz --seeds many | 'many' is not a whole number",
             "run --regoins us-eu-ap | '--regions'?", "run --topolgy=us-eu-ap | '--topology'?",
             "run --regions | --regions needs a value", "run --regions --verbose | --regions needs a value",
             "report DIR --regions us-eu-ap | unknown option --regions", "regions extra | unexpected argument 'extra'"})

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -122,6 +123,16 @@ class EarlierTrialsTest {
         header(run -> ((ObjectNode) run.path("worlds").path(0).path("links").path(0)).put("delay", 7_000_000));
         String link = assertThrows(BadChoice.class, () -> run("add", first.toString())).getMessage();
         assertTrue(link.contains("the link from node 0 to 1 (7.0 ms before, "), link);
+    }
+
+    @Test
+    void theWordingOfEarlierVersionsIsNoDifference() throws IOException {
+        header(run -> ((ObjectNode) run.path("systems").path(0)).put("links", "Longhaul's built-in proxy, in process"));
+        RunHeader later = RunReader.header(first);
+        header(run -> ((ObjectNode) run.put("seed", "9").path("systems").path(0))
+                .put("links", "Longhaul's own link server, in the harness")
+                .put("title", "Longhaul's own node, on Raft"));
+        assertEquals(Optional.empty(), SameKind.difference(RunReader.header(first), later));
     }
 
     /** Every build of Longhaul has another. */

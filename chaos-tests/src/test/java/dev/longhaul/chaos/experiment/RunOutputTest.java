@@ -62,6 +62,15 @@ class RunOutputTest {
     }
 
     @Test
+    void aRunOfSchedulesHasNoVerdictOnTimeouts() throws IOException {
+        Properties chosen = new Properties(Map.of("cluster", "simulated", "regions", "three-az", "timeouts", "150-300",
+                "suites", "Safety", "faults", "pause"));
+        Finished run = new Experiment(chosen.selection(1), new PrintStream(bytes)).run(runs);
+
+        assertThat(Summary.of(run.analysis())).contains("Fault schedules").doesNotContain("Verdict");
+    }
+
+    @Test
     void tenProductsWithLongNamesFitAndLoseNoText() {
         List<List<String>> rows = new ArrayList<>();
         for (int product = 0; product < 10; product++) {

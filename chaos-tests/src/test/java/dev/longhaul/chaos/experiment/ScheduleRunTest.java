@@ -140,9 +140,9 @@ class ScheduleRunTest {
     @Test
     void aNamedFaultThatCannotBeHadIsRefused() {
         String few = assertThrows(BadChoice.class, () -> properties("faults", "ring").selection(1)).getMessage();
-        assertTrue(few.contains("-Dfaults=ring: ring needs 5 nodes, and single-zone has 3"), few);
+        assertTrue(few.contains("-Dfaults=ring: the fault 'ring' needs at least 5 nodes"), few);
         String real = assertThrows(BadChoice.class,
                 () -> properties("faults", "bandwidth", "cluster", "containers").selection(1)).getMessage();
-        assertTrue(real.contains("containers cannot have bandwidth"), real);
+        assertTrue(real.contains("containers") && real.contains("does not support the fault 'bandwidth'"), real);
     }
 }
