@@ -99,7 +99,7 @@ final class PublishedCommand implements Callable<Integer> {
     private Tables ours() {
         Tables tables = new Tables();
         tables.elections().add(new Wanted("Published distributions", true, PublishedRow.table()));
-        tables.elections().add(new Wanted("Further curves", false, PublishedRow.furtherTable()));
+        tables.elections().add(new Wanted("Other curves from the thesis", false, PublishedRow.furtherTable()));
         if (!noTheory) {
             tables.splitVotes().addAll(Theory.splitVotes(Theory.splitVoteTable()));
             tables.expectedTimes().addAll(Theory.expectedTimes(Theory.expectedTimeTable()));

@@ -1,19 +1,19 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.decision.DecisionTitle;
+import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ final class FigureTables {
     /** @param note explains the column below the table; may be empty */
     private record Column(String head, String note, Function<KeyFigures, String> value) {}
 
-    private static final List<Column> MAIN = List.of(
+    private static final List<Column> FIGURES = List.of(
             new Column("Time to\nleader", "Time to leader: median over all leader kills and leader partitions.",
                     figures -> median(figures.timeToLeader())),
             new Column("Write\ndowntime", "Write downtime: median after a kill.",
@@ -34,22 +34,27 @@ final class FigureTables {
                     "Write latency: median for the slowest combination of client region and leader region.",
                     figures -> median(figures.writeLatency())),
             new Column("Spurious\nelections", "", FigureTables::spurious),
-            new Column("Two\nleaders", "Two leaders: longest time for which a stale leader kept its role.",
+            new Column("Split-\nbrain", "Split-brain: longest time for which a stale leader kept its role.",
                     FigureTables::twoLeaders),
-            new Column("Lost\nwrites", "", FigureTables::lostWrites),
-            new Column("Verdict", "", figures -> isUnjudged(figures.result()) ? NONE : verdict(figures.result())));
+            new Column("Lost\nwrites", "", FigureTables::lostWrites));
 
-    private final Collection<KeyFigures> all;
+    private final List<KeyFigures> all;
+    private final List<Column> main;
 
-    FigureTables(Collection<KeyFigures> all) {
-        this.all = all;
+    FigureTables(Analysis analysis) {
+        Facts facts = new Facts(analysis);
+        all = analysis.cells().stream().map(result -> facts.figures(result.cell())).toList();
+        // As on the pages, a product is judged against the RTO and RPO, and a timeout setting against its objectives.
+        Column verdict = new Column("Verdict", "", figures -> verdict(
+                facts.products() ? DecisionTitle.status(facts, figures.result().cell()) : Status.of(figures.result())));
+        main = Stream.concat(FIGURES.stream(), Stream.of(verdict)).toList();
     }
 
     /** The headline figures and the verdicts. */
     String main() {
         boolean simulated = all.stream().anyMatch(figures -> spurious(figures).endsWith("*"));
-        return table("Configuration\n(timeouts in ms)", MAIN)
-                + Stream.concat(measured(MAIN).stream().map(Column::note), Stream.of(simulated ? "* Simulated." : ""))
+        return table("Configuration\n(timeouts in ms)", main)
+                + Stream.concat(measured(main).stream().map(Column::note), Stream.of(simulated ? "* Simulated." : ""))
                         .filter(note -> !note.isEmpty()).map(note -> note + System.lineSeparator())
                         .collect(Collectors.joining());
     }
@@ -113,7 +118,7 @@ final class FigureTables {
     private static String twoLeaders(KeyFigures figures) {
         KeyFigures.TwoLeaders two = figures.twoLeaders();
         if (two.sameTerm() > 0) {
-            return "split-brain";
+            return "same term";
         }
         if (two.trials() == 0 || figures.result().leaderless()) {
             return NONE;
@@ -126,14 +131,8 @@ final class FigureTables {
         return writes.checked() == 0 && writes.lost() == 0 ? NONE : writes.lost() + "/" + writes.checked();
     }
 
-    /** Fault schedules alone never yield a verdict on the timeouts, so "Not enough data" would mislead. */
-    private static boolean isUnjudged(CellResult result) {
-        return Status.of(result) == Status.UNKNOWN && result.trials().keySet().equals(Set.of(TrialKind.SCHEDULE));
-    }
-
     /** An output that cannot encode the symbol would print "?", which is the symbol of another verdict. */
-    static String verdict(CellResult result) {
-        Status status = Status.of(result);
+    static String verdict(Status status) {
         Charset output = Charset.forName(System.getProperty("stdout.encoding", Charset.defaultCharset().name()));
         return output.newEncoder().canEncode(Status.PASS.symbol()) ? status.text() : status.label();
     }

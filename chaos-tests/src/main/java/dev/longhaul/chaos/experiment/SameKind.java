@@ -102,7 +102,7 @@ final class SameKind {
     /** Earlier versions recorded the same node and the same proxies in other words. */
     private static String reworded(String recorded) {
         return recorded.replace("Longhaul's own node, on Raft", RunSystems.OWN_TITLE)
-                .replace("Longhaul's own link server, in the harness", "Longhaul's built-in proxy, in process")
+                .replace("Longhaul's own link server, in the harness", "Longhaul's embedded proxy, in process")
                 .replace("none of Longhaul's", "not emulated")
                 .replaceFirst("^none between nodes, for clients (.*)",
                         "direct connections between nodes; $1 for clients");

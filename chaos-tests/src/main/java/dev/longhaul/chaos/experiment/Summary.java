@@ -6,11 +6,11 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.WorldWrites;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public final class Summary {
 
     /** The tables of a run: key figures, and where they apply, write downtime by fault and fault schedules. */
     public static String of(Analysis analysis) {
-        FigureTables figures = new FigureTables(KeyFigures.of(analysis).values());
+        FigureTables figures = new FigureTables(analysis);
         // Schedules measure no setting, so its verdict would always be "Not enough data".
         String main = ScenarioFigures.onlySchedules(analysis) ? "" : figures.main() + missingLeaders(analysis);
         return Stream.of(main, figures.downtime(), schedules(Schedules.of(analysis)),
@@ -44,7 +44,7 @@ public final class Summary {
                 List.of(List.of("Configuration", "Median time to leader", "Verdict")));
         cells.forEach(cell -> rows
                 .add(List.of(cell.cell().label(), FigureTables.median(cell.timeToLeader()),
-                        FigureTables.verdict(cell))));
+                        FigureTables.verdict(Status.of(cell)))));
         return table(rows);
     }
 

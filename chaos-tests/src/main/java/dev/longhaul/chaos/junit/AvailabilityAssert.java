@@ -39,7 +39,7 @@ public final class AvailabilityAssert extends AbstractAssert<AvailabilityAssert,
         worked();
         long longest = LongStream.concat(outages.observed(), outages.censored()).max().orElse(0);
         return new TimeAssert(Duration.ofNanos(longest), "longest write gap from " + region + ": "
-                + Numbers.duration(longest) + " (n = " + outages.n() + " outages in " + actual.n()
+                + Numbers.duration(longest) + " (n = " + outages.n() + " gaps in " + actual.n()
                 + " windows of 100 ms); run directory: " + directory);
     }
 

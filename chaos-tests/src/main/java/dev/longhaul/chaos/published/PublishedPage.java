@@ -133,7 +133,7 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
         }
         String furthest = checks.stream().filter(Check::judged)
                 .max(Comparator.comparingDouble(check -> check.off() / check.allowed()))
-                .map(worst -> " The checked setup that uses most of its tolerance is " + worst.line().about()
+                .map(worst -> " The checked setup closest to its tolerance limit is " + worst.line().about()
                         + " (formula: "
                         + PublishedTables.number(worst.line().formula(), digits) + ", simulated: "
                         + PublishedTables.number(worst.simulated(), digits) + ").")

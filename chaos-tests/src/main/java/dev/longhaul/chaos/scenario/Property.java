@@ -55,8 +55,8 @@ public record Property(String name, String label, String byDefault, String group
             client.timeout | TIME | 2s | How long a client waits for a response, at most 60s.
             # Objectives
             objective.timeToLeader | TIME | none | Fails the run if a median time to leader exceeds this time.
-            objective.timeToFirstWrite | TIME | none | Fails the run if the median time to the first write after a \
-            leader failure exceeds this time.
+            objective.timeToFirstWrite | TIME | none | Fails the run if the time to first write after a leader \
+            failure exceeds this time (p99, or the maximum with fewer than 299 trials).
             objective.spuriousPerDay | N | none | Fails the run above this many spurious elections per day.
             objective.writeFactor | N | none | Fails the run if write latency exceeds this multiple of its \
             theoretical minimum.
@@ -81,7 +81,7 @@ public record Property(String name, String label, String byDefault, String group
             products uses longhaul unless you set this.
             image.node | IMAGE | longhaul/node | Image of the built-in node. Longhaul builds the default image.
             image.toxiproxy | IMAGE | %s | Image of Toxiproxy.
-            image.jre | IMAGE | %s | Base image for the built-in node and the built-in proxy.
+            image.jre | IMAGE | %s | Base image for the built-in node and the embedded proxy.
             # Output
             verbose | | off | Prints one line per trial.
             add | DIR | none | An earlier run whose trials are included in this run.

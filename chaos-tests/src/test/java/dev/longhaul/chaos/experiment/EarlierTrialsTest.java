@@ -127,7 +127,7 @@ class EarlierTrialsTest {
 
     @Test
     void theWordingOfEarlierVersionsIsNoDifference() throws IOException {
-        header(run -> ((ObjectNode) run.path("systems").path(0)).put("links", "Longhaul's built-in proxy, in process"));
+        header(run -> ((ObjectNode) run.path("systems").path(0)).put("links", "Longhaul's embedded proxy, in process"));
         RunHeader later = RunReader.header(first);
         header(run -> ((ObjectNode) run.put("seed", "9").path("systems").path(0))
                 .put("links", "Longhaul's own link server, in the harness")

@@ -121,7 +121,7 @@ class LeaderlessRunTest {
         assertEquals(Outcome.CENSORED, killed.outcome());
         assertTrue(killed.reason().contains("a region that was not served"), killed::reason);
         assertEquals(1, lines("no write from "), this::told);
-        assertTrue(Stream.of("Time to", "Spurious", "Two leaders").noneMatch(told()::contains),
+        assertTrue(Stream.of("Time to", "Spurious", "Split-").noneMatch(told()::contains),
                 () -> "no figure is about leaders: " + told());
     }
 }

@@ -30,7 +30,7 @@ final class MutantTable {
             Each row is a bug planted in a node that runs as a real process. The row names the trial that must expose the bug, and
             the violation or verdict that the run must report. A trial is a schedule file or a value of `-Dfaults`.
 
-            Three such nodes form a cluster with 150-300 ms election timeouts, in `three-az` with clients in each zone. Nodes that
+            Each cluster has three nodes with the bug and 150-300 ms election timeouts, in `three-az` with clients in each zone. Nodes that
             forget their votes run in `single-zone`. The bugs are defined in `chaos-tests/src/test/resources/broken-nodes`.
 
             `mvn verify -Dlong=true` runs every row in `BrokenNodesIT` and `ForgottenVoteIT`, and repeats trials that depend on

@@ -27,7 +27,7 @@ final class DeviationPage {
 
                 mvn verify -pl regions -Dlinks.server=127.0.0.1:8474 -Ddeviations.write
 
-            Without `-Ddeviations.write`, the command runs all link tests against that Toxiproxy and also checks its column. The
+            Without `-Ddeviations.write`, the command runs all link tests against that Toxiproxy and verifies the Toxiproxy column. The
             Toxiproxy must share 127.0.0.1 with the tests, so a container needs host networking.
 
             """;

@@ -52,7 +52,7 @@ public final class ProcessRunPlace implements RunPlace {
 
     @Override
     public String links(boolean own) {
-        return "Longhaul's built-in proxy, in process";
+        return "Longhaul's embedded proxy, in process";
     }
 
     @Override

@@ -108,12 +108,12 @@ public final class DistancePage {
                         + "show the time that a product spends on a write or on taking over after an election.",
                 "An OpenBao or Vault leader steps down after half the minimum election timeout without a quorum. "
                         + "A simulated leader waits for the full minimum timeout.",
-                "Elections in steady state come from episodes of high latency. The frequency of those episodes is an "
+                "Elections in steady state come from latency spikes. The frequency of those spikes is an "
                         + "assumption, so your network may give different results.",
                 "A lost packet blocks its connection until TCP retransmits it, after 0.2 s or 1.5 RTTs, whichever is "
                         + "longer. The wait doubles each time the same packet is lost again.",
                 "The packet-loss trials send only heartbeats. A busy connection would detect a loss sooner.",
-                "A slow link has 1.2 to 4 times its usual latency, for 10 s on average.",
+                "A latency spike raises a link to 1.2 to 4 times its usual latency, for 10 s on average.",
                 "Each of the leader’s links degrades independently, in trials of one minute.")
                 .map(Prose::of).toList());
     }

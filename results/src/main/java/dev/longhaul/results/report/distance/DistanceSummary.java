@@ -61,7 +61,7 @@ final class DistanceSummary {
     }
 
     private Grid stability() {
-        Grid grid = new Grid(Stream.of("System", "RTT alone", "Packet loss", "Slow links",
+        Grid grid = new Grid(Stream.of("System", "RTT alone", "Packet loss", "Latency spikes",
                 Numbers.duration(Pauses.USUAL) + " leader pause").map(Value::of).toList());
         for (TestedSystem system : systems) {
             String timeouts = system.setting().timeouts().text();

@@ -149,7 +149,7 @@ final class RttCharts {
         List<String> causes = new ArrayList<>();
         Table table = new Table("RTT (ms)", "Degradation", "Level (%)", "Minutes with an election");
         for (What kind : What.values()) {
-            String name = kind == What.LOSS ? "packet loss" : "slow links";
+            String name = kind == What.LOSS ? "packet loss" : "latency spikes";
             Map<Double, List<Point>> byRtt = new TreeMap<>();
             for (RttSeries.Degraded one : system.series().degraded(kind)) {
                 Proportion minutes = one.minutes();
@@ -172,9 +172,9 @@ final class RttCharts {
         String id = system.id() + "-bad-links";
         String title = system.name() + ": elections begin " + Words.list(causes);
         String description = "The chart plots the share of simulated minutes with an election against the share of "
-                + "packets lost, or of time with slow links. Each RTT has a line. Bars are 95% CIs.";
+                + "packets lost, or of time in latency spikes. Each RTT has a line. Bars are 95% CIs.";
         boolean slow = system.series().threshold(What.SLOW).filter(one -> one.minutes().hits() > 0).isPresent();
-        String axis = slow ? "Packets lost, or time with slow links, %" : "Packets lost, %";
+        String axis = slow ? "Packets lost, or time in latency spikes, %" : "Packets lost, %";
         return panels.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Picture(id, title, description,
