@@ -63,6 +63,7 @@ class LeaderlessReportTest {
                 .rows();
         assertTrue(rows.stream().anyMatch(row -> row.matches(".* \\| node kill \\| 3 \\| 0 .*: the disk was full")),
                 rows::toString);
+        assertTrue(ReportParts.of(unmeasured.run()).visible().text().contains("skipped trials: the disk was full"));
     }
 
     @Test

@@ -48,8 +48,10 @@ public final class RunNotes {
         top.error(Prose.of(unfinished(facts.header())));
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
         if (facts.analysis.trials().isEmpty() && HarnessNotes.title(facts.header()).isEmpty()) {
-            facts.header().cells().stream().flatMap(planned -> planned.leftOut().stream()).map(RunHeader.LeftOut::why)
-                    .distinct().forEach(why -> top.warning(Prose.of("Longhaul skipped trials: " + why + ".")));
+            facts.header().cells().stream()
+                    .flatMap(cell -> cell.leftOut().stream().filter(left -> cell.trials().containsKey(left.kind())))
+                    .map(RunHeader.LeftOut::why).distinct()
+                    .forEach(why -> top.warning(Prose.of("Longhaul skipped trials: " + why + ".")));
         }
         MachineLoad host = facts.analysis.machine();
         if (host.busy()) {
