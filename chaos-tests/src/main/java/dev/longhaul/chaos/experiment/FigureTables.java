@@ -67,7 +67,14 @@ final class FigureTables {
                 .toList();
         boolean wanted = all.stream().anyMatch(
                 figures -> !figures.result().cell().own() || !figures.writeDowntime(TrialKind.REGION_LOSS).isEmpty());
-        return wanted && !measured(columns).isEmpty() ? table("Median write downtime", columns) : "";
+        return wanted && !measured(columns).isEmpty() ? table("Median write downtime", columns) + leaderlessNote() : "";
+    }
+
+    private String leaderlessNote() {
+        return all.stream().anyMatch(figures -> figures.result().leaderless())
+                ? "For a leaderless system, write downtime counts only the trials of the worst node."
+                        + System.lineSeparator()
+                : "";
     }
 
     private List<Column> measured(List<Column> columns) {

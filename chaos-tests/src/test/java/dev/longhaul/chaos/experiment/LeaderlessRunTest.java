@@ -88,7 +88,8 @@ class LeaderlessRunTest {
         }
         assertEquals(3, lines("writes resumed in all regions after "), this::told);
         assertEquals(3, lines("writes resumed in all other regions after "), this::told);
-        assertTrue(told().lines().anyMatch(line -> line.matches(".* 800-1600/80( +[\\d.]+ m?s n=3){2}")), this::told);
+        assertTrue(told().lines().anyMatch(line -> line.matches(".* 800-1600/80( +[\\d.]+ m?s n=1){2}")), this::told);
+        assertEquals(1, lines("only the trials of the worst node"), this::told);
         assertEquals(1, of(run, TrialKind.WRITES).size(), "one window: nobody else could lead in another");
         for (TrialRecord trial : run.trials()) {
             assertEquals(Set.of("Frankfurt", "Dublin", "Paris"), servedWithin(run, trial), trial::toString);
