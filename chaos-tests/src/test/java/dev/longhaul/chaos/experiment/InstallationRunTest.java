@@ -115,7 +115,8 @@ class InstallationRunTest {
         assertEquals(0, choice.contradictions());
         assertTrue(choice.lost().examined() > 0);
         String page = Files.readString(finished.directory().resolve("decision.html"));
-        assertTrue(page.contains("existing cluster") && page.contains("added no latency"), "it says what the run was made on");
+        assertTrue(page.contains("existing cluster") && page.contains("added no latency"),
+                "it says what the run was made on");
         assertFalse(page.matches("(?s).*RTT.\\d.*"), "nothing is known of distances");
         assertFalse(Files.exists(folder.resolve("n0")), "it is left as it was");
     }
