@@ -117,7 +117,7 @@ class RunUnderWayTest {
         Path place = temporary.resolve("place");
         try (RunWriter writer = new RunWriter(place, HEADER)) {
             String refused = assertThrows(RunFormatException.class, () -> RunDirectories.inPlace(place)).getMessage();
-            assertTrue(refused.contains("under way"), refused);
+            assertTrue(refused.contains("in use by a run in progress"), refused);
             assertEquals(place, writer.directory());
         }
         RunDirectories.inPlace(place);

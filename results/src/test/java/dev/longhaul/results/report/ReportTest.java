@@ -192,7 +192,7 @@ class ReportTest {
     @Test
     void markdownEscapesWhatWouldBeMarkup() {
         String text = Report.files(Analysis.of(Runs.oneWorld("a|b", Map.of()))).get("report.md");
-        assertTrue(text.startsWith("# Use 800-1200"));
+        assertTrue(text.startsWith("# Longhaul: Use 800-1200"));
         assertEquals("a\\|b \\*c\\* &lt;d> \\[e\\]", Markdown.escape("a|b *c* <d> [e]"));
     }
 
