@@ -110,7 +110,11 @@ final class CostTable {
             return Optional.of(Value.of("Two leaders in one term").status(Status.UNSAFE).link("split-brain"));
         }
         return Optional.of(Value.of(two.stale().isEmpty() ? "None" : Words.longest(two.stale()))
-                .note(two.stale().isEmpty() || !detailed ? "" : "stale leader, longest")
+                .note(!detailed
+                        ? ""
+                        : two.stale().isEmpty()
+                                ? Words.count(two.trials(), "trial", "trials")
+                                : "stale leader, longest")
                 .figure("split-brain", figures.result().cell()).link("split-brain")).filter(any -> two.trials() > 0);
     }
 

@@ -1,6 +1,8 @@
 package dev.longhaul.results.report.run;
 
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Objective;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.decision.DecisionTitle;
@@ -18,6 +20,7 @@ import dev.longhaul.results.report.page.Words;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first screen of a run that compares timeouts or products. */
@@ -71,7 +74,8 @@ final class Summary {
                 result -> Value.of(result.cell().world()).note(roundTrips(result.cell().world()))
                         .note(settings.size() == 1 ? "" : "timeouts " + facts.text(result.cell())));
         if (!grid.isEmpty()) {
-            top.heading("What latency costs" + (settings.size() == 1 ? " at " + settings.get(0) : "")).grid(grid);
+            top.heading("Cost of latency" + (settings.size() == 1 ? " with " + settings.get(0) + " timeouts" : ""))
+                    .grid(grid);
         }
     }
 
@@ -102,6 +106,18 @@ final class Summary {
                     .toList());
         }
         top.heading(settings.size() == 1 ? "Verdict" : "Election timeouts compared").grid(grid);
+        top.note(facts.analysis.objectives().stream().map(Summary::objective)
+                .collect(Collectors.joining("; ", "Objectives: ", ".")));
+    }
+
+    private static String objective(Objective objective) {
+        double limit = objective.limit();
+        return switch (objective.metric()) {
+            case SPURIOUS_PER_DAY -> VerdictWords.limit(objective.metric(), limit).replace("fewer than", "under");
+            case TIME_TO_FIRST_WRITE -> "writes resume within " + Numbers.duration(limit);
+            case WRITE_FACTOR -> "write latency within " + Numbers.significant(limit) + "× its minimum";
+            default -> VerdictWords.limit(objective.metric(), limit);
+        };
     }
 
     private Value tile(CellResult result, boolean crowded) {
@@ -115,15 +131,13 @@ final class Summary {
     }
 
     private Prose legend() {
-        Prose legend = Prose.of("Times are medians of n measurements; CI is the 95% confidence interval.");
+        Prose legend = Prose.of("Times are medians. CI is the 95% confidence interval.");
         List<CellResult> shown = facts.products()
                 ? List.of()
                 : facts.worlds().stream().flatMap(topology -> described(topology).stream()).toList();
         if (shown.stream().anyMatch(result -> result.twin().filter(Twin::disagrees).isPresent())) {
             legend.text(" ").figure("The simulation disagrees", "simulation")
                     .text(" with some real trials, and is ignored there.");
-        } else if (shown.stream().map(Status::of).anyMatch(Status.PROVISIONAL::equals)) {
-            legend.text(" A provisional pass means too little evidence to rule out rare events.");
         }
         if (shown.stream().anyMatch(result -> result.quiet().excused())) {
             legend.text(" Elections caused by ").figure("host stalls", "elections").text(" are not counted.");
