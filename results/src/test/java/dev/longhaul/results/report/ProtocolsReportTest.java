@@ -48,7 +48,7 @@ class ProtocolsReportTest {
     void theTitleNamesTheFasterSystemForEachUseOfKeys(@TempDir Path folder) throws IOException {
         String page = Files.readString(ProtocolsReport.write(run(false), run(true), folder));
 
-        DecisionPageTest.assertHas(DecisionPageTest.firstScreen(page).replaceAll(" · CI \\S+ ms", ""),
+        DecisionPageTest.assertHas(DecisionPageTest.firstScreen(page).replaceAll(", CI \\S+ ms", ""),
                 "Free writes faster with per-region keys; Led writes faster with shared keys",
                 "Led leader in eu 300 ms n = 10 fastest region 100 ms 300 ms n = 10 fastest region 100 ms 2 s n = 2",
                 "Free leaderless 400 ms n = 10 fastest region 400 ms 100 ms n = 10 fastest region 100 ms 600 ms n = 2");

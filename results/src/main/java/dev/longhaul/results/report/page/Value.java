@@ -44,7 +44,7 @@ public final class Value {
         Quantile median = sample.median().orElseThrow();
         String interval = Words.interval(median);
         return of(Words.middle(sample)).bar(median.value())
-                .note("n = " + Numbers.count(sample.n()) + (interval.isEmpty() ? "" : " · CI " + interval));
+                .note("n = " + Numbers.count(sample.n()) + (interval.isEmpty() ? "" : ", CI " + interval));
     }
 
     /** Adds a line of small text; an empty note is ignored. */
@@ -102,10 +102,12 @@ public final class Value {
     /** Writes the content of the cell. A bar of length {@code full} fills the cell; NaN draws no bar. */
     void html(Html html, double full) {
         html.link(link, () -> html.add("b", text(), "data-figure", figure));
-        notes.forEach(note -> html.raw(" ").add("small", note));
+        notes.stream().limit(1).forEach(note -> html.raw(" ").add("small", note));
+        // After the first note, so that the bars of a row line up and a compact cell keeps its note beside the figure.
         if (full > 0 && magnitude >= 0) {
             html.add("span", "", "class", "bar", "style", "width:" + Math.round(100 * magnitude / full) + "%");
         }
+        notes.stream().skip(1).forEach(note -> html.raw(" ").add("small", note));
     }
 
     String markdown() {
