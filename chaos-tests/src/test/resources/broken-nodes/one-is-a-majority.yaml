@@ -1,4 +1,4 @@
-what: The quorum size is one too small, and the guards against a second leader and against overwriting committed entries are disabled.
+what: The quorum size is one too small. The node's own checks for a second leader and for overwritten committed entries are also disabled.
 mutant: majority-one-too-few
 changes:
   - file: dev/longhaul/raft/Following.java

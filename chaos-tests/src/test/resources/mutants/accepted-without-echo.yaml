@@ -1,4 +1,4 @@
-what: A follower replies with its own timestamp instead of echoing the leader's.
+what: A follower puts its own timestamp in its reply, instead of echoing the timestamp of the leader's message.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   true, matched, 0, 0, request.sentAt()

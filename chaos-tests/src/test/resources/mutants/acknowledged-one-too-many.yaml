@@ -1,4 +1,4 @@
-what: A session discards the result of the current command along with the acknowledged ones.
+what: When a client session discards the results that the client has acknowledged, it also discards the result of the current command.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
   session.results.headMap(once.acknowledged() + 1).clear();

@@ -1,4 +1,4 @@
-what: A follower reports the match index of the latest message, even if an earlier message matched more.
+what: A follower reports the match index of the latest message, even if an earlier message confirmed a higher index.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   matched = Math.max(matched, prevLogIndex + request.entries().size());

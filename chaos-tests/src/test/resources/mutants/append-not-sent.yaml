@@ -1,4 +1,4 @@
-what: A leader holds back a new entry until the next heartbeat reply.
+what: A leader does not send a new entry to a follower until that follower next replies to a heartbeat.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   sendEntries(follower);

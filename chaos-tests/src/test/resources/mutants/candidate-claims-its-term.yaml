@@ -1,4 +1,4 @@
-what: A candidate reports its current term as its last log term.
+what: A candidate reports its current term as the term of its last log entry.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   Message request = new Message.RequestVote(state.currentTerm, state.log.lastIndex(), state.log.lastTerm(),

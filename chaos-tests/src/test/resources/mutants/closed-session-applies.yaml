@@ -1,4 +1,4 @@
-what: A node applies a command from a closed session as if the command had no session.
+what: A node applies a command from a closed client session as if the command belonged to no session.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
               return unknown;

@@ -1,4 +1,4 @@
-what: A node keeps a membership whose log entry has been truncated.
+what: A node keeps using a membership change after the change's log entry has been truncated.
 file: dev/longhaul/raft/Membership.java
 snippet: |-
   while (placed.size() > 1 &&

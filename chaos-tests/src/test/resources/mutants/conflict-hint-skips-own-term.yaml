@@ -1,4 +1,4 @@
-what: A leader backs up to the first entry of the conflicting term, although its own log has entries of that term.
+what: After a log conflict, a leader resends from the first entry of the conflicting term, instead of skipping the entries of that term that it shares with the follower.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   return last == 0 ? refusal.conflictIndex() : last + 1;

@@ -1,4 +1,4 @@
-what: Messages from the leader restart the last-contact timer, which should keep running.
+what: Messages from the leader restart a follower's election timer even in last-contact mode (the rule of hashicorp/raft), where the timer should keep running.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   if (state.options.electionTimer() == ElectionTimer.RESET)

@@ -1,4 +1,4 @@
-what: A deposed leader keeps the election deadline from its own candidacy.
+what: A deposed leader does not reset its election timer, and keeps the deadline that it set as a candidate.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   resetElectionTimer();

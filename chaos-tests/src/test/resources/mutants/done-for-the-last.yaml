@@ -1,4 +1,4 @@
-what: A leader sends the oldest request's result to the newest request's client.
+what: A leader sends the result of its oldest pending request to the client that sent the newest request.
 file: dev/longhaul/raft/PendingRequests.java
 snippet: |-
   Waiting done = waiting.removeFirst();

@@ -1,4 +1,4 @@
-what: A new leader reports its first commit with the wrong log index.
+what: A new leader records the wrong log index in the event that reports its first commit.
 file: dev/longhaul/raft/Commitment.java
 snippet: |-
   state.log.firstIndexOf(state.currentTerm)

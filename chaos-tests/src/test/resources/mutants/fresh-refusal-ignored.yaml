@@ -1,4 +1,4 @@
-what: A leader mistakes the rejection of its latest probe for an outdated one.
+what: When a follower rejects the latest AppendEntries request, the leader mistakes that rejection for an outdated one and ignores it.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   refusedSentAt >= probingSince

@@ -1,4 +1,4 @@
-what: A follower with a short log asks the leader to resend the last entry that it already has.
+what: A follower that is missing entries asks the leader to resend from one entry too early.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   return refusal(state.log.lastIndex() + 1, 0, request);

@@ -1,4 +1,4 @@
-what: A node adopts the proposed term from a granted pre-vote.
+what: A pre-candidate moves to its proposed term as soon as one node grants it a pre-vote.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   if (!reply.voteGranted()) {

@@ -1,4 +1,4 @@
-what: A heartbeat assumes that a follower has the snapshot's entries before it has received the snapshot.
+what: A leader's heartbeat treats a follower as having the entries of a snapshot that the follower has not yet received.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   index < state.log.baseIndex() ? 0 : index;

@@ -1,4 +1,4 @@
-what: A snapshot omits the time at which each session was last used.
+what: A snapshot omits the time at which each client session was last used.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
   session.lastUsed = one.lastUsed();

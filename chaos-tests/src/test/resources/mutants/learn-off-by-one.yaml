@@ -1,4 +1,4 @@
-what: A follower does not advance its commit index by a single entry.
+what: A follower ignores the leader's commit index when that index is only one higher than its own.
 file: dev/longhaul/raft/Commitment.java
 snippet: |-
   if (index > state.commitIndex) {

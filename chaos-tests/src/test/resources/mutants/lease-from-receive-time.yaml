@@ -1,4 +1,4 @@
-what: A leader starts its lease when the reply arrives instead of when it sent the request.
+what: A leader counts its read lease from the time a follower's reply arrives, instead of from the time it sent the request.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   progress.followed(reply.sentAt());

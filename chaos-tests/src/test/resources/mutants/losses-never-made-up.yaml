@@ -1,4 +1,4 @@
-what: A leader never reduces its retransmission backoff after a message loss.
+what: After a message loss has increased a leader's retransmission backoff, the leader never reduces the backoff again.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   losses = Math.max(0, losses - 1);

@@ -1,4 +1,4 @@
-what: A match index from an earlier leader's term carries over to the current leader.
+what: A follower keeps the match index that it reached with an earlier leader, and reports that index to the new leader.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   matched = 0;

@@ -1,4 +1,4 @@
-what: A leader advances the match index over entries that the follower rejected.
+what: A leader advances a follower's match index to include entries that the follower rejected.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   return refusal(Math.max(state.log.firstIndexOf(term), state.commitIndex + 1), term, request);

@@ -1,4 +1,4 @@
-what: A node that learns of a higher term keeps the previous term's leader.
+what: A node that learns of a higher term still treats the previous term's leader as the current leader.
 file: dev/longhaul/raft/Transitions.java
 snippet: |-
   becomeFollower(term, Optional.empty());

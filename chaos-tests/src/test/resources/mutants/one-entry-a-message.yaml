@@ -1,4 +1,4 @@
-what: A leader sends only one entry per message, however small.
+what: A leader sends only one entry per message, even when the entries are small.
 file: dev/longhaul/raft/Log.java
 snippet: |-
   <= maxBytes

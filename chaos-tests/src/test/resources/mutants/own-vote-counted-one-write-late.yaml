@@ -1,4 +1,4 @@
-what: A candidate counts its own vote only after the following disk write is durable.
+what: A candidate does not count its own vote when the vote reaches the disk, but only after one more disk write completes.
 file: dev/longhaul/raft/Durability.java
 snippet: |-
   return sequence <= persisted;

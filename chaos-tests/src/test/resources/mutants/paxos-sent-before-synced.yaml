@@ -1,4 +1,4 @@
-what: A node sends messages before the state that they report is durable.
+what: A node tells other nodes about a change of its state before that change is durable.
 file: dev/longhaul/chaos/simulation/PaxosNode.java
 snippet: |-
   afterSync.addLast(new Held(disk.lastWrite(), out));

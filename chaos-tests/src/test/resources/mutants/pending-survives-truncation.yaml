@@ -1,4 +1,4 @@
-what: A completed disk write marks entries as durable although they were truncated in the meantime.
+what: When a disk write completes, a node marks the written entries as durable, even if they were truncated during the write.
 file: dev/longhaul/raft/Durability.java
 snippet: |-
   Math.min(p.lastIndex(), index - 1)

@@ -1,4 +1,4 @@
-what: A completed disk write marks the first truncated entry as durable.
+what: If the log is truncated during a disk write, a node still marks the first truncated entry as durable when the write completes.
 file: dev/longhaul/raft/Durability.java
 snippet: |-
   Math.min(p.lastIndex(), index - 1)

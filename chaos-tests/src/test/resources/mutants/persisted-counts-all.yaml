@@ -1,4 +1,4 @@
-what: When one disk write completes, a node treats all later writes as durable too.
+what: When one disk write completes, a node treats all other pending writes as durable too.
 file: dev/longhaul/raft/Durability.java
 snippet: |-
   pending.peekFirst().sequence() <= sequence

@@ -1,4 +1,4 @@
-what: A pre-vote erases the vote of the current term (canonical/raft issue 196).
+what: A pre-vote makes a node forget the real vote that it cast in the current term (canonical/raft issue 196).
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   long term = voteGranted ?

@@ -1,4 +1,4 @@
-what: A node adopts the proposed term from a pre-vote request.
+what: A node that receives a pre-vote request moves to the term that the request only proposes.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   boolean voteGranted = !stickiness.refuses(candidate)

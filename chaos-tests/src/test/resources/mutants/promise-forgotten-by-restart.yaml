@@ -1,4 +1,4 @@
-what: A restarted node votes immediately, although a leader's lease may still depend on that node.
+what: A restarted node votes immediately, although a leader's read lease may still rely on that node not voting.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   if (state.currentTerm > 0) {

@@ -1,4 +1,4 @@
-what: A follower votes as soon as it learns of a higher term, although a leader's lease still depends on that follower.
+what: A follower votes as soon as it learns of a higher term, although a leader's read lease still relies on that follower not voting.
 file: dev/longhaul/raft/Stickiness.java
 snippet: |-
   state.options.lease() > 0 && state.now < state.promisedUntil

@@ -1,4 +1,4 @@
-what: After a long pause, a leader processes queued replies before CheckQuorum and so stays leader.
+what: After a long pause, a leader processes old queued replies before it runs CheckQuorum, and so fails to step down.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   checkQuorum.stepDownIfDue();

@@ -1,4 +1,4 @@
-what: A leader with working heartbeats serves local reads before it has committed an entry in its term.
+what: A leader whose heartbeats a quorum answers serves reads from its own state, even before it has committed an entry in its term.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   append(read.request(), Entry.Kind.NO_OP, Bytes.EMPTY);

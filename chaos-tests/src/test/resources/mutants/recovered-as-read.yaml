@@ -1,4 +1,4 @@
-what: A restarted node treats the data that it reads back as durable, although syncing that data had failed.
+what: A restarted node treats everything that it reads from disk as durable, including data whose sync failed before the restart.
 file: dev/longhaul/chaos/simulation/Node.java
 snippet: |-
   disk.writeAnew();

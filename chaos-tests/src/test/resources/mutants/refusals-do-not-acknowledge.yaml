@@ -1,4 +1,4 @@
-what: CheckQuorum does not count a follower's rejection as contact.
+what: A leader's CheckQuorum does not count a follower as reachable when the follower replies with a rejection.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   leadership.acknowledged(progress, state.now);

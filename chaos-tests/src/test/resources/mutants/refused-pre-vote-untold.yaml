@@ -1,4 +1,4 @@
-what: A node reports granted pre-votes as rejected, and does not report the rejected ones.
+what: A node logs a rejection event for each pre-vote that it grants, and no event for a pre-vote that it rejects.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   if (!voteGranted) {

@@ -1,4 +1,4 @@
-what: A node whose removal is uncommitted never starts an election, even if no other node can win (thesis 4.2.2).
+what: A node never starts an election while its removal from the cluster is uncommitted, even if no other node can win (thesis 4.2.2).
 file: dev/longhaul/raft/Membership.java
 snippet: |-
   } else if (one.index() <= commitIndex) {

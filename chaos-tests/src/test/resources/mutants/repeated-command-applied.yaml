@@ -1,4 +1,4 @@
-what: A node applies a retried session command a second time.
+what: When a client retries a command within its session, a node applies the command a second time.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
   if (known != null) {

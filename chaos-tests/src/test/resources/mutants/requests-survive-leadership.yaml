@@ -1,4 +1,4 @@
-what: A deposed leader acknowledges a pending request when any entry is applied at that request's index.
+what: A deposed leader reports a pending request as successful when any entry is applied at that request's log index, even another leader's entry.
 file: dev/longhaul/raft/PendingRequests.java
 snippet: |-
   if (one.index() <= state.commitIndex) {

@@ -1,4 +1,4 @@
-what: A session does not store the result of a command.
+what: A client session does not store the result of a command, so the result is not available for a retry.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
   session.results.put(once.number(), result);

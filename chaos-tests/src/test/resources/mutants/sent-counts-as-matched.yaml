@@ -1,4 +1,4 @@
-what: A leader treats any successful reply as a match for everything that it has sent to that follower.
+what: After any successful reply from a follower, a leader assumes that the follower has every entry sent so far.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   progress.matched(reply.matchIndex(), state.now);

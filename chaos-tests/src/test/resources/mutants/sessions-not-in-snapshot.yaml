@@ -1,4 +1,4 @@
-what: A node that starts from a snapshot loses all sessions.
+what: A node that starts from a snapshot loses all client sessions.
 file: dev/longhaul/chaos/simulation/KeyValueStore.java
 snippet: |-
   sessions.restore(all);

@@ -1,4 +1,4 @@
-what: A witness keeps rejecting candidates after its timer has found the leader unresponsive.
+what: A witness (a voter that serves no clients) keeps rejecting candidates even after it has timed out waiting for the leader.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   holdToNobody();

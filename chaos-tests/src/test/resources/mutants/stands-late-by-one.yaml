@@ -1,4 +1,4 @@
-what: A node does not start an election exactly at its deadline, and sets its timer for that same deadline again.
+what: When its timer fires exactly at the election deadline, a node sets the timer for the same deadline again instead of starting an election.
 file: dev/longhaul/raft/Candidacy.java
 snippet: |-
   state.now < state.electionDeadline

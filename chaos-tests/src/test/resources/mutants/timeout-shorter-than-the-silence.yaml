@@ -1,4 +1,4 @@
-what: A leader lowers its adaptive timeout below the time since it last heard from a quorum.
+what: A leader shortens its adaptive election timeout to less than the time that has already passed since it last heard from a quorum.
 file: dev/longhaul/raft/Pacing.java
 snippet: |-
   state.now - leadership.acknowledgedByMajorityAt() >= next

@@ -1,4 +1,4 @@
-what: Voters apply leader stickiness to a leadership transfer.
+what: Voters reject the target of a leadership transfer because they are still in contact with the old leader (leader stickiness).
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   !request.transfer() && stickiness

@@ -1,4 +1,4 @@
-what: Every append truncates the entries after it, even without a conflict (openraft issue 511).
+what: A follower truncates its log whenever it receives an entry at an index that it already has, even without a conflict (openraft issue 511).
 file: dev/longhaul/raft/Following.java
 snippet: |-
   for (Entry entry : entries) {

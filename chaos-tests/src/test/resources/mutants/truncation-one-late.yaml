@@ -1,4 +1,4 @@
-what: A follower truncates its log on disk after the conflicting entry, and so keeps that entry.
+what: A follower truncates its log on disk one entry too late, so the conflicting entry stays on disk.
 file: dev/longhaul/raft/Outbox.java
 snippet: |-
   truncateFrom = OptionalLong.of(index);

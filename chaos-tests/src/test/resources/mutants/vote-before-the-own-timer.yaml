@@ -1,4 +1,4 @@
-what: With the last-contact timer, a follower votes after the minimum election timeout, before its own timer has expired.
+what: In last-contact mode (the rule of hashicorp/raft), a follower grants votes once the minimum election timeout has passed, instead of waiting for its own timer to expire.
 file: dev/longhaul/raft/Stickiness.java
 snippet: |-
   leadership == null && state.options.electionTimer() == ElectionTimer.LAST_CONTACT

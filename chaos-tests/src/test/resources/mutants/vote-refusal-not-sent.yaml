@@ -1,4 +1,4 @@
-what: A node sends no reply when it rejects a vote, so an outdated candidate does not learn the current term.
+what: A node sends no reply when it rejects a vote request, so an outdated candidate does not learn the current term.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   out.sendAfterWrite(candidate, new Message.RequestVoteReply

@@ -1,4 +1,4 @@
-what: A follower acknowledges its whole log instead of only the part that the message verified.
+what: A follower acknowledges its whole log, instead of only the part that is known to match the leader's log.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   new Message.AppendEntriesReply(state.currentTerm, true, matched, 0, 0, request.sentAt())

@@ -1,4 +1,4 @@
-what: A leader keeps one more message in flight than its window allows.
+what: A leader sends a follower one more unacknowledged message than the pipelining limit allows.
 file: dev/longhaul/raft/Progress.java
 snippet: |-
   inFlight.size() < (probing

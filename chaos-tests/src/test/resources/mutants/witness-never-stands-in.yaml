@@ -1,4 +1,4 @@
-what: A witness never becomes leader, even if it is the only node with all committed entries.
+what: A witness (a voter that serves no clients) never becomes leader, even if it is the only node with all committed entries.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   state.hasMoreThanACandidate |= !upToDate;

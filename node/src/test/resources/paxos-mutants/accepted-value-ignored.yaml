@@ -1,4 +1,4 @@
-what: A proposer proposes its own value although the promises show that another value may be chosen.
+what: A proposer proposes its own value, although the acceptors' promises show that another value may already have been chosen.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   if (!highest.isNone()) {

@@ -1,4 +1,4 @@
-what: A node without data votes immediately.
+what: A node that starts with empty storage votes immediately, although it may have lost earlier promises.
 file: dev/longhaul/paxos/ServerState.java
 snippet: |-
   return birth == founders.getOrDefault(id, 0L);

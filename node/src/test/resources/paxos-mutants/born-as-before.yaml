@@ -1,4 +1,4 @@
-what: A node that lost its data reuses the identity of the lost storage.
+what: A node that lost its data reuses its old storage ID, so the other nodes cannot detect the loss.
 file: dev/longhaul/paxos/TestNode.java
 snippet: |-
   birth++;

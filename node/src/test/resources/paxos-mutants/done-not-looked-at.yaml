@@ -1,4 +1,4 @@
-what: A node looks for a completed operation only in its own proposals, and misses one that another node completed.
+what: To find out whether an operation has completed, a node checks only its own proposals, and so misses an operation that another node completed.
 file: dev/longhaul/paxos/Decisions.java
 snippet: |-
   boolean isDone = one.isIn(value);

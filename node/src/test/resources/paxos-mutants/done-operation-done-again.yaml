@@ -1,4 +1,4 @@
-what: A node repeats an operation that another node has completed and whose result is still in transit.
+what: A node repeats an operation that another node has already completed, because the result has not arrived yet.
 file: dev/longhaul/paxos/Waiting.java
 snippet: |-
   handedTo.isEmpty() && !done

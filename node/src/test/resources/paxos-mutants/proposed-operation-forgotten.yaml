@@ -1,4 +1,4 @@
-what: A node drops an abandoned operation although other nodes may have accepted its proposal.
+what: When a client stops waiting for an operation, a node forgets the operation, although other nodes may already have accepted the proposal for it.
 file: dev/longhaul/paxos/PaxosServer.java
 snippet: |-
   one.abandoned && !one.proposed

@@ -1,4 +1,4 @@
-what: A node serves a read from replies to a request that it sent before the read arrived.
+what: A node answers a read using replies to a query that it sent to the other nodes before the read arrived.
 file: dev/longhaul/paxos/Asking.java
 snippet: |-
   one.arrival > key.lastAsked || 

@@ -1,4 +1,4 @@
-what: A node serves a read although a quorum has accepted a newer value.
+what: A node answers a read with an old value, although a quorum has accepted a newer value.
 file: dev/longhaul/paxos/Asking.java
 snippet: |-
   answer.instance() < key.held.instance() || answer.accepted().isNone()

@@ -1,4 +1,4 @@
-what: A key's last writer skips the prepare phase although it has seen another node's ballot.
+what: The node that last wrote a key skips the prepare phase, although it has since seen another node's ballot for that key.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   key.held.promised().isNone() && key.held.accepted().isNone()

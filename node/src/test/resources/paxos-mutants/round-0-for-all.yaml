@@ -1,4 +1,4 @@
-what: A node skips the prepare phase although it is not the key's last writer.
+what: A node skips the prepare phase for a key, although only the node that last wrote the key may do so.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   key.held.value().isOf(state.id)

@@ -1,4 +1,4 @@
-what: After an unanswered forward, a node retries the operation with a new ID.
+what: When a node forwards an operation to another node and gets no reply, it retries the operation under a new ID.
 file: dev/longhaul/paxos/HandingOn.java
 snippet: |-
   one.handedTo = Optional.empty();

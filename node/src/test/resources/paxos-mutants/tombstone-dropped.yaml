@@ -1,4 +1,4 @@
-what: A node discards the state of a deleted key.
+what: A node discards the Paxos state of a deleted key instead of keeping a tombstone.
 file: dev/longhaul/paxos/Decisions.java
 snippet: |-
   key.held = Held.after(instance, value);

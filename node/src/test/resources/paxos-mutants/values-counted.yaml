@@ -1,4 +1,4 @@
-what: A node treats a value as chosen when a quorum has accepted it, even under different ballots.
+what: A node treats a value as chosen when a quorum has accepted it, even if the acceptors did so under different ballots.
 file: dev/longhaul/paxos/Decisions.java
 snippet: |-
   if (one.accepted().ballot().equals(ballot)) {

@@ -32,19 +32,23 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
     private static final int ENOUGH = 100_000;
     private static final int RATE_DIGITS = 5;
     private static final int TIME_DIGITS = 1;
-    private static final String SPLIT = "The table compares the share of first terms that elect no leader with the "
-            + "formula in section 9.2 of Ongaro's thesis. PreVote, CheckQuorum and disk latency are disabled. The "
-            + "simulated share may differ by 0.01 from the formula and from the published value. In the setups, l "
-            + "is the one-way latency divided by the width of the election timeout range.";
-    private static final String EXPECTED = "The table compares the mean time without a leader, in ms, with the "
-            + "formula in section 9.3 of Ongaro's thesis. The formula is an approximation: it assumes that each "
-            + "retry starts with fresh timers, one network latency after the first timeout of the previous term. In "
-            + "Raft, a node resets its timer as soon as it becomes a candidate, so a retry starts up to one latency "
-            + "earlier. The formula therefore overestimates more as split votes become more frequent. When the RTT "
-            + "reaches the minimum election timeout, a candidate also retries before its votes arrive.\n\nLonghaul "
-            + "checks only setups in which fewer than 15% of first terms end in a split vote. The tolerance is 2% "
-            + "plus the 95% margin of error of the simulated mean. A setup in which every term splits has no finite "
-            + "mean and is not simulated.";
+    private static final String SPLIT = "The table gives the split vote rate, which is the share of elections whose "
+            + "first term elects no leader. The simulated rate is compared with the formula in section 9.2 of "
+            + "Ongaro's thesis. The simulation runs without PreVote, CheckQuorum or disk latency. A simulated rate "
+            + "is within tolerance if it differs by at most 0.01 from the formula and from the published rate. In "
+            + "the Setup column, '5 of 9 up' means that 5 of the 9 servers are running. The parameter l is the "
+            + "one-way latency divided by the width of the election timeout range.";
+    private static final String EXPECTED = "The table compares the simulated mean time without a leader, in ms, with "
+            + "the formula in section 9.3 of Ongaro's thesis. The formula is an approximation. After a split vote, "
+            + "the formula assumes that all election timers restart together, one network latency after the first "
+            + "node timed out. In Raft, a node restarts its timer as soon as it becomes a candidate, which is up "
+            + "to one network latency earlier than the formula assumes. The more frequent split votes are, the "
+            + "more the formula overestimates the time without a leader. When the RTT is at least the minimum "
+            + "election timeout, a candidate can also start a new election before its votes arrive.\n\nLonghaul "
+            + "checks only setups in which fewer than 15% of elections have a split vote in their first term. The "
+            + "simulated mean may differ from the formula by 2% plus the 95% margin of error of the simulated "
+            + "mean. A setup in which every term ends in a split vote never elects a leader, so it is not "
+            + "simulated.";
 
     public PublishedPage {
         parts = List.copyOf(parts);
@@ -76,9 +80,10 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
         Files.createDirectories(directory);
         StringBuilder out = new StringBuilder("# Published results, reproduced\n\n");
         out.append("This generated page compares published measurements of Raft elections with Longhaul's "
-                + "simulation of the same setups. The simulation runs the same Raft code as the built-in node. Each "
-                + "setup is derived from the source's description, which is quoted below each chart. Where a source "
-                + "gives a range, Longhaul simulates both ends.\n\n");
+                + "simulation of the same setups. The simulation runs the same Raft code as the built-in node. "
+                + "Each simulated setup follows the publication's own description, which is quoted below each "
+                + "chart. Where a publication gives a range for a setup parameter, Longhaul simulates both ends of "
+                + "the range.\n\n");
         summary().forEach(line -> out.append("- ").append(Markdown.escape(line)).append('\n'));
         for (int i = 0; i < parts.size(); i++) {
             parts.get(i).write(out, directory, i == 0 ? "" : "-" + (i + 1));
@@ -118,7 +123,7 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
         List<String> lines = new ArrayList<>();
         lines.add(title + ": " + judged.stream().filter(Check::within).count() + " of " + judged.size() + " checked "
                 + what
-                + " agree with the closed-form formula."
+                + " agree with the closed-form formula in Ongaro's thesis."
                 + (outside.isEmpty() ? "" : " Out of tolerance: " + outside + "."));
         Map<String, Long> shown = checks.stream().filter(check -> !check.judged()).collect(
                 Collectors.groupingBy(check -> check.line().unjudged(), TreeMap::new, Collectors.counting()));
@@ -133,8 +138,8 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
         }
         String furthest = checks.stream().filter(Check::judged)
                 .max(Comparator.comparingDouble(check -> check.off() / check.allowed()))
-                .map(worst -> " The checked setup closest to its tolerance limit is " + worst.line().about()
-                        + " (formula: "
+                .map(worst -> " Of the checked setups, the one that deviates most relative to its tolerance is '"
+                        + worst.line().about() + "' (formula: "
                         + PublishedTables.number(worst.line().formula(), digits) + ", simulated: "
                         + PublishedTables.number(worst.simulated(), digits) + ").")
                 .orElse("");

@@ -86,22 +86,25 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
             FileFailure.write(directory.resolve(file), picture.file());
             out.append("![").append(picture.alternative()).append("](").append(file).append(")\n\n");
         }
-        out.append("Lines are simulated, and points are published. ").append(rows.get(0).source().simulation()
-                ? "The source is a simulation, so medians and means may differ by 2%."
-                : "The source measured a real network, so medians and means may differ by 10%.");
+        out.append("Lines show the simulation, and points show the published values. ");
+        out.append(rows.get(0).source().simulation()
+                ? "The published values also come from a simulation, so the tolerance for medians and means is 2%."
+                : "The published values come from a real network, so the tolerance for medians and means is 10%.");
         out.append(
-                " The published p99 must lie within the 95% range that the simulation predicts for the published "
-                        + "sample size (binomial ranks), widened by 2% at each end.\n\n");
+                " For the p99, Longhaul computes the range in which the p99 of a simulated sample falls 95% of the "
+                        + "time, if that sample is as large as the published one (using binomial ranks). The "
+                        + "published p99 must lie within this sampling range, widened by 2% at each end.\n\n");
         open(out, rows);
         out.append(Markdown.table(numbers)).append('\n');
         rows.stream().map(r -> r.source().note()).distinct()
                 .forEach(note -> out.append("Setup: ").append(Markdown.escape(note)).append("\n\n"));
         rows.forEach(r -> out.append("- ").append(Markdown.escape(r.name())).append(": ")
+                .append(withTimeouts(r)).append("Longhaul simulated ").append(Numbers.count(r.elections().times().n()))
+                .append(" elections, and the publication reports ")
                 .append(r.source().n().isPresent()
-                        ? "n = " + Numbers.count(r.source().n().getAsInt())
-                        : "unknown n")
-                .append(" published, n = ").append(Numbers.count(r.elections().times().n()))
-                .append(" simulated. The first term elected no leader in ")
+                        ? Numbers.count(r.source().n().getAsInt())
+                        : "no sample size")
+                .append(". The first term elected no leader in ")
                 .append(Numbers.percent(r.elections().split()))
                 .append(" of the simulated elections.\n"));
     }
@@ -124,17 +127,21 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
         }
         out.append("\nValues out of tolerance:\n\n");
         for (Reproduction one : outside) {
-            out.append("- ").append(Markdown.escape(one.name())).append(": ")
+            out.append("- ").append(Markdown.escape(one.name())).append(": ").append(withTimeouts(one))
                     .append(one.judgements().stream().filter(j -> !j.within()).map(PublishedPart::miss)
-                            .collect(Collectors.joining(", ")))
+                            .collect(Collectors.joining(", and ")))
                     .append(". The first term elected no leader in ").append(Numbers.percent(one.elections().split()))
                     .append(" of the simulated elections.\n");
         }
     }
 
+    private static String withTimeouts(Reproduction one) {
+        return "with " + one.reading().setUp().timeouts().label() + " ms election timeouts, ";
+    }
+
     private static String miss(Judgement judgement) {
-        return judgement.figure() + " " + PublishedPicture.duration(judgement.simulated()) + " simulated, "
-                + PublishedPicture.number(judgement.published()) + " published, tolerance "
-                + PublishedTables.allowed(judgement) + judgement.unit();
+        return "the published " + judgement.figure() + " (" + PublishedPicture.duration(judgement.published())
+                + ") lies outside the tolerance of " + PublishedTables.allowed(judgement) + " ms around the simulated "
+                + judgement.figure() + " (" + PublishedPicture.duration(judgement.simulated()) + ")" + judgement.unit();
     }
 }

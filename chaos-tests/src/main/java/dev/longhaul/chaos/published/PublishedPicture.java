@@ -17,8 +17,8 @@ final class PublishedPicture {
     /** Points of a simulated curve up to the last thousandth. */
     private static final int STEPS = 200;
     private static final double LAST = 0.999;
-    private static final String ALTERNATIVE = "Cumulative distribution of election time. Lines are simulated, and "
-            + "points are published.";
+    private static final String ALTERNATIVE = "Cumulative distribution of election time. Lines show the simulation, "
+            + "and points show the published values.";
 
     private PublishedPicture() {
     }

@@ -143,7 +143,7 @@ public record Theory(boolean splits, String about, SetUp setUp, double published
                 ? "every term ends in a split vote, so the expected time is infinite"
                 : split < FEW_SPLITS
                         ? ""
-                        : "the formula is inaccurate when 15% or more of first terms end in a split vote";
+                        : "the formula is inaccurate when 15% or more of elections begin with a split vote";
         return new Theory(false, about, setUp, line.time("expected_ms"), formula, unjudged);
     }
 

@@ -9,13 +9,16 @@ final class MutantTable {
             # Raft mutants
 
             A mutant is a bug planted on purpose, to prove that Longhaul's checks catch it. Each row names a mutant, the simulator
-            invariant that it violates, the first fuzzer seed that exposes it, and the number of events until the violation.
+            invariant that it violates, the first fuzzer seed that exposes it, and the number of simulated events
+            before the violation.
 
-            The mutants change the Raft core or the simulated node's request handling. Those named `paxos-` change the Paxos node.
-            Sections and figures refer to the Raft paper, and "thesis" to Ongaro's dissertation.
+            The mutants change the Raft core or the simulated node's request handling. Mutants whose names start with
+            `paxos-` change the Paxos node. In the table, "section" and "Figure" refer to the Raft paper, and "thesis"
+            refers to Ongaro's dissertation.
 
-            `mvn verify -Dlong=true` replays every row. The mutants are defined in `chaos-tests/src/test/resources/mutants`. This
-            command searches for their seeds and regenerates this page:
+            `mvn verify -Dlong=true` replays every mutant with its listed seed. The mutants are defined in
+            `chaos-tests/src/test/resources/mutants`. The following command searches for a seed that exposes each mutant,
+            and regenerates this page:
 
                 mvn test -pl chaos-tests -am -Dtest=MutantsSearch -Dmutants.search -Dsurefire.failIfNoSpecifiedTests=false
 
@@ -27,14 +30,17 @@ final class MutantTable {
 
             ## Bugs planted in real nodes
 
-            Each row is a bug planted in a node that runs as a real process. The row names the trial that must expose the bug, and
-            the violation or verdict that the run must report. A trial is a schedule file or a value of `-Dfaults`.
+            Each row is a bug planted in a node that runs as a real process. Each row names the trial that must expose the bug, and
+            the violation or verdict that the run must report. The Trial column gives either a fault schedule file or a
+            value of `-Dfaults`.
 
-            Each cluster has three nodes with the bug and 150-300 ms election timeouts, in `three-az` with clients in each zone. Nodes that
-            forget their votes run in `single-zone`. The bugs are defined in `chaos-tests/src/test/resources/broken-nodes`.
+            Each test cluster has three nodes, which all have the bug and use 150-300 ms election timeouts. The clusters
+            run in the `three-az` topology, with clients in each zone. The cluster whose nodes forget their votes runs in
+            the `single-zone` topology instead. The bugs are defined in
+            `chaos-tests/src/test/resources/broken-nodes`.
 
-            `mvn verify -Dlong=true` runs every row in `BrokenNodesIT` and `ForgottenVoteIT`, and repeats trials that depend on
-            chance. The same trials must pass on unmodified nodes.
+            `mvn verify -Dlong=true` runs every trial in the table, through the tests `BrokenNodesIT` and `ForgottenVoteIT`.
+            A trial that exposes its bug only by chance is repeated. Every trial must also pass on nodes without the bug.
 
             | Node | Bug | Trial | Expected result |
             | --- | --- | --- | --- |

@@ -17,9 +17,9 @@ enum Deviation {
             "Rejected with 400 and the valid range"),
     //
     SENSELESS_ATTRIBUTES_AT_WORK(
-            "Traffic through a toxic with such invalid attributes",
+            "Traffic through a toxic that has invalid attributes",
             "The server crashes",
-            "Cannot occur, and other links keep working",
+            "The toxic is never created, and other links keep working",
             "Not tested, because it crashes Toxiproxy"),
     //
     TOXICITY_OUT_OF_RANGE("A toxicity outside 0 to 1", "Accepted", "Rejected with 400"),
@@ -38,18 +38,18 @@ enum Deviation {
     //
     SILENT_UPSTREAM(
             "The upstream does not answer a connection attempt",
-            "The attempt blocks the accept loop, so disabling the proxy waits",
-            "The attempt runs in the background for up to 10 s and blocks no request"),
+            "The attempt blocks the accept loop, so an API request to disable the proxy has to wait",
+            "The attempt runs in the background for up to 10 s and blocks no API request"),
     //
     REFUSED_UPSTREAM(
             "The upstream refuses a connection",
-            "The client connects and is closed immediately",
-            "The proxy retries for about 1 s, then closes the client"),
+            "The proxy accepts the client's connection and closes it immediately",
+            "The proxy retries for about 1 s, then closes the client's connection"),
     //
     DIAL_WHILE_CUT(
             "A client connects during a partition (an upstream latency of 3,600,000 ms or more)",
             "The proxy connects upstream immediately",
-            "The proxy connects upstream when the latency drops, unless the client has left"),
+            "The proxy connects upstream when the partition ends, unless the client has disconnected"),
     //
     HALF_CLOSE(
             "One side half-closes the connection",
@@ -59,19 +59,19 @@ enum Deviation {
     RESET("One side sends RST", "The other side sees FIN", "The other side sees RST"),
     //
     END_UNDER_LATENCY(
-            "An idle stream closes under a latency toxic",
-            "The close is not delayed",
-            "The close is delayed like data"),
+            "One side closes an idle connection that has a latency toxic",
+            "The proxy forwards the close without delay",
+            "The proxy delays the close as it delays data"),
     //
     END_UNDER_CUT(
             "One side sends RST during a partition (a latency of 3,600,000 ms)",
-            "The other side is closed immediately",
-            "The RST is held until the latency drops"),
+            "The proxy closes the other side's connection immediately",
+            "The proxy holds back the RST until the partition ends"),
     //
     END_UNDER_RATE_ZERO(
-            "An idle stream closes under a bandwidth of 0",
-            "The close passes immediately",
-            "The close is held"),
+            "One side closes an idle connection whose bandwidth is limited to 0",
+            "The proxy forwards the close immediately",
+            "The proxy holds back the close"),
     //
     LATENCIES_IN_A_ROW(
             "Two latency toxics in series, with one message per millisecond",
@@ -80,17 +80,17 @@ enum Deviation {
     //
     VOID_UPDATE(
             "A latency toxic is updated with unchanged values",
-            "The waiting chunk is released early",
+            "The chunk of data that the toxic is delaying is sent early",
             "Nothing changes"),
     //
     BANDWIDTH_UPDATE(
             "A bandwidth toxic is updated",
-            "The waiting chunk is released immediately",
+            "The chunk of data that the toxic is delaying is sent immediately",
             "All waiting data is sent at the new rate"),
     //
     REMOVAL_WHILE_STALLED(
             "A latency toxic is removed while it holds more data than the receiver accepts",
-            "The proxy waits 5 s for each chunk, then drops it",
+            "The proxy waits 5 s for the receiver to accept each chunk of data, then drops the chunk",
             "The proxy neither waits nor drops data"),
     //
     TIMEOUT_REMOVAL(
@@ -104,19 +104,19 @@ enum Deviation {
             "The connection is reset immediately"),
     //
     TOXICITY_OF_NEIGHBOURS(
-            "Another toxic is added after a toxic with partial toxicity",
-            "The affected connections are chosen again",
-            "The same connections stay affected"),
+            "A second toxic is added after a toxic that affects only some connections (toxicity below 1)",
+            "The proxy chooses again, at random, which connections the toxic affects",
+            "The toxic keeps affecting the same connections"),
     //
     TOXICITY_UPDATE(
-            "A toxic's toxicity is set to 0 and back",
-            "The affected connections are chosen again",
-            "The same connections stay affected"),
+            "A toxic's toxicity is set to 0 and then back to its previous value",
+            "The proxy chooses again, at random, which connections the toxic affects",
+            "The toxic keeps affecting the same connections"),
     //
     SEED(
             "The `-seed` flag",
             "No effect",
-            "The same seed affects the same connections",
+            "With the same seed, toxics affect the same connections",
             "Not tested, because the seed is set at startup");
 
     /** What a server was seen to do. */

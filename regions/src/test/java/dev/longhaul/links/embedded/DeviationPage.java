@@ -20,25 +20,28 @@ final class DeviationPage {
             # Differences from Toxiproxy
 
             The [embedded proxy](../reference/proxy.md) has the API and toxics of Toxiproxy, and differs from it on purpose in the
-            cases below. The flag `-stock`, or `Settings.withStock(true)` in Java, restores Toxiproxy's behavior in some of them.
+            cases below. In some of the listed cases, the flag `-stock` (`Settings.withStock(true)` in Java) makes the
+            embedded proxy behave like Toxiproxy.
 
             `DeviationsTest` generates this page from the behavior that it observes, and `mvn verify -Dlong=true` fails if the page
             is out of date. To regenerate the page, start a Toxiproxy on port 8474 of this host and run:
 
                 mvn verify -pl regions -Dlinks.server=127.0.0.1:8474 -Ddeviations.write
 
-            Without `-Ddeviations.write`, the command runs all link tests against that Toxiproxy and verifies the Toxiproxy column. The
-            Toxiproxy must share 127.0.0.1 with the tests, so a container needs host networking.
+            Without `-Ddeviations.write`, the Maven command runs all proxy tests against the Toxiproxy on port 8474, and
+            verifies the table's Toxiproxy column. Toxiproxy and the tests must share the address 127.0.0.1, so a
+            Toxiproxy in a container needs host networking.
 
             """;
     private static final String BELOW = """
 
-            These differences are not covered by the test:
+            `DeviationsTest` does not cover the following differences:
 
-            - The embedded proxy allows 4,096 connections per proxy, and limits the bytes in flight to a quarter of the heap.
+            - The embedded proxy allows 4,096 connections per proxy, and limits the bytes in flight to a quarter of the
+              JVM heap.
             - With `-runtime-metrics`, `/metrics` shows process and JVM metrics instead of Go metrics.
-            - With `-proxy-metrics`, bytes are counted as they pass, not when their connection ends. The count includes bytes for an
-              upstream that was never reached.
+            - With `-proxy-metrics`, the embedded proxy counts bytes as they pass, whereas Toxiproxy counts them when the
+              connection ends. The embedded proxy also counts bytes addressed to an upstream that it never reached.
             """;
 
     private final Map<Deviation, String> tests;
