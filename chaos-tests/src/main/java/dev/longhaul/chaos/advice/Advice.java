@@ -56,7 +56,7 @@ public final class Advice {
                 "  Each product gets the setting with the lowest p99 time to leader among those that pass four checks:",
                 "  - Every leader kill ends in a failover.", "  - No spurious election occurs.",
                 "  - The leader survives a " + Numbers.duration(Pauses.USUAL) + " pause.",
-                "  - Writes resume whichever region the failed leader was in.");
+                "  - Writes resume no matter which region the failed leader was in.");
         // those that go by the same timers have the same answer
         Map<List<?>, List<TunedProduct>> alike = TunedProduct.all().stream().collect(Collectors.groupingBy(
                 product -> product.choices().stream().flatMap(one -> Stream.of(one.timeouts(), one.timer())).toList(),
@@ -90,7 +90,7 @@ public final class Advice {
         return List.of("Time to leader: median " + value(checked.timeToLeader().median()) + ", p99 "
                 + value(checked.timeToLeader().p99()) + " (n = " + Numbers.count(checked.timeToLeader().n())
                 + " leader kills, separate from those used to choose the setting).",
-                "If you kill " + TRIED + " leaders yourself, expect a median of "
+                "If you kill " + TRIED + " leaders yourself, expect a median time to leader of "
                         + between(Prediction.median(checked.timeToLeader(), TRIED)) + " (95% prediction interval).",
                 "Spurious elections: " + elections(checked.elections()) + ".",
                 "Leader pauses of " + Numbers.duration(Pauses.USUAL) + ": " + checked.paused().hits() + " of "
@@ -123,7 +123,8 @@ public final class Advice {
         leaders.forEach(writes -> add("  " + writes.leader() + ": " + span(writes)));
         add("", "Adding nodes");
         if (world.nodes().size() % 2 == 1) {
-            add("  One more node: the quorum grows by one, and the cluster tolerates no more failures than before.");
+            add("  One more node: the quorum grows by one, so the number of node failures that the cluster tolerates "
+                    + "stays the same.");
         } else {
             add("  One more node: the number of node failures that the cluster tolerates rises from "
                     + (world.nodes().size() / 2 - 1) + " to " + (world.nodes().size() / 2) + ".");

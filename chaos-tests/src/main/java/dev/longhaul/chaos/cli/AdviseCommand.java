@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** {@code longhaul advise}: what to set and where to put nodes in a world, from virtual time alone. */
 @Command(name = "advise", mixinStandardHelpOptions = true, description = {
         "Recommends election timeouts and node placement for a topology.",
-        "Uses only simulation, and takes about a minute."}, footer = {
+        "The command uses only simulation, and takes about a minute."}, footer = {
                 "  longhaul advise --regions us-eu-ap",
                 "  longhaul advise --regions my-topology.yaml"})
 final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
  * links and on the disks that it measured and by its seed, which has the links drift as they did there; ten lost leaders for each of theirs.
  */
 @Command(name = "agree", mixinStandardHelpOptions = true, description = {
-        "Runs the same trials on several backends and tests whether the results agree.",
+        "Checks that simulation, processes and containers give the same results.",
         "Exit codes: 0 the results agree, 2 too few trials, 3 the results differ."}, footer = {
                 "  longhaul agree --regions three-az --timeouts 150-300 --trials 200",
                 "  longhaul agree --systems etcd --proxy none,longhaul --trials 50"})

@@ -49,8 +49,9 @@ final class CheckCommand implements Callable<Integer> {
             + " keys start empty, or 'any' if their initial values are unknown.")
     private String initial;
 
-    @Option(names = "--assume", paramLabel = "QUESTION=ANSWER", description = "Resolves an ambiguity in the file, such as write-value=invoked."
-            + " Repeatable. An UNKNOWN verdict names the ambiguity.")
+    @Option(names = "--assume", paramLabel = "QUESTION=ANSWER", description = "Tells the checker how to interpret an "
+            + "ambiguous history file, such as write-value=invoked. Repeatable. If an ambiguity makes the verdict "
+            + "UNKNOWN, the output lists the --assume values that resolve it.")
     private List<String> assume = new ArrayList<>();
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "60s", description = "Time limit per file, after which the verdict is UNKNOWN. Default: ${DEFAULT-VALUE}")
@@ -65,11 +66,12 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--export", paramLabel = "FORMAT:FILE", description = "Converts a single history to jepsen, porcupine-etcd or porcupine-kv format.")
     private String export;
 
-    @Option(names = "--key", paramLabel = "KEY", description = "Exports only this key's operations. Values become numbers if the format requires it.")
+    @Option(names = "--key", paramLabel = "KEY", description = "Exports only this key's operations. Exported values "
+            + "are converted to numbers if the export format requires numbers.")
     private String key;
 
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "A history file or a run directory. Each is checked separately,"
-            + " so concatenate the client logs of one test first.")
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "A history file or a run directory. Each file is "
+            + "checked separately. If one test wrote a log per client, concatenate the logs first.")
     private List<Path> files = List.of();
 
     @Override

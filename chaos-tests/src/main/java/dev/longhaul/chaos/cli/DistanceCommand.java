@@ -43,7 +43,8 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", arity = "0..1", description = "An earlier result directory. Longhaul rebuilds its page and runs no trials.")
+    @Parameters(paramLabel = "DIR", arity = "0..1", description = "The result directory of an earlier 'longhaul "
+            + "distance'. Given a directory, Longhaul rebuilds the HTML page in it and runs no trials.")
     private Path earlier;
 
     @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
@@ -58,7 +59,7 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
                 new Property(DistancePlan.DISTANCES, "LIST", "1,8,18,50,100,150,300", "Distances",
                         "RTTs to simulate, in whole ms."),
                 new Property(DistancePlan.MEASURED, "LIST", "1,18,150", "Distances",
-                        "RTTs to test on real nodes as well, or 'none'.")));
+                        "RTTs in ms to test on real nodes in addition to the simulation, or 'none'.")));
         Map<String, String> defaults = Map.of("systems", "etcd,openbao", "timeouts", "default", "seed", "1");
         Property.only(List.of("systems", "timeouts", "trials", "budget", "seed", "client.rate", "client.keys",
                 "client.timeout", "cluster", "links", "image.node", "image.toxiproxy", "image.jre", Property.VERBOSE))

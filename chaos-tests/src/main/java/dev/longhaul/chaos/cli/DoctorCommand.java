@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** {@code longhaul doctor}: whether this machine is ready for a run. */
 @Command(name = "doctor", mixinStandardHelpOptions = true, description = {
         "Checks Java, the container engine, images, permissions, ports and host load.",
-        "The exit code is 2 if a check fails. Warnings leave it at 0."}, footer = {
+        "The exit code is 2 if a check fails. Warnings alone give exit code 0."}, footer = {
                 "  longhaul doctor"})
 final class DoctorCommand implements Callable<Integer> {
     @Spec

@@ -50,8 +50,9 @@ final class HelpText {
         if (properties.isEmpty()) {
             return "";
         }
-        StringBuilder text = new StringBuilder(String.format("%nSet each property below with --NAME VALUE,"
-                + " --NAME=VALUE or -DNAME=VALUE.%nThe value 'help' describes a property and lists its choices.%n"));
+        StringBuilder text = new StringBuilder(String.format("%nSet each property below with --NAME VALUE, "
+                + "--NAME=VALUE or -DNAME=VALUE.%nUse --NAME help to see a property's description and valid "
+                + "values.%n"));
         String group = "";
         for (Property property : properties) {
             if (!property.group().equals(group)) {

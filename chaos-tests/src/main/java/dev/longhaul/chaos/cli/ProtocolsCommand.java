@@ -19,7 +19,7 @@ final class ProtocolsCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "DIR1", description = "A run in which all regions use the same keys.")
     private Path shared;
 
-    @Parameters(index = "1", paramLabel = "DIR2", description = "The same run with -Dclient.keys=own.")
+    @Parameters(index = "1", paramLabel = "DIR2", description = "A run with the same settings, plus -Dclient.keys=own.")
     private Path own;
 
     @Option(names = "--out", paramLabel = "FILE", description = "The page to write. Default: DIR2/protocols.html")

@@ -35,8 +35,9 @@ final class PublishedCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", defaultValue = "results/published", description = "Directory for the page and its charts. Default: ${DEFAULT-VALUE}")
     private Path out = Path.of("results/published");
 
-    @Option(names = "--trials", paramLabel = "N", defaultValue = "100000", description = "Simulated elections per table row. Rows of expected times"
-            + " use a tenth as many. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--trials", paramLabel = "N", defaultValue = "100000", description = "Simulated elections per "
+            + "table row. Rows that check a formula for the expected election time use a tenth as many. Default: "
+            + "${DEFAULT-VALUE}")
     private int trials;
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "1", description = "The random seed. The same seed gives the same page. Default: ${DEFAULT-VALUE}")

@@ -25,11 +25,13 @@ final class SweepCommand implements Callable<Integer> {
     private static final long FEW_LOSSES = 150_000;
     private static final long FEW_LOSSES_THRIFTY = 60_000;
 
-    @Parameters(paramLabel = "FILE", description = "A YAML file that defines the grid.")
+    @Parameters(paramLabel = "FILE", description = "A YAML file that lists the topologies, timeouts and faults to "
+            + "combine.")
     private Path file;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The output directory. An interrupted sweep resumes from the results there."
-            + " Default: a directory under results/sweeps, named after the file and its hash")
+    @Option(names = "--out", paramLabel = "DIR", description = "The output directory. An interrupted sweep resumes "
+            + "from the results in this directory. Default: a directory under results/sweeps, named after the file and "
+            + "its hash")
     private Path out;
 
     @Option(names = "--threads", paramLabel = "N", description = "Number of configurations to simulate in parallel. Default: one per core")

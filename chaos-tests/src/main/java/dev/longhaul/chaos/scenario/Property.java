@@ -24,68 +24,74 @@ public record Property(String name, String label, String byDefault, String group
 
     private static final String TABLE = """
             # What to test
-            regions | NAMES | single-zone,three-az,us-eu-ap | Topologies to test: names from 'longhaul topologies', \
-            or YAML files.
-            systems | NAMES | longhaul | Systems to test: names from 'longhaul systems', or descriptor files. \
-            Products need containers.
-            options | NAMES | none | Deployments to compare: names, YAML files or 'all'. A deployment fixes a \
-            system, its settings and its node placement.
+            regions | NAMES | single-zone,three-az,us-eu-ap | Topologies to test: names from 'longhaul topologies', or \
+            YAML files.
+            systems | NAMES | longhaul | Systems to test: names from 'longhaul systems', or descriptor files. Products \
+            need containers.
+            options | NAMES | none | Deployments to compare: names, YAML files or 'all'. A deployment is a system with \
+            specific settings and a specific placement of its nodes.
             installation | FILE | none | A YAML file that describes a running cluster to test.
-            timeouts | RANGES | 50-100,150-300,800-1200 | Election timeouts in ms, as MIN-MAX or MIN-MAX/HEARTBEAT, \
-            or 'adaptive', or 'default'. A run with products uses each system's default settings unless you set this.
+            timeouts | RANGES | 50-100,150-300,800-1200 | Election timeouts in ms, as MIN-MAX or MIN-MAX/HEARTBEAT, or \
+            'adaptive', or 'default'. If you test third-party products and omit this option, each system uses its own \
+            default timeouts.
             # Faults and trials
             faults | NAMES | cold-start,kill,cut-off,one-way,bridge | Faults to inject: names, 'each', 'random' or \
             schedule files.
-            suites | NAMES | ElectionFrequency,TimeToLeader,SplitBrain,WriteLatency,Safety | What to measure. \
-            RegionLoss and Revocation are also available.
-            trials | N | 10 | Trials of each leader failure per configuration (6 in a run with products). Setting \
-            this removes the default time budget.
-            budget | TIME | 290s | Time for all trials (10m in a run with products). Trials that do not fit are \
-            skipped.
-            for | TIME | 30m | Duration of 'longhaul chaos'. Other commands refuse this property.
+            suites | NAMES | ElectionFrequency,TimeToLeader,SplitBrain,WriteLatency,Safety | What to measure. Besides \
+            the default suites, you can choose RegionLoss and Revocation.
+            trials | N | 10 | Number of trials for each kind of leader failure in each configuration. With third-party \
+            products, the default is 6. If you set --trials, the run has no time limit unless you also set --budget.
+            budget | TIME | 290s | Time limit for all trials together. With third-party products, the default is 10m. \
+            Trials that do not fit in the time limit are skipped.
+            for | TIME | 30m | Duration of 'longhaul chaos'. Only 'longhaul chaos' accepts this property.
             seed | N | random | Seed for every random choice. Each run prints its seed.
-            twin | MODE | on | Simulates each configuration after the real trials: on, month (30 days of steady \
-            state instead of 4) or off.
+            twin | MODE | on | Whether to simulate each configuration after the real trials: on, month or off. 'on' \
+            simulates 4 days without faults, and 'month' simulates 30.
             # Clients
             workload | NAME | mixed | The operations that clients send during fault trials.
-            load | on/off | on | With 'off', clients pause during each leader failure.
+            load | on/off | on | With 'off', clients send no requests during a leader failure.
             client.rate | N | 20 | Requests per second from each client, 0.1 to 1000.
-            client.keys | N | 4 | Number of keys that all clients share, 1 to 1000. With 'own', each region has \
-            its own keys.
+            client.keys | N | 4 | Number of keys that all clients share, 1 to 1000. With 'own', each region has its \
+            own keys.
             client.timeout | TIME | 2s | How long a client waits for a response, at most 60s.
             # Objectives
             objective.timeToLeader | TIME | none | Fails the run if a median time to leader exceeds this time.
-            objective.timeToFirstWrite | TIME | none | Fails the run if the time to first write after a leader \
-            failure exceeds this time (p99, or the maximum with fewer than 299 trials).
-            objective.spuriousPerDay | N | none | Fails the run above this many spurious elections per day.
-            objective.writeFactor | N | none | Fails the run if write latency exceeds this multiple of its \
-            theoretical minimum.
-            objective.rto | TIME | 60s | Recovery time objective on the decision page.
-            objective.rpo | TIME | 0 | Recovery point objective on the decision page.
+            objective.timeToFirstWrite | TIME | none | Fails the run if the time to first write after a leader failure \
+            exceeds this time. The limit applies to the p99, or to the slowest trial if there are fewer than 299 \
+            trials.
+            objective.spuriousPerDay | N | none | Fails the run if there are more than N spurious elections per day.
+            objective.writeFactor | N | none | Fails the run if write latency exceeds N times the minimum that the \
+            RTTs allow.
+            objective.rto | TIME | 60s | Recovery time objective: the longest acceptable downtime when products are \
+            compared.
+            objective.rpo | TIME | 0 | Recovery point objective: the longest period of acknowledged writes that a \
+            product may lose.
             objective.revocation | TIME | 30s | How long a revoked token or a replaced secret may still be accepted.
             objective.enforce | on/off | off | With 'on', a missed RTO, RPO or revocation objective fails the run.
             # Built-in node
-            protection | NAMES | all | Leader protections: all, none, or a list of prevote, checkquorum and \
-            stickiness.
+            protection | NAMES | all | Raft extensions that protect against spurious elections and stale leaders: all, \
+            none, or a list of prevote, checkquorum and stickiness.
             node.reads | MODE | log | How nodes serve reads: log, index, lease or follower.
-            node.election-timer | MODE | reset | With 'last-contact', followers time out as in OpenBao, Vault and \
-            Consul.
-            node.timeouts | LIST | none | Election timeouts of individual nodes, such as 0:1000-2000/100. Node IDs \
-            start at 0.
+            node.election-timer | MODE | reset | With 'reset', each heartbeat restarts a follower's election timer. \
+            With 'last-contact', a follower checks for a recent heartbeat only when its timer expires, as in OpenBao, \
+            Vault and Consul.
+            node.timeouts | LIST | none | Election timeouts of individual nodes, as ID:MIN-MAX/HEARTBEAT in ms, such \
+            as 0:1000-2000/100. Node IDs start at 0.
             node.preferred-leaders | IDS | none | IDs of the nodes that should be leader, such as 0,1.
             node.segment-bytes | N | 16777216 | Size of a log segment in bytes.
             # Backend
-            cluster | NAME | auto | Where nodes run: containers, processes or simulated. 'auto' picks the first of \
-            these that is available.
-            links | NAME | toxiproxy | The proxy between containers: toxiproxy, longhaul or none. A run with \
-            products uses longhaul unless you set this.
-            image.node | IMAGE | longhaul/node | Image of the built-in node. Longhaul builds the default image.
+            cluster | NAME | auto | Where nodes run: containers, processes or simulated. 'auto' uses containers if it \
+            can, then processes, then the simulation.
+            links | NAME | toxiproxy | The proxy between containers: toxiproxy, longhaul or none. With third-party \
+            products, the default is 'longhaul', the embedded proxy.
+            image.node | IMAGE | longhaul/node | Image of the built-in node. Longhaul builds the default image itself.
             image.toxiproxy | IMAGE | %s | Image of Toxiproxy.
             image.jre | IMAGE | %s | Base image for the built-in node and the embedded proxy.
             # Output
             verbose | | off | Prints one line per trial.
             add | DIR | none | An earlier run whose trials are included in this run.
-            documented | FILE | none | A YAML file of vendor-documented figures for the decision page.
+            documented | FILE | none | A YAML file of figures from vendors' documentation, to show beside the measured \
+            products in decision.html.
             """.formatted(ImageNames.TOXIPROXY, ImageNames.JRE);
 
     /** Every property, in the order of the help text. */

@@ -127,7 +127,7 @@ class DecisionPageTest {
             long words = Stream.of(screen.split(" ")).filter(word -> word.chars().anyMatch(Character::isLetterOrDigit))
                     .count();
             assertTrue(words <= WORD_LIMIT, words + " words: " + screen);
-            assertHas(screen, "Store0 meets the objectives", "Store" + (count - 1), "RTO 7 s", "140 ms",
+            assertHas(screen, "Store0 provisionally met the objectives", "Store" + (count - 1), "RTO 7 s", "140 ms",
                     "Low confidence: 1 trial per fault", "longhaul run -Dadd=");
         }
     }
@@ -138,8 +138,8 @@ class DecisionPageTest {
         String grid = page.substring(page.indexOf("<table class=\"grid"), page.indexOf("</header>"));
         List<String> cells = Pattern.compile("(?s)<td.*?</td>").matcher(grid).results().map(cell -> cell.group())
                 .toList();
-        assertEquals(16, cells.size());
-        cells.forEach(cell -> assertTrue(cell.matches("(?s).*href=\"#(downtime|safety|cost)\".*"), cell));
+        assertEquals(18, cells.size());
+        cells.forEach(cell -> assertTrue(cell.matches("(?s).*href=\"#(downtime|safety|cost|verdicts)\".*"), cell));
     }
 
     @Test
@@ -172,12 +172,12 @@ class DecisionPageTest {
     @Test
     void aDeploymentThatPlacesItsOwnNodesBelongsToItsTopology() {
         Drill drill = new Drill("wide/replica").trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK);
-        assertHas(firstScreen(page(drill.run())), "store meets", KILL + " 2 s");
+        assertHas(firstScreen(page(drill.run())), "store provisionally met", KILL + " 2 s");
     }
 
     @Test
     void aMissedRtoIsMarkedAndExplainedOnTheFirstScreen() {
-        assertHas(firstScreen(page(quick().objective(Goals.RTO, 1000 * MS).run())), "store misses an objective",
+        assertHas(firstScreen(page(quick().objective(Goals.RTO, 1000 * MS).run())), "store missed an objective",
                 KILL + " ! 2 s", "waited 2 s after a leader kill; the RTO is 1 s");
     }
 

@@ -50,13 +50,13 @@ class DecisionTitleTest {
 
     @Test
     void theFastestProductThatPassesIsRecommended() {
-        assertEquals("etcd meets the objectives with the least write downtime: 2.2 s after a leader kill"
+        assertEquals("etcd provisionally met the objectives with the least write downtime: 2.2 s after a leader kill"
                 + " (OpenBao: 8 s)", title(three()));
     }
 
     @Test
     void aSmallLeadInFewTrialsIsATie() {
-        assertHas(title(tried(tried(new Drill(), "a", "A", 3200), "b", "B", 3400)), "A and B meet",
+        assertHas(title(tried(tried(new Drill(), "a", "A", 3200), "b", "B", 3400)), "A and B provisionally met",
                 "similar write downtime", "2.2 s", "2.4 s");
     }
 
@@ -64,36 +64,38 @@ class DecisionTitleTest {
     void aProductThatIsFastOnlyAfterAKillIsRankedByItsSlowestFault() {
         Drill drill = tried(new Drill(), "zookeeper", "ZooKeeper, a coordination service", 2000)
                 .trial(TrialKind.CUT_OFF).write("eu", 1100, 9000, Outcome.OK);
-        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "etcd meets",
+        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "etcd provisionally met",
                 "ZooKeeper: 8 s after a leader partition");
     }
 
     @Test
     void anObjectiveThatWasNotObservedForLongEnoughDoesNotCountAsMet() {
         Drill drill = tried(new Drill(), "etcd", "etcd, a key-value store", 3200);
-        assertHas(title(drill), "etcd meets the objectives");
+        assertHas(title(drill), "etcd provisionally met the objectives");
         assertHas(title(drill.trial(TrialKind.REGION_LOSS).write("eu", 1100, 9900, Outcome.UNKNOWN)),
-                "etcd meets the tested objectives", "2.2 s");
+                "etcd provisionally met the tested objectives", "2.2 s");
     }
 
     @Test
     void productsThatMissAnObjectiveOrWereNotMeasuredAreNotRecommended() {
         Drill strict = three().objective(Goals.RTO, 5000 * Drill.MS);
-        assertHas(title(strict), "Only etcd meets");
+        assertHas(title(strict), "Only etcd provisionally met");
         strict.system("vault", "Vault, a secrets manager");
         assertFalse(title(strict).contains("Only"), "Vault might pass too");
         assertEquals(List.of(Status.MISSES_OBJECTIVE, Status.PROVISIONAL, Status.PROVISIONAL, Status.UNKNOWN),
                 statuses(strict));
-        assertEquals("No product meets all objectives", title(three().objective(Goals.RTO, 1000 * Drill.MS)));
+        assertEquals("No product met all objectives", title(three().objective(Goals.RTO, 1000 * Drill.MS)));
         assertEquals("Not enough data to recommend a product", title(new Drill()));
     }
 
     @Test
     void severalTopologiesShareOneTitle() {
         Run near = tried(tried(new Drill("near"), "a", "A", 2000), "b", "B", 5000).run();
-        assertEquals("A meets the objectives with the least write downtime in both topologies", DecisionTitle.of(
-                new Facts(Analysis.of(Drill.join(near, tried(tried(new Drill("far", 6), "a", "A", 3000), "b", "B", 8000)
-                        .run())))));
+        assertEquals("A provisionally met the objectives with the least write downtime in both topologies",
+                DecisionTitle.of(
+                        new Facts(Analysis
+                                .of(Drill.join(near, tried(tried(new Drill("far", 6), "a", "A", 3000), "b", "B", 8000)
+                                        .run())))));
         Run both = Drill.join(near, tried(tried(new Drill("far", 6), "a", "A", 8000), "b", "B", 3000).run());
         assertHas(firstScreen(page(both)), "depends on the topology: A in near; B in far", "B in near", "A in far");
     }

@@ -27,7 +27,7 @@ class StaleLeaderAnswersTest {
                 .write("eu", 2400, 3100, Outcome.REFUSED).read("eu", 2500, 3100, Outcome.OK)
                 .readLocally("eu", 2400, 2402).readLocally("eu", 2600, 2602).readLocally("eu", 2800, 2802));
         DecisionPageTest.assertHas(DecisionPageTest.plain(files.get("decision.html")),
-                "400 ms The stale leader served 2 local reads, and no write");
+                "400 ms The stale leader served 2 local reads and no write");
         JsonNode window = window(files);
         assertEquals(2, window.get("acknowledged").asInt());
         assertEquals("{\"acknowledged\":0,\"refused\":0,\"unknown\":0,\"local\":2,\"writes\":0,\"reads\":0}",

@@ -84,13 +84,14 @@ public final class ComparisonPage {
         Section method = page.section("method", "Method");
         method.details("rules", "When two figures count as different").list(Stream.of(
                 "Each ratio has a 95% confidence interval (CI): a bootstrap CI for times, and an exact CI for rates.",
-                "Different: the CI excludes 1 and extends beyond ±10%.",
-                "Same: the CI lies within ±10%, or it includes 1 and lies within ±20%.",
+                "Different: the CI of the ratio excludes 1 and extends outside 0.9 to 1.1.",
+                "Same: the CI of the ratio lies within 0.9 to 1.1, or it includes 1 and lies within 0.8 to 1.2.",
                 "Too few trials: every other case. A median needs " + Difference.LEAST_FOR_MEDIAN
                         + " trials in each run, and a mean needs " + Difference.LEAST_FOR_MEAN + ".",
-                "For means of few trials, about 1 figure in 12 differs by chance.",
-                "The Kolmogorov-Smirnov distance compares two whole distributions, on a scale from 0 to 1. Two samples "
-                        + "of the same distribution stay within the listed range in 95% of cases.")
+                "When means come from only a few trials, about 1 in 12 is marked Different by chance alone.",
+                "The Kolmogorov-Smirnov distance compares two whole distributions, on a scale from 0 to 1. If both "
+                        + "runs have the same distribution, the distance stays within the listed range in 95% of "
+                        + "cases.")
                 .map(Prose::of).toList());
         method.details("runs", "How each run was set up").table("The two runs", setup());
         return page;
@@ -112,7 +113,8 @@ public final class ComparisonPage {
                     change.differs() ? Value.of(answer(one.answer())) : Value.missing(answer(one.answer()))));
         }
         top.heading(changes.get(0).differs() ? "Largest differences" : "Main figures");
-        top.grid(grid).note("CI is the 95% confidence interval, so about 1 figure in 20 differs by chance.");
+        top.grid(grid).note("CI is the 95% confidence interval. About 1 figure in 20 is marked Different by chance "
+                + "alone.");
     }
 
     private void verdicts(Section section) {

@@ -67,9 +67,9 @@ public final class ProtocolsPage {
         }
         downtime.note("Each trial kills one node: the leader, if the system has one.");
         page.section("method", "Method").details("", "How the figures were measured")
-                .text("Latency counts from the time a request was due, and only requests in steady state count. "
-                        + "Clients in the leader’s region write fastest, so the figures include only requests made "
-                        + "under the most frequent leader. These commands repeat the two runs:")
+                .text("Latency is measured from each request’s scheduled start, and only while no fault is active. "
+                        + "Latency depends on where the leader is. The figures therefore include only requests made "
+                        + "while the leader was in its most frequent region. These commands repeat the two runs:")
                 .code(first.command() + "\n" + runs.run(Keys.OWN).command());
         return page;
     }
@@ -164,8 +164,8 @@ public final class ProtocolsPage {
         }
         String id = kind + "-" + Facts.slug(topology.name());
         String title = figure + ", by client region" + (topologies.size() == 1 ? "" : " in " + topology.name());
-        String description = "Each row is one system as seen from one client region. Circles are the run with shared "
-                + "keys, and squares are the run with per-region keys.";
+        String description = "Each row is one system as seen from one client region. Circles show the run in which all "
+                + "regions share keys, and squares show the run in which each region has its own keys.";
         return new Picture(id, title, description, DotChart.draw(id, title, description, "seconds", KEYS, rows), true,
                 data);
     }

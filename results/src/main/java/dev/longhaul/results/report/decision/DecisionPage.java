@@ -3,9 +3,6 @@ package dev.longhaul.results.report.decision;
 import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.decision.Ranking;
-import dev.longhaul.results.measure.summary.KeyFigures;
-import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Document;
@@ -65,17 +62,18 @@ public final class DecisionPage {
         if (shortlist.size() < products.size()) {
             DowntimeChart.of(facts, "write-downtime-all", products).ifPresent(downtime::chart);
         }
-        downtime.grid(figures("downtime")).note("Downtime is the longest time after a fault in which no request was "
-                + "acknowledged, for the slowest client that could reach a quorum. Each figure is the median of the "
-                + "trials, or their range if they fall into two distant groups. The RTO applies to the longest write "
-                + "or read downtime, not to the median.");
+        downtime.grid(figures("downtime")).note("Downtime is the longest time that a client waited for an "
+                + "acknowledgment after a fault. Only clients that could reach a quorum count. Each downtime is the "
+                + "median of the trials. If the trials split into a fast group and a much slower one, the table gives "
+                + "their range instead. The RTO applies to the longest write or read downtime, not to the median.");
         page.section("safety", "Safety").grid(figures("safety")).note("Revocation delay is how long any region still "
-                + "accepted a revoked token or served the old value of a rotated secret. Local reads do not count "
-                + "against the objective, because a client must ask for them. Split-brain is the longest period in "
-                + "which two nodes both claimed to be leader.");
-        page.section("cost", "Cost").grid(figures("cost")).note("Write latency is the median for the slowest route "
-                + "from a client region to a leader region. Manual steps are the most that an operator had to "
-                + "perform after one fault.");
+                + "accepted a revoked token or served the old value of a rotated secret. A local read returns one "
+                + "node’s own, possibly stale, data. Local reads are exempt from the revocation objective, because "
+                + "clients get them only by opting in. Split-brain is the longest period in which two nodes both "
+                + "claimed to be leader.");
+        page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency is the median for the "
+                + "slowest combination of client region and leader region. “Manual steps” is the largest number of "
+                + "recovery steps that an operator had to perform after one fault.");
         TestRecord.limits(page.section("limits", "Limits"), facts, products.stream());
         TestRecord.method(page.section("method", "Test record"), facts);
         return page;
@@ -83,7 +81,7 @@ public final class DecisionPage {
 
     private void verdicts(Section section) {
         Grid grid = new Grid(List.of(Value.of("Product"), Value.of("Verdict"),
-                Value.of("Election timeout").note("min-max/heartbeat")));
+                Product.timeoutsHead()));
         products.forEach(product -> grid.row(verdict(product)));
         documented.forEach(one -> grid.row(List.of(label(one), Value.missing(Answer.NOT_MEASURED)
                 .note(one.figures().getOrDefault(Documented.COST, "")).note("Source: " + one.source()),
@@ -99,21 +97,7 @@ public final class DecisionPage {
         Optional<SystemRecord> system = facts.header().system(product.cell());
         return List.of(label(product).note(system.filter(any -> !product.cell().yardstick()).map(one -> one.title()
                 + (one.version().isEmpty() ? "" : "; version " + one.version())).orElse("")), verdict,
-                timeouts(product.cell(), system));
-    }
-
-    private Value timeouts(Cell cell, Optional<SystemRecord> system) {
-        if (facts.header().leaderless(cell)) {
-            return Value.missing("Leaderless");
-        }
-        if (KeyFigures.existingCluster(facts.header())) {
-            return Value.missing("As configured in the cluster");
-        }
-        Value value = Value.of(cell.timeouts().text());
-        system.filter(any -> !cell.yardstick()).ifPresent(one -> value
-                .note(one.shipped().equals(cell.timeouts()) ? "Vendor default" : "Default: " + one.shipped().text())
-                .note(one.timer() == FollowerTimer.RESET ? "" : "In effect, " + one.timer().text(cell.timeouts())));
-        return value;
+                product.timeouts().detailed(product.cell()));
     }
 
     private Grid figures(String section) {

@@ -49,19 +49,19 @@ public final class DecisionTitle {
         if (passing.isEmpty()) {
             return none(ranking.products());
         }
-        String objectives = objectives(best);
+        String met = met(best);
         Assessment first = best.get(0);
         if (best.size() > 1) {
-            return names(best) + " meet " + objectives + " with similar write downtime: " + downtime(first) + " for "
+            return names(best) + met + " with similar write downtime: " + downtime(first) + " for "
                     + name(first) + ", " + downtime(best.get(1), first) + " for " + name(best.get(1));
         }
         if (passing.size() > 1) {
-            return name(first) + " meets " + objectives + " with the least write downtime: " + downtime(first) + " ("
+            return name(first) + met + " with the least write downtime: " + downtime(first) + " ("
                     + (passing.size() > 2 ? "next is " : "") + name(passing.get(1)) + ": "
                     + downtime(passing.get(1), first) + ")";
         }
         boolean only = ranking.products().size() > 1 && unknown(ranking.products()) == 0;
-        return (only ? "Only " : "") + name(first) + " meets " + objectives + ": write downtime is " + downtime(first);
+        return (only ? "Only " : "") + name(first) + met + ": write downtime is " + downtime(first);
     }
 
     private String of(List<Ranking> rankings) {
@@ -73,7 +73,7 @@ public final class DecisionTitle {
                 .count() == 1) {
             List<Assessment> same = rankings.get(0).best();
             boolean rivals = rankings.stream().anyMatch(ranking -> ranking.passing().size() > same.size());
-            return names(same) + (same.size() == 1 ? " meets " : " meet ") + objectives(best)
+            return names(same) + met(best)
                     + (rivals ? " with the least write downtime" : "") + " in "
                     + (rankings.size() == 2 ? "both" : "all " + rankings.size()) + " topologies";
         }
@@ -88,12 +88,12 @@ public final class DecisionTitle {
             return "Not enough data to recommend a product";
         }
         if (products.size() > 1) {
-            return "No " + (unknown(products) > 0 ? "measured " : "") + "product meets all objectives";
+            return "No " + (unknown(products) > 0 ? "measured " : "") + "product met all objectives";
         }
         return name(products.get(0)) + switch (products.get(0).grade()) {
             case UNSAFE -> " failed a safety check";
             case FAIL -> " does not work in this topology";
-            default -> " misses an objective";
+            default -> " missed an objective";
         };
     }
 
@@ -101,8 +101,11 @@ public final class DecisionTitle {
         return products.stream().filter(product -> product.grade() == Grade.UNKNOWN).count();
     }
 
-    private static String objectives(List<Assessment> products) {
-        return products.stream().allMatch(Assessment::complete) ? "the objectives" : "the tested objectives";
+    /** Returns " provisionally met the objectives", which claims no more than the trials showed. */
+    private static String met(List<Assessment> products) {
+        boolean provisional = products.stream().anyMatch(product -> status(product) == Status.PROVISIONAL);
+        return (provisional ? " provisionally met " : " met ")
+                + (products.stream().allMatch(Assessment::complete) ? "the objectives" : "the tested objectives");
     }
 
     private String names(List<Assessment> products) {

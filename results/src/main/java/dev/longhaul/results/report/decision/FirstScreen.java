@@ -6,6 +6,7 @@ import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.measure.Difference;
 import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
 final class FirstScreen {
     /** With more products, the table has a row for each and no notes. */
     private static final int MOST_COLUMNS = 3;
+    /** A higher bound on the miss rate tells the reader nothing, so only the Limits section gives it. */
+    private static final double INFORMATIVE_BOUND = 0.5;
 
     private final Facts facts;
     private final List<Product> products;
@@ -72,7 +75,7 @@ final class FirstScreen {
     private Prose objectives(Goals goals) {
         return new Prose().strong("Objectives:").text(" RTO " + Numbers.duration(goals.service()) + "; RPO "
                 + (goals.loss() == 0 ? "0 (no acknowledged write lost)" : Numbers.duration(goals.loss()))
-                + "; revocation "
+                + "; revocation of tokens and secrets "
                 + (goals.revocation() == 0 ? "without delay" : "within " + Numbers.duration(goals.revocation())) + ".");
     }
 
@@ -94,12 +97,19 @@ final class FirstScreen {
                     + Words.count(n.getMax(), "trial", "trials") + " per fault.", "limits");
         }
         products.stream().map(Product::assessment).filter(Assessment::passes).flatMapToInt(Assessment::trials).min()
-                .ifPresent(least -> text.text(" A product that passed could still miss the RTO in up to "
-                        + Numbers.percent(Proportion.unseen(least)) + " of failures."));
+                .ifPresent(least -> text.text(remainingRisk(least)));
         // A scenario plans no leader kills, and refuses -Dadd.
         boolean repeatable = n.getCount() > 0
                 || run.cells().stream().anyMatch(planned -> planned.trials().containsKey(TrialKind.KILL));
         return repeatable ? text.text(" To add trials, run ").code(addTrials()) : text;
+    }
+
+    private static String remainingRisk(int trials) {
+        double bound = Proportion.unseen(trials);
+        return bound < INFORMATIVE_BOUND
+                ? " At 95% confidence, a product that passed misses the RTO in at most " + Numbers.percent(bound)
+                        + " of failures."
+                : " So few trials cannot rule out a missed RTO.";
     }
 
     /** The page may be shared, so it shows no path of this host. The same seed would repeat the same trials. */
@@ -117,6 +127,10 @@ final class FirstScreen {
                 .compact();
         columns.forEach(column -> grid.row(line(head(column), products,
                 product -> column.answer.apply(product).brief(product.cell()).link(column.section))));
+        if (!facts.nobodyLeads() && !KeyFigures.existingCluster(facts.header())) {
+            grid.row(line(Product.timeoutsHead(), products,
+                    product -> product.timeouts().brief(product.cell()).link("verdicts")));
+        }
         return grid;
     }
 

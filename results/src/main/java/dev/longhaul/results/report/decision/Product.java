@@ -13,9 +13,12 @@ import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,7 +155,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             // Local reads are opt-in, so they come last and never hide a delay that counts.
             boolean local = slowest.thing().equals("local");
             if (!when.isEmpty() && (local ? delay.longest() == 0 : slowest.honoured().longest() == delay.longest())) {
-                answer.brief(what + when + (local ? ": " + delay(slowest.honoured()) : ""));
+                answer.brief(local ? "local reads are exempt (" + delay(slowest.honoured()) + when + ")" : what + when);
             }
         }
         return answer.flag(status == Choice.Status.MISSED, Status.MISSES_OBJECTIVE)
@@ -160,7 +163,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     }
 
     private static String delay(Sample sample) {
-        return sample.longest() == 0 && sample.censoredCount() == 0 ? "none" : Words.longest(sample);
+        return sample.longest() == 0 && sample.censoredCount() == 0 ? "0 s" : Words.longest(sample);
     }
 
     Answer splitBrain() {
@@ -186,9 +189,12 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         ClientView.Outcomes served = two.servedByStaleLeader();
         String requests = Words.list(Stream.of(some(served.writes(), "write"), some(served.reads(),
                 "linearizable read"), some(served.local(), "local read")).filter(text -> !text.isEmpty()).toList());
-        String note = "stale leader served " + (requests.isEmpty() ? "no request" : requests);
-        return Answer.of(Numbers.duration(two.stale().longest())).figure("split-brain").brief(note)
-                .detail("The " + note + (served.writes() == 0 && !requests.isEmpty() ? ", and no write" : ""))
+        String note = "stale leader served " + (requests.isEmpty() ? "no request" : requests)
+                + (served.writes() == 0 && !requests.isEmpty() ? " and no write" : "");
+        boolean harmless = assessment.passes() && served.writes() == 0 && seen.lost() == 0;
+        return Answer.of(Numbers.duration(two.stale().longest())).figure("split-brain")
+                .brief(harmless ? "no violation: stale leader served no write" : note)
+                .detail("The " + note)
                 .detail(some(seen.lost(), "lost write")).detail(some(seen.staleReads(), "stale read"));
     }
 
@@ -234,6 +240,28 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         Answer answer = Answer.of(Numbers.count(most.most())).brief(after(most.fault()));
         all.forEach(work -> answer.detail(some(work.most(), "step") + " " + after(work.fault()) + ", taking "
                 + Words.middle(work.time()) + (work.undone() == 0 ? "" : "; " + work.undone() + " failed")));
+        return answer;
+    }
+
+    static Value timeoutsHead() {
+        return Value.of("Election timeout").note("min-max/heartbeat");
+    }
+
+    Answer timeouts() {
+        if (facts.header().leaderless(cell())) {
+            return Answer.missing("Leaderless");
+        }
+        if (KeyFigures.existingCluster(facts.header())) {
+            return Answer.missing("As configured in the cluster");
+        }
+        Timeouts used = cell().timeouts();
+        Answer answer = Answer.of(used.text());
+        facts.header().system(cell()).filter(any -> !cell().yardstick()).ifPresent(system -> {
+            boolean isDefault = system.shipped().equals(used);
+            answer.brief(isDefault ? "vendor default" : "not the default")
+                    .detail(isDefault ? "Vendor default" : "Default: " + system.shipped().text())
+                    .detail(system.timer() == FollowerTimer.RESET ? "" : "In effect, " + system.timer().text(used));
+        });
         return answer;
     }
 

@@ -83,6 +83,9 @@ final class Reasons {
                 .flatMap(planned -> planned.leftOut().stream()
                         .filter(skipped -> planned.trials().containsKey(skipped.kind())))
                 .map(skipped -> ": " + skipped.why() + ".").findFirst()
-                .orElse(invisible ? ". Longhaul never saw a leader; check that the descriptor matches the log." : ".");
+                .orElse(invisible
+                        ? ". Longhaul never saw a leader; check that the log patterns in the product’s "
+                                + "descriptor match its log."
+                        : ".");
     }
 }

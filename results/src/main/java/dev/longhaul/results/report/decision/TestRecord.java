@@ -50,9 +50,11 @@ final class TestRecord {
                 .row(FirstScreen.line(Value.of("The true miss rate may be up to"), sizes,
                         n -> Value.of(Numbers.percent(Proportion.unseen(n))))));
         List<String> limits = new ArrayList<>(List.of(
-                "The miss rates are exact upper bounds at 95% confidence. A pass stays provisional ("
-                        + Status.PROVISIONAL.symbol() + ") until each fault has " + Assessment.CONCLUSIVE_TRIALS
-                        + " trials without a miss.",
+                "The table shows how often a product could miss an objective even though n trials showed no miss "
+                        + "(exact upper bound at 95% confidence). A pass stays provisional ("
+                        + Status.PROVISIONAL.symbol() + ") until each fault has been tested "
+                        + "in " + Assessment.CONCLUSIVE_TRIALS
+                        + " trials without missing an objective.",
                 "Longhaul does not assess price, support or certifications."));
         if (KeyFigures.existingCluster(facts.header())) {
             limits.add("All clients ran on the test host, so the figures do not show what clients elsewhere would see."
@@ -63,7 +65,8 @@ final class TestRecord {
                         + ", so a downtime may be longer by that much.");
             }
         } else {
-            limits.add("A kill does not test power loss: a killed process keeps its writes, even without fsync.");
+            limits.add("Killing a process does not test power loss, because the operating system keeps the process’s "
+                    + "writes even without fsync.");
         }
         section.list(limits.stream().map(Prose::of).toList());
         Table skipped = new Table("Product", "Topology", "Trial", "Skipped", "Reason");

@@ -94,27 +94,33 @@ public final class DistancePage {
         section.charts(systems.stream().flatMap(system -> RttCharts.degradedLinks(system).stream()).toList());
         if (!section.isEmpty()) {
             section.text(Prose.of("Measure the packet loss between your regions with ").code("ping")
-                    .text(". If it approaches the level at which elections begin, fix the link or use longer election "
-                            + "timeouts."));
+                    .text(". If your packet loss approaches the level at which elections begin, fix the link or use "
+                            + "longer election timeouts."));
         }
     }
 
     private static void method(Section section) {
         section.list(Stream.of(
-                "Write downtime runs from the leader kill to a client’s next acknowledged write. On real nodes, each "
-                        + "trial counts its slowest region. The simulation shows the region with the highest median.",
-                "A local client is in the leader’s region. A remote client is in one of the other two regions.",
-                "The simulation runs the built-in Raft node with each product’s election timers. Only real nodes "
-                        + "show the time that a product spends on a write or on taking over after an election.",
-                "An OpenBao or Vault leader steps down after half the minimum election timeout without a quorum. "
-                        + "A simulated leader waits for the full minimum timeout.",
-                "Elections in steady state come from latency spikes. The frequency of those spikes is an "
-                        + "assumption, so your network may give different results.",
+                "Write downtime runs from the leader kill to a client’s next acknowledged write. On real nodes, a "
+                        + "trial’s write downtime is that of the client region that waited longest. Simulated write "
+                        + "downtime is that of the client region with the highest median.",
+                "A local client is in the leader’s region. A remote client is in one of the two regions without the "
+                        + "leader.",
+                "The simulation runs the built-in Raft node with each product’s election timers. Only trials on real "
+                        + "nodes include the time that a product needs to process a write, or to start serving after "
+                        + "an election.",
+                "A real OpenBao or Vault leader that loses its quorum steps down after half the minimum election "
+                        + "timeout. A simulated leader that loses its quorum steps down only after the full minimum "
+                        + "election timeout.",
+                "In steady state, latency spikes are what triggers elections. The frequency of latency spikes is "
+                        + "assumed, not measured, so your network may give different results.",
                 "A lost packet blocks its connection until TCP retransmits it, after 0.2 s or 1.5 RTTs, whichever is "
-                        + "longer. The wait doubles each time the same packet is lost again.",
-                "The packet-loss trials send only heartbeats. A busy connection would detect a loss sooner.",
+                        + "longer. TCP’s retransmission delay doubles each time the same packet is lost again.",
+                "In the packet-loss trials, nodes send only heartbeats. On a connection with more traffic, TCP would "
+                        + "detect a lost packet sooner than it does in these trials.",
                 "A latency spike raises a link to 1.2 to 4 times its usual latency, for 10 s on average.",
-                "Each of the leader’s links degrades independently, in trials of one minute.")
+                "In each one-minute trial, packet loss or latency spikes affect each of the leader’s links "
+                        + "independently.")
                 .map(Prose::of).toList());
     }
 

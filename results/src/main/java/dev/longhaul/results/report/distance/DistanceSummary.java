@@ -57,7 +57,7 @@ final class DistanceSummary {
         top.heading("Write downtime after a leader kill" + source).grid(byRtt(RttFigures::downtime));
         top.heading("Write latency from outside the leader’s region" + source).grid(byRtt(RttFigures::remoteWrites));
         top.note("Times are medians of n measurements. The simulation uses each product’s election timers but omits "
-                + "its processing time." + (real ? "" : " This page has no trials on real nodes."));
+                + "the product’s processing time." + (real ? "" : " This page has no trials on real nodes."));
     }
 
     private Grid stability() {

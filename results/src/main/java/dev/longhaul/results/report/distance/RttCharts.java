@@ -171,8 +171,9 @@ final class RttCharts {
         }
         String id = system.id() + "-bad-links";
         String title = system.name() + ": elections begin " + Words.list(causes);
-        String description = "The chart plots the share of simulated minutes with an election against the share of "
-                + "packets lost, or of time in latency spikes. Each RTT has a line. Bars are 95% CIs.";
+        String description = "The vertical axis is the share of simulated minutes in which an election occurred. The "
+                + "horizontal axis is the share of packets lost, or the share of time with latency spikes. Each line "
+                + "shows one RTT between regions. Bars are 95% CIs.";
         boolean slow = system.series().threshold(What.SLOW).filter(one -> one.minutes().hits() > 0).isPresent();
         String axis = slow ? "Packets lost, or time in latency spikes, %" : "Packets lost, %";
         return panels.isEmpty()

@@ -19,8 +19,8 @@ record VendorLimit(double rtt, String label, String explanation, String source, 
         if (setting.system().equals("etcd")) {
             double rtt = setting.timeouts().min() / MILLISECOND / ETCD_RTTS_PER_TIMEOUT;
             return Optional.of(new VendorLimit(rtt, "etcd’s guideline",
-                    "etcd recommends an election timeout of at least 10 times the RTT, so this setting suits RTTs up "
-                            + "to " + RttCharts.milliseconds(rtt) + ".",
+                    "etcd recommends an election timeout of at least 10 times the RTT, so the timeout tested here "
+                            + "suits RTTs up to " + RttCharts.milliseconds(rtt) + ".",
                     "etcd, Tuning", "https://etcd.io/docs/v3.6/tuning/"));
         }
         boolean vault = setting.system().equals("vault");
@@ -28,8 +28,8 @@ record VendorLimit(double rtt, String label, String explanation, String source, 
             return Optional.empty();
         }
         return Optional.of(new VendorLimit(VAULT_RTT, vault ? "HashiCorp’s limit" : "HashiCorp’s limit for Vault",
-                "HashiCorp requires less than 8 ms between the zones of a Vault cluster, and advises against "
-                        + "clusters that span regions."
+                "HashiCorp requires less than 8 ms of latency between the zones of a Vault cluster, and advises "
+                        + "against clusters that span regions."
                         + (vault ? "" : " OpenBao is a fork of Vault and has no known limit of its own."),
                 "HashiCorp, Vault with Integrated Storage Reference Architecture",
                 "https://learn.hashicorp.com/vault/operations/raft-reference-architecture"));

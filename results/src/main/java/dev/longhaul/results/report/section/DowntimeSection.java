@@ -34,9 +34,9 @@ record DowntimeSection(Configurations run) {
         timelines.stream().findFirst().ifPresent(section::chart);
         Grid grid = grid();
         if (!grid.isEmpty()) {
-            section.text("Write downtime is the longest time after a fault for which a client region cannot write. "
-                    + "The table gives the median over all trials, without clients that the fault isolated from the "
-                    + "quorum." + (KeyFigures.existingCluster(run.facts().header())
+            section.text("Write downtime is the longest time after a fault for which a client region cannot write. The "
+                    + "table gives the median write downtime over all trials. Clients that the fault isolated from the "
+                    + "quorum are excluded." + (KeyFigures.existingCluster(run.facts().header())
                             ? " All clients ran on the test host, whichever region they are named after."
                             : ""));
         }
@@ -47,14 +47,16 @@ record DowntimeSection(Configurations run) {
         String victim = run.facts().nobodyLeads() ? "the failed node" : "the leader";
         Tables.collapsed(section, "first-writes", "Time to first write", "Time to first write runs from the fault "
                 + "until a write sent after the fault is acknowledged. No cluster can serve a client that is isolated "
-                + "with " + victim + ", so those trials count in no time and no verdict.", firstWrites());
+                + "with " + victim + ", so such a client’s measurements are excluded from the times and the "
+                + "verdicts.", firstWrites());
         Tables.collapsed(section, "availability-table", "Availability", "Availability is the share of 100 ms windows "
-                + "in which writes succeeded, from the fault to the end of the measurement. A window is unavailable "
-                + "if a write failed or was unusually slow and no write was acknowledged. A write gap is the time "
-                + "between the acknowledged writes on either side of such windows.", availability());
-        Tables.collapsed(section, "healing-table", "Recovery after healing", "Recovery runs from the moment the "
-                + "fault is healed until a new write is acknowledged. A trial stops its clients when the first "
-                + "region recovers, so the times of the other regions are often lower bounds.", healing());
+                + "in which writes succeeded, from the fault to the end of the measurement. A 100 ms window counts as "
+                + "unavailable if no write was acknowledged in it while a failed or unusually slow write was pending. "
+                + "A write gap runs from the last acknowledged write before an outage to the first one after "
+                + "it.", availability());
+        Tables.collapsed(section, "healing-table", "Recovery after healing", "Recovery runs from the moment the fault "
+                + "is healed until a new write is acknowledged. A trial stops all clients as soon as one region can "
+                + "write again, so the recovery times of the other regions are often only lower bounds.", healing());
     }
 
     private Grid grid() {

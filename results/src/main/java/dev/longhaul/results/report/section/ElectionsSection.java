@@ -27,17 +27,19 @@ record ElectionsSection(Configurations run) {
         Table table = table();
         chart(observed.stream().filter(this::hadSpurious).toList()).ifPresent(section::chart);
         if (!observed.isEmpty()) {
-            section.text("A spurious election replaces a healthy leader in steady state, when no fault is active. "
-                    + "A latency spike can trigger one by delaying heartbeats beyond the election timeout.");
+            section.text("A spurious election replaces a healthy leader in steady state, when no fault is active. A "
+                    + "latency spike can trigger a spurious election by delaying heartbeats beyond the election "
+                    + "timeout.");
             section.grid(grid(observed));
         } else if (!table.rows().isEmpty()) {
             section.text("The run observed too little steady state to estimate how often spurious elections occur.");
         }
         Tables.collapsed(section, "steady-state", "Steady state in the trials", "An election is necessary if the "
-                + "leader was down or had lost its quorum. Elections that a host stall caused count in no rate. A "
-                + "campaign is a term with at least one candidate, and it fails if no candidate wins. When a cluster "
-                + "has no leader for more than " + Numbers.percent(Quiet.LEADERLESS_LIMIT) + " of the time, that "
-                + "share decides the verdict.", table);
+                + "leader was down or had lost its quorum. The election rates exclude elections caused by a stall of "
+                + "the test host. A campaign is a Raft term in which at least one node became a candidate. A campaign "
+                + "fails if no candidate wins. When a cluster has no leader for more "
+                + "than " + Numbers.percent(Quiet.LEADERLESS_LIMIT) + " of the time, its "
+                + "verdict is based on the time without a leader, not on its election rate.", table);
         section.details("traffic", "Traffic between nodes in steady state").table("Traffic", traffic());
     }
 
@@ -77,8 +79,9 @@ record ElectionsSection(Configurations run) {
         }
         String id = run.facts().twins().isEmpty() ? "quiet-elections" : "simulated-rates";
         String title = "Spurious elections per day, in the configurations that had any";
-        String description = "Each dot is a rate, and its line is the exact 95% Poisson confidence interval. Gray "
-                + "lines come from the trials and colored lines from the simulation.";
+        String description = "Each dot is a rate of spurious elections, and the line through it is the exact 95% "
+                + "Poisson confidence interval. Gray lines come from the real trials and colored lines from the "
+                + "simulation.";
         return Optional.of(new Picture(id, title, description,
                 RateChart.draw(id, title, description, "spurious elections per day", rows), true, data));
     }

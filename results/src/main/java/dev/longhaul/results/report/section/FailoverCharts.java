@@ -104,9 +104,10 @@ record FailoverCharts(Configurations run, String topology) {
         }
         String id = "parts-" + Facts.slug(topology) + suffix(number);
         String title = "Phases of failover in " + topology + ", one bar per trial" + numbered(number);
-        String description = "Detection lasts until a node starts an election, and the election until a candidate "
-                + "wins. Recognition lasts until a quorum follows the winner. The last phase ends with the first "
-                + "acknowledged write. An arrow marks a trial that ended without a leader or without a write.";
+        String description = "The detection phase runs from the fault until a node starts an election. The election "
+                + "phase then lasts until a candidate wins. The recognition phase runs from that win until a quorum "
+                + "follows the new leader. The last phase of a failover ends when the first write is acknowledged. An "
+                + "arrow marks a trial that ended without a leader or without a write.";
         return new Picture(id, title, description, StackChart.draw(id, title, description, AXIS,
                 List.of("detection", "election", "recognition", "first write"), groups), false, data);
     }

@@ -33,8 +33,8 @@ record FailoverSection(Configurations run) {
         run.widestFirst().forEach(topology -> charts.addAll(new FailoverCharts(run, topology).all()));
         int open = Math.min(2, charts.size());
         section.charts(charts.subList(0, open));
-        section.text("Time to leader runs from the fault until a quorum follows a new leader. The median covers "
-                + "leader kills and leader partitions together." + leaderless());
+        section.text("Time to leader runs from the fault until a quorum follows a new leader. The median time to "
+                + "leader combines the trials that kill the leader with those that partition it." + leaderless());
         TradeOffChart tradeOff = new TradeOffChart(run);
         tradeOff.picture().filter(any -> tradeOff.hasSpuriousElections()).ifPresent(section::chart);
         Section more = section.details("failover-charts", "More charts: distributions and phases of failover");
@@ -43,9 +43,11 @@ record FailoverSection(Configurations run) {
         }
         tradeOff.picture().filter(any -> !tradeOff.hasSpuriousElections()).ifPresent(more::chart);
         Tables.collapsed(section, "failover-table", "Time to leader by fault", "Times are medians unless the column "
-                + "says otherwise. A cold start is timed from the start of the last node. The predicted mean comes "
-                + "from section 9.2 of Ongaro’s Raft thesis, first with the link latency alone and then with the "
-                + "measured time of a vote. The formula assumes equal links, so ~ marks an approximation.", table);
+                + "says otherwise. In a cold start of the whole cluster, time to leader is measured from the moment "
+                + "the last node starts. “Predicted mean” is the time to leader given by the formula in section 9.2 of "
+                + "Ongaro’s Raft thesis. The first predicted value uses only the link latency, and the second uses the "
+                + "measured latency of a vote. Ongaro’s formula assumes that all links have the same latency; where "
+                + "they do not, ~ marks the prediction as approximate.", table);
     }
 
     private String leaderless() {

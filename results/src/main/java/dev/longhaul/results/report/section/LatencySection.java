@@ -28,7 +28,8 @@ record LatencySection(Configurations run) {
                     + " and then to the nearest quorum, so the RTTs set a minimum latency. Latency counts from the "
                     + "scheduled start of each write, so it includes any time spent in a queue."
                     + (featured.size() > 1 && featured.stream().anyMatch(this::incomplete)
-                            ? " Not every leader region was measured, so compare matching routes only."
+                            ? " Some configurations were not measured with the leader in every region, so compare "
+                                    + "latencies only for the same client region and leader region."
                             : ""))
                     .grid(grid(featured)).note(clientPrograms());
         }
@@ -37,7 +38,8 @@ record LatencySection(Configurations run) {
             more.charts(charts.subList(i, Math.min(i + 2, charts.size())));
         }
         Tables.collapsed(section, "latency-table", "Write latency of every configuration",
-                "Latency covers acknowledged writes only. It excludes writes during which the leader changed.",
+                "Latency covers acknowledged writes only. The latency figures exclude writes during which the leader "
+                        + "changed.",
                 table(run.all()));
     }
 

@@ -61,8 +61,9 @@ final class RolesChart {
                 + Numbers.duration(worst.length()) + " ("
                 + run.name(trial.trial().cell()) + ")";
         String description = "Each lane is one node in trial " + trial.trial().trial() + ". L marks a leader, C a "
-                + "candidate and P a pre-candidate, with the term. A thin bar is a follower, and a dashed line is a "
-                + "node that is down. Shading marks the fault, and stripes mark the time with two leaders.";
+                + "candidate and P a pre-candidate; the number after the letter is the Raft term. A thin bar is a "
+                + "follower, and a dashed line is a node that is down. Shading marks the fault, and stripes mark the "
+                + "time with two leaders.";
         String axis = "seconds since " + (trial.fault().isPresent() ? "the fault" : "the split-brain began");
         return new Picture("worst-split", title, description, SwimLanes.draw("worst-split", title, description, lanes,
                 shown.from(), shown.to(), zero, axis, faults, splits), true, data, trial.trial().trial());

@@ -58,7 +58,8 @@ record SafetySection(Configurations run, boolean service) {
         Sample stale = new RunTotals(analysis).staleLocalReads();
         if (!stale.isEmpty()) {
             section.text(Words.count(stale.n(), "local read was", "local reads were") + " stale, by up to "
-                    + Words.longest(stale) + ". This is not a violation: local reads do not guarantee freshness.");
+                    + Words.longest(stale) + ". A stale local read is not a safety violation, because local reads do "
+                    + "not guarantee freshness.");
         }
         examples(section.details("examples", "The operations behind the worst findings"));
         if (!service && analysis.clients().size() > 1) {
@@ -187,7 +188,7 @@ record SafetySection(Configurations run, boolean service) {
 
     private String leaders(Cell cell, Example example) {
         Optional<DualLeader.NodeTerm> current = example.leader();
-        return "When the last operation began, " + current
+        return "When the last operation in this table began, " + current
                 .map(leader -> run.node(cell, leader.node()) + " was leader in term " + leader.term() + ".")
                 .orElse("the cluster had no leader.")
                 + example.window().stream().flatMap(split -> split.leaders().stream())

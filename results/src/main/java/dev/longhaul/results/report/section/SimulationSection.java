@@ -31,18 +31,20 @@ record SimulationSection(Configurations run) {
             return;
         }
         chart().ifPresent(section::chart);
-        section.text("The simulation runs the node’s own code over modeled links and disks, to find the rare "
+        section.text("The simulation runs the built-in node’s code over modeled links and disks, to find the rare "
                 + "events that a few real trials miss. " + comparisons());
         List<String> distrusted = simulated.stream().filter(one -> simulation(one).disagrees())
                 .map(one -> run.name(one.cell())).toList();
         if (!distrusted.isEmpty()) {
-            section.warning(Prose.of("Verdicts ignore the simulation where it differs from the real trials by more "
-                    + "than chance: " + String.join("; ", distrusted) + "."));
+            section.warning(Prose.of("The verdicts of these configurations ignore the simulation, because it differs "
+                    + "from the real trials by more than chance can explain: " + String.join("; ", distrusted) + "."));
         }
-        Tables.collapsed(section, "simulation-agreement", "Real and simulated figures compared", "A figure matches "
-                + "if the 95% CI of simulated ÷ real lies within ±10%, or contains 1 and lies within ±20%. It "
-                + "differs if the CI excludes 1 and reaches beyond ±10%. About one figure in 20 differs by chance, "
-                + "and Longhaul allows for that before it distrusts a simulation.", agreement(simulated));
+        Tables.collapsed(section, "simulation-agreement", "Real and simulated figures compared", "A simulated figure "
+                + "matches the real one if the 95% CI of their ratio lies within 0.9 to 1.1. The two figures also "
+                + "match if the CI of their ratio contains 1 and lies within 0.8 to 1.2. A simulated figure differs "
+                + "from the real one if the CI of their ratio excludes 1 and extends outside 0.9 to 1.1. About one "
+                + "figure in 20 differs by chance alone, so Longhaul ignores a simulation only if the differences are "
+                + "larger than chance can explain.", agreement(simulated));
         section.details("simulated-failover", "Simulated failover").table("Simulated failover", failovers(simulated))
                 .table("Simulated node failures", nodeFailures(simulated));
         section.details("simulated-steady-state", "Simulated steady state").table("Simulated steady state",
@@ -66,7 +68,7 @@ record SimulationSection(Configurations run) {
                 .filter(part -> !part.startsWith("0 ")).toList();
         return parts.isEmpty()
                 ? "No real trial measured a figure that the simulation could be compared with."
-                : "Of the simulated figures that were also measured, " + Words.list(parts) + ".";
+                : "Of the figures that were both simulated and measured in real trials, " + Words.list(parts) + ".";
     }
 
     private static Optional<Difference> afterKill(CellResult one) {
@@ -84,7 +86,7 @@ record SimulationSection(Configurations run) {
         }
         String title = "Simulated ÷ real median time to leader after a leader kill";
         String description = "A bar that ends at the dashed line means that the simulation and the real trials have "
-                + "the same median. A whisker shows the 95% CI of the ratio.";
+                + "the same median. A whisker shows the 95% CI of the simulated median divided by the real one.";
         return bars.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Picture("simulated-ratio", title, description, BarChart.draw("simulated-ratio", title,

@@ -43,8 +43,8 @@ record SplitBrainSection(Configurations run) {
                 + "operations of all clients while two nodes claimed leadership.", byFault());
         OptionalLong clocks = run.facts().analysis.clockError();
         Tables.collapsed(section, "split-brain-windows", "The longest periods with two leaders",
-                "Each row counts the requests that the stale leader answered during the period, and the requests to "
-                        + "it that were never answered."
+                "Each row is one period with two leaders. The columns count the requests that the stale leader "
+                        + "answered in that period, and those that it never answered."
                         + (clocks.isEmpty()
                                 ? ""
                                 : " The nodes’ timestamps are accurate to ± " + Numbers.duration(clocks.getAsLong())

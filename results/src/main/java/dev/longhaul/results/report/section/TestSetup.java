@@ -92,9 +92,12 @@ record TestSetup(Facts facts, boolean service) {
         }
         String overhead = facts.header().backendFacts().getOrDefault("overhead_of_links", "");
         Tables.collapsed(method, "calibration", "Link calibration", "Longhaul measures the RTT of every pair of nodes "
-                + (service ? "during the test" : "before and after each trial") + ". The error is the measured RTT "
-                + "minus the target. The tolerance is 1 ms or 2%, whichever is larger."
-                + (overhead.isEmpty() ? "" : " The target includes the proxy’s measured overhead: " + overhead + "."),
+                + (service ? "during the test" : "before and after each trial") + ". A link’s error is its measured "
+                + "RTT minus its target RTT. A link is within tolerance if its RTT error is at most 1 ms or 2% of the "
+                + "target, whichever is larger."
+                + (overhead.isEmpty()
+                        ? ""
+                        : " The target RTT includes the proxy’s measured overhead: " + overhead + "."),
                 table);
     }
 
@@ -107,17 +110,18 @@ record TestSetup(Facts facts, boolean service) {
         if (!service) {
             all.add("A few trials can miss a rare slow failover. " + (facts.twins().isEmpty()
                     ? "Run more trials to estimate the p99."
-                    : "The p99 of time to leader and the daily election rates therefore come from the simulation."));
+                    : "The p99 of time to leader and the daily election rates come from the simulation, which runs far "
+                            + "more trials."));
         }
         if (KeyFigures.existingCluster(facts.header())) {
             return all;
         }
         if (!"simulated".equals(facts.header().backend())) {
-            all.add("All nodes shared one host’s clock, CPUs and disk. The run does not cover clock drift, and a host "
-                    + "stall pauses all nodes at once.");
-            all.add("The proxy adds latency above TCP. It delays bytes, but does not emulate congestion or limited "
-                    + "bandwidth, and drops no packets.");
-            all.add("Longhaul calibrates the links between nodes, but not the links from clients.");
+            all.add("All nodes shared one host’s clock, CPUs and disk. The run therefore does not test clock drift "
+                    + "between nodes. A stall of the host pauses all nodes at once.");
+            all.add("The proxy adds latency by delaying the bytes of each TCP stream, not individual packets. The "
+                    + "proxy does not emulate congestion, limited bandwidth or dropped packets.");
+            all.add("Longhaul calibrates the latency between nodes, but not the latency between clients and nodes.");
             all.add("Bytes in flight are still delivered after their sender is killed.");
             all.add("A seed repeats the order and timing of faults, but real nodes can react differently.");
         }
@@ -126,7 +130,8 @@ record TestSetup(Facts facts, boolean service) {
                     .filter(source -> source.getValue().equals("assumed"))
                     .map(source -> source.getKey().replace("episodes", "latency spikes")).toList();
             if (!assumed.isEmpty()) {
-                all.add("In " + topology.name() + ", these parameters are assumed, not measured: "
+                all.add("In " + topology.name() + ", the values for these network parameters are assumed, not "
+                        + "measured: "
                         + Words.list(assumed) + ".");
             }
         }

@@ -74,10 +74,11 @@ final class TimelineChart {
                         + length(client.gap().orElseThrow()) + ", in " + client.region())
                 .orElse("no write gap filled a 100 ms window"
                         + (trial.cutOffClients().isEmpty() ? "" : " outside the isolated region"));
-        String description = "The chart shows trial " + trial.trial().trial() + ". A dot is an acknowledged write "
-                + "and a cross is a write that failed or timed out. The strips show when each client region could "
-                + "write. A write gap starts at the last acknowledged write, whereas write downtime starts at the "
-                + "fault, so the two differ slightly.";
+        String description = "The chart shows the clients’ writes during "
+                + "trial " + trial.trial().trial() + ". A dot is an acknowledged write and "
+                + "a cross is a write that failed or timed out. The strips show when each client region could write. "
+                + "The gap in this chart differs slightly from write downtime: the gap starts at the last acknowledged "
+                + "write, and downtime starts at the fault.";
         String id = "timeline-" + Facts.slug(cell.world());
         long healed = fault.healBegun() > 0 ? Math.min(timeline.to(), fault.healBegun()) : timeline.to();
         return new Picture(id, title, description,

@@ -42,16 +42,19 @@ record VerdictsAndTrials(Configurations run) {
         section.table("Symbols", legend).table("Verdict of each configuration", verdicts);
         if (!run.facts().nobodyLeads()) {
             section.text("A setting such as 150-300 ms is the range from which a follower draws its election timeout. "
-                    + "The heartbeat interval is half the minimum, unless the setting gives it after a slash.");
+                    + "The heartbeat interval is half the minimum election timeout, unless it follows a slash, as in "
+                    + "1000-2000/100 ms.");
         }
         if (run.facts().products()) {
             section.text("These verdicts judge failover, elections and write latency. The first screen and the "
                     + "decision page judge each system against the RTO and RPO instead.");
         } else {
-            section.text("A leader survives a pause of up to the minimum election timeout minus the heartbeat "
-                    + "interval. Pauses of up to " + Numbers.duration(Pauses.USUAL) + " are common: Linux throttles "
-                    + "a container for up to 100 ms, and Java’s default garbage collector targets 200 ms. Longhaul "
-                    + "therefore prefers a setting that survives such pauses to a faster one.");
+            section.text("A paused leader keeps its role if the pause is shorter than the minimum election timeout "
+                    + "minus the heartbeat interval. Process pauses of up "
+                    + "to " + Numbers.duration(Pauses.USUAL) + " are common: Linux throttles a "
+                    + "container for up to 100 ms, and Java’s default garbage collector targets 200 ms. Longhaul "
+                    + "therefore prefers election timeouts that tolerate common leader pauses, even if shorter "
+                    + "timeouts fail over faster.");
         }
         if (run.all().stream().anyMatch(CellResult::leaderless)) {
             section.text("A leaderless system has no election timeout. It fails if some region cannot write after "
@@ -97,10 +100,12 @@ record VerdictsAndTrials(Configurations run) {
         totals.impreciseTrials().forEach(trial -> row(table, trial.trial(), "time to leader", cause(trial.error())));
         Section section = method.details("invalid", "Excluded trials (" + Numbers.count(table.rows().size()) + ")");
         if (!table.rows().isEmpty()) {
-            section.text("A trial’s measurement error is the sum of three times its RTT error, the time that its "
-                    + "fault took to apply, and any host stall. Longhaul excludes a trial from a figure if that error "
-                    + "exceeds " + Numbers.percent(TrialError.SMALL) + " of the figure’s median. It excludes "
-                    + "steady-state time if the RTT error exceeds the same share of the minimum election timeout.")
+            section.text("A trial’s measurement error is the sum of three parts: the time taken to inject the fault, "
+                    + "the length of any host stall, and three times the error in the emulated RTT. Longhaul excludes "
+                    + "a trial from a metric if the trial’s measurement error "
+                    + "exceeds " + Numbers.percent(TrialError.SMALL) + " of that metric’s median. Longhaul excludes a "
+                    + "steady-state period if the emulated RTT is off by more than "
+                    + Numbers.percent(TrialError.SMALL) + " of the minimum election timeout.")
                     .table("Excluded trials", table);
         }
         if (totals.lateClients() > 0) {

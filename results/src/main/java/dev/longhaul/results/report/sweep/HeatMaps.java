@@ -71,7 +71,7 @@ final class HeatMaps {
         boolean usual = protection.equals("all");
         String id = file + (usual ? "" : "-" + Facts.slug(protection));
         String title = name + (usual ? "" : ", protection " + protection);
-        String description = "Heat map with one row for each " + rowKind.toLowerCase(Locale.ROOT)
+        String description = "The heat map has one row for each " + rowKind.toLowerCase(Locale.ROOT)
                 + " and one column for each election timeout, in ms. Stronger color means a higher value. "
                 + "The 95% CI is below each value.";
         return Optional.of(new Picture(id, title, description, HeatMap.draw(id, title, description,

@@ -47,11 +47,13 @@ public final class SweepPage {
         maps("failover", "Failover", "Time to leader runs from the fault until a quorum follows a new leader.",
                 Metric.MEDIAN_TIME_TO_LEADER, Metric.P99_TIME_TO_LEADER, Metric.FAILED_TERMS, Metric.WRITES_STOPPED);
         maps("faults", "Other faults",
-                "A leader may survive these faults, so the maps show how often each fault triggered an election.",
+                "The faults in this section do not always depose the leader, so the heat maps show how often each "
+                        + "fault triggered an election.",
                 Metric.ELECTION_TRIGGERED, Metric.MEDIAN_LEADERLESS, Metric.P99_LEADERLESS);
         maps("elections", "Elections", "In steady state, the cluster runs without injected faults.",
                 Metric.ELECTIONS_PER_DAY, Metric.LEADERLESS_PER_YEAR);
-        maps("latency", "Write latency", "Each value is for the slowest pair of client region and leader region.",
+        maps("latency", "Write latency", "Each write latency is the median for the slowest combination of client "
+                + "region and leader region.",
                 Metric.WRITE_LATENCY);
         safety(page.section("safety", "Safety"));
         Section method = page.section("method", "Method");
@@ -76,8 +78,8 @@ public final class SweepPage {
     private void verdicts(Section section) {
         List<String> protections = sweep.protections();
         section.grid(tiles(protections.get(0)));
-        section.note("Columns are election timeouts in ms, as MIN-MAX or MIN-MAX/HEARTBEAT. "
-                + "The default heartbeat interval is half of MIN."
+        section.note("Columns are election timeouts in ms, as MIN-MAX or MIN-MAX/HEARTBEAT. The default heartbeat "
+                + "interval is half the minimum election timeout."
                 + (sweep.timeouts().size() > 1 ? " An outline marks the best setting of a topology." : ""));
         protections.stream().skip(1).forEach(name -> section.details("", "Protection " + name).grid(tiles(name)));
         Map<String, String> legend = new LinkedHashMap<>();
@@ -153,18 +155,21 @@ public final class SweepPage {
         section.list(Stream.of(
                 "Each configuration runs the built-in node’s Raft code on simulated clocks, disks and links, with the "
                         + "same trials as a real run. The simulation omits the overhead of a real host.",
-                "Heat maps show the 95% CI below each value. For a p99, each end of the interval has 95% confidence.",
-                "A dash marks a value that was not measured or had too few trials. A p99 needs "
+                "Heat maps show the 95% CI below each value. For a p99, the lower and upper limits are each a "
+                        + "one-sided 95% confidence bound.",
+                "A dash marks a value that was not measured or had too few trials. Estimating a p99 takes at least "
                         + Sample.MIN_FOR_P99 + " trials.",
                 "In a heat map, " + Status.FAIL.symbol() + " marks a configuration that fails and "
                         + Status.UNSAFE.symbol() + " an unsafe one, however good the value looks.",
-                "Write downtime is the median of the slowest client region.",
-                "For a fault that the leader may survive, time without a leader is counted from the start of the "
-                        + "fault to the end of the trial. The trial continues after the fault heals.",
-                "The CI of the minutes per year without a leader uses Fay and Feuer’s method, which assumes randomly "
-                        + "timed outages. If no outage occurred, the upper bound is 3.69 outages, each as long as the "
-                        + "slowest failover. No CI is given if that failover time is unknown, or if one outage took "
-                        + "over 5% of the observed time.")
+                "Write downtime is the median over all trials, for the client region that waited longest.",
+                "For a fault that does not always depose the leader, Longhaul adds up all time without a leader from "
+                        + "the start of the fault to the end of the trial. Each trial continues for a while after its "
+                        + "fault is healed.",
+                "The CI for the yearly time without a leader comes from Fay and Feuer’s method, which assumes that "
+                        + "outages occur at random times. If no outage occurred, the CI’s upper limit assumes 3.69 "
+                        + "outages (the Poisson bound for zero events), each as long as the slowest failover. The "
+                        + "yearly time without a leader has no CI if the slowest failover time is unknown, or if one "
+                        + "outage took over 5% of the observed time.")
                 .map(Prose::of).toList());
     }
 
