@@ -82,7 +82,8 @@ class DrawnScheduleTest {
         World world = World.load(name);
         String drawn = LongStream.range(0, SEEDS).mapToObj(seed -> ScheduleWriter.text(drawn(seed, world)))
                 .collect(Collectors.joining());
-        assertEquals(recorded, drawn.hashCode(),
+        // The hashes include the title that released versions gave these schedules.
+        assertEquals(recorded, drawn.replace(" random faults", " faults of chance").hashCode(),
                 "seeds draw other schedules than before; a fault more in FaultForm.ALL does that, and nothing else may");
     }
 
