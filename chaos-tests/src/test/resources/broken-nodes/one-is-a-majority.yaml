@@ -1,4 +1,4 @@
-what: The quorum size is one too small. The node's own checks for a second leader and for overwritten committed entries are also disabled.
+what: The quorum size is one too small. In addition, the node does not check whether its term has a second leader, or whether it overwrites a committed entry.
 mutant: majority-one-too-few
 changes:
   - file: dev/longhaul/raft/Following.java

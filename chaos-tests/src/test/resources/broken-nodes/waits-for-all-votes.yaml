@@ -1,4 +1,4 @@
-what: A candidate needs every vote instead of a quorum. The node's warm-up is disabled, because the bug would block it.
+what: A candidate needs every vote instead of a quorum. The node also skips its JVM warm-up, which could not finish with this bug.
 changes:
   - file: dev/longhaul/raft/Votes.java
     snippet: |-

@@ -1,4 +1,4 @@
-what: A leader's heartbeat treats a follower as having the entries of a snapshot that the follower has not yet received.
+what: A follower is still waiting for a snapshot, but the leader sends heartbeats as if the follower already had that snapshot.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   index < state.log.baseIndex() ? 0 : index;

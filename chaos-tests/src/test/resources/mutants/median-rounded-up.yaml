@@ -1,4 +1,4 @@
-what: In a cluster with an even number of nodes, half of them can commit an entry.
+what: In a cluster with an even number of nodes, a leader commits an entry that only half of the nodes have stored.
 file: dev/longhaul/raft/Quorum.java
 snippet: |-
   reachedBy(values, value) >= majority(values.length)

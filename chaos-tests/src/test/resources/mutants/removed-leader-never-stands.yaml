@@ -1,4 +1,4 @@
-what: A node never starts an election while its removal from the cluster is uncommitted, even if no other node can win (thesis 4.2.2).
+what: A node stops starting elections as soon as its removal is in its log, before the removal is committed. It stays passive even if no other node can win (thesis 4.2.2).
 file: dev/longhaul/raft/Membership.java
 snippet: |-
   } else if (one.index() <= commitIndex) {

@@ -1,4 +1,4 @@
-what: A follower that already has a message's first entry acknowledges the whole message without appending the rest.
+what: If a follower already has the first entry of an AppendEntries request, it skips the remaining entries but still acknowledges them.
 file: dev/longhaul/raft/Following.java
 snippet: |-
   continue;

@@ -1,4 +1,4 @@
-what: A leader shortens its adaptive election timeout to less than the time that has already passed since it last heard from a quorum.
+what: A leader shortens its adaptive election timeout so much that its CheckQuorum deadline is already in the past.
 file: dev/longhaul/raft/Pacing.java
 snippet: |-
   state.now - leadership.acknowledgedByMajorityAt() >= next

@@ -1,4 +1,4 @@
-what: A node answers a read using replies to a query that it sent to the other nodes before the read arrived.
+what: To answer a read, a node reuses a query that it sent before the read arrived, instead of querying the other nodes again.
 file: dev/longhaul/paxos/Asking.java
 snippet: |-
   one.arrival > key.lastAsked || 

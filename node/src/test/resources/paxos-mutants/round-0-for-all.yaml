@@ -1,4 +1,4 @@
-what: A node skips the prepare phase for a key, although only the node that last wrote the key may do so.
+what: A node skips the prepare phase for a key that another node wrote last. Only the key's last writer may skip that phase.
 file: dev/longhaul/paxos/Proposing.java
 snippet: |-
   key.held.value().isOf(state.id)

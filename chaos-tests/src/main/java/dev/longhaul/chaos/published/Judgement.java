@@ -11,7 +11,7 @@ import dev.longhaul.results.measure.Interval;
  * @param unjudged why it is only shown; empty: it is judged
  */
 public record Judgement(String figure, double published, double simulated, Interval allowed, String unjudged) {
-    private static final String NOT_PUBLISHED = "no value was published";
+    private static final String NOT_PUBLISHED = "no published number exists";
     /** A factor by which a figure in another unit may miss besides. */
     private static final double UNIT = 2;
 

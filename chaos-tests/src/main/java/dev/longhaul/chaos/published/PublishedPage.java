@@ -46,9 +46,9 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
             + "more the formula overestimates the time without a leader. When the RTT is at least the minimum "
             + "election timeout, a candidate can also start a new election before its votes arrive.\n\nLonghaul "
             + "checks only setups in which fewer than 15% of elections have a split vote in their first term. The "
-            + "simulated mean may differ from the formula by 2% plus the 95% margin of error of the simulated "
-            + "mean. A setup in which every term ends in a split vote never elects a leader, so it is not "
-            + "simulated.";
+            + "simulated mean must be within 2% of the formula, plus an allowance for sampling error. The "
+            + "allowance is half the width of the simulated mean's 95% confidence interval. A setup in which "
+            + "every term ends in a split vote never elects a leader, so it is not simulated.";
 
     public PublishedPage {
         parts = List.copyOf(parts);
@@ -83,7 +83,8 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
                 + "simulation of the same setups. The simulation runs the same Raft code as the built-in node. "
                 + "Each simulated setup follows the publication's own description, which is quoted below each "
                 + "chart. Where a publication gives a range for a setup parameter, Longhaul simulates both ends of "
-                + "the range.\n\n");
+                + "the range. Each case is named after a figure and one of its curves. For example, 'fig-9.11, "
+                + "150-300' is the curve for 150-300 ms election timeouts in Figure 9.11 of Ongaro's thesis.\n\n");
         summary().forEach(line -> out.append("- ").append(Markdown.escape(line)).append('\n'));
         for (int i = 0; i < parts.size(); i++) {
             parts.get(i).write(out, directory, i == 0 ? "" : "-" + (i + 1));
@@ -138,7 +139,7 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
         }
         String furthest = checks.stream().filter(Check::judged)
                 .max(Comparator.comparingDouble(check -> check.off() / check.allowed()))
-                .map(worst -> " Of the checked setups, the one that deviates most relative to its tolerance is '"
+                .map(worst -> " The checked setup that uses the largest share of its tolerance is '"
                         + worst.line().about() + "' (formula: "
                         + PublishedTables.number(worst.line().formula(), digits) + ", simulated: "
                         + PublishedTables.number(worst.simulated(), digits) + ").")

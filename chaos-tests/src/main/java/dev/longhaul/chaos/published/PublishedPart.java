@@ -50,7 +50,7 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
                 .collect(Collectors.joining("; "));
         lines.add(title + (main ? "" : " (for information only)") + ": " + within + " of " + judged
                 + " checked values are within tolerance."
-                + (outside.isEmpty() ? "" : " Out of tolerance: " + outside + "."));
+                + (outside.isEmpty() ? "" : " These cases do not match (statistics in parentheses): " + outside + "."));
         Map<String, List<Judgement>> shown = all.stream().filter(j -> !j.judged())
                 .collect(Collectors.groupingBy(Judgement::unjudged, TreeMap::new, Collectors.toList()));
         shown.forEach((why,
@@ -88,25 +88,26 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
         }
         out.append("Lines show the simulation, and points show the published values. ");
         out.append(rows.get(0).source().simulation()
-                ? "The published values also come from a simulation, so the tolerance for medians and means is 2%."
-                : "The published values come from a real network, so the tolerance for medians and means is 10%.");
+                ? "Medians and means must agree within 2%, a strict limit because both sides are simulations."
+                : "Medians and means must agree within 10%, which allows for the noise of a real network.");
         out.append(
-                " For the p99, Longhaul computes the range in which the p99 of a simulated sample falls 95% of the "
-                        + "time, if that sample is as large as the published one (using binomial ranks). The "
-                        + "published p99 must lie within this sampling range, widened by 2% at each end.\n\n");
+                " The p99 varies from sample to sample, so it has its own tolerance. Longhaul uses binomial ranks to "
+                        + "find the range that holds the simulated p99 in 95% of samples of the published size. "
+                        + "The p99 tolerance is that range plus 2% at each end, and the published p99 must lie "
+                        + "inside it.\n\n");
         open(out, rows);
         out.append(Markdown.table(numbers)).append('\n');
         rows.stream().map(r -> r.source().note()).distinct()
                 .forEach(note -> out.append("Setup: ").append(Markdown.escape(note)).append("\n\n"));
         rows.forEach(r -> out.append("- ").append(Markdown.escape(r.name())).append(": ")
                 .append(withTimeouts(r)).append("Longhaul simulated ").append(Numbers.count(r.elections().times().n()))
-                .append(" elections, and the publication reports ")
+                .append(" elections. The published sample size is ")
                 .append(r.source().n().isPresent()
                         ? Numbers.count(r.source().n().getAsInt())
-                        : "no sample size")
-                .append(". The first term elected no leader in ")
+                        : "unknown")
+                .append(". Of the simulated elections, ")
                 .append(Numbers.percent(r.elections().split()))
-                .append(" of the simulated elections.\n"));
+                .append(" produced no leader in their first term.\n"));
     }
 
     private static void open(StringBuilder out, List<Reproduction> rows) {
@@ -129,9 +130,9 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
         for (Reproduction one : outside) {
             out.append("- ").append(Markdown.escape(one.name())).append(": ").append(withTimeouts(one))
                     .append(one.judgements().stream().filter(j -> !j.within()).map(PublishedPart::miss)
-                            .collect(Collectors.joining(", and ")))
-                    .append(". The first term elected no leader in ").append(Numbers.percent(one.elections().split()))
-                    .append(" of the simulated elections.\n");
+                            .collect(Collectors.joining(". Likewise, ")))
+                    .append(". Of the simulated elections, ").append(Numbers.percent(one.elections().split()))
+                    .append(" produced no leader in their first term.\n");
         }
     }
 
@@ -141,7 +142,8 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
 
     private static String miss(Judgement judgement) {
         return "the published " + judgement.figure() + " (" + PublishedPicture.duration(judgement.published())
-                + ") lies outside the tolerance of " + PublishedTables.allowed(judgement) + " ms around the simulated "
-                + judgement.figure() + " (" + PublishedPicture.duration(judgement.simulated()) + ")" + judgement.unit();
+                + ") does not match the simulated " + judgement.figure() + " ("
+                + PublishedPicture.duration(judgement.simulated()) + "). A match needs a published value of "
+                + PublishedTables.allowed(judgement) + " ms" + judgement.unit();
     }
 }

@@ -27,7 +27,7 @@ public record Reproduction(PublishedRow row, Source source, Reading reading, Ele
     private static final double SIGMAS = 1.96;
     private static final double MEDIAN = 0.5;
     private static final double P99 = 0.99;
-    private static final String NO_BOUND = "only the median, mean and p99 have a tolerance";
+    private static final String NO_BOUND = "Longhaul checks only the median, mean and p99";
     private static final String NO_N = "the published sample size is unknown";
 
     public Reproduction {

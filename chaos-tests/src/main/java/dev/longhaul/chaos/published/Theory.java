@@ -140,10 +140,10 @@ public record Theory(boolean splits, String about, SetUp setUp, double published
         String about = up(setUp) + ", " + setUp.timeouts().label() + " ms, one way "
                 + Line.withUnit(line.text("one_way_ms"));
         String unjudged = Double.isInfinite(formula)
-                ? "every term ends in a split vote, so the expected time is infinite"
+                ? "the expected time is infinite when every vote is split"
                 : split < FEW_SPLITS
                         ? ""
-                        : "the formula is inaccurate when 15% or more of elections begin with a split vote";
+                        : "the formula is inaccurate at split vote rates of 15% or more";
         return new Theory(false, about, setUp, line.time("expected_ms"), formula, unjudged);
     }
 

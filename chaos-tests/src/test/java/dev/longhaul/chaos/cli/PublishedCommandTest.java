@@ -61,7 +61,7 @@ class PublishedCommandTest {
     void whereNothingIsJudgedNothingIsKnown() throws IOException {
         assertEquals(2, run("fig-9.12,1 failed,,,,562.4,,,"));
         assertTrue(Files.readString(directory.resolve("README.md"))
-                .contains("| not checked, because p90: only the median, mean and p99 have a tolerance |"));
+                .contains("| not checked, because p90: Longhaul checks only the median, mean and p99 |"));
     }
 
     @Test

@@ -8,9 +8,9 @@ final class MutantTable {
     private static final String HEAD = """
             # Raft mutants
 
-            A mutant is a bug planted on purpose, to prove that Longhaul's checks catch it. Each row names a mutant, the simulator
-            invariant that it violates, the first fuzzer seed that exposes it, and the number of simulated events
-            before the violation.
+            A mutant is a bug planted on purpose, to prove that Longhaul's checks catch it. Each row names a mutant and
+            the simulator invariant that the mutant violates. Seed is the first fuzzer seed that exposes the mutant.
+            Events is the number of simulated events before the violation.
 
             The mutants change the Raft core or the simulated node's request handling. Mutants whose names start with
             `paxos-` change the Paxos node. In the table, "section" and "Figure" refer to the Raft paper, and "thesis"
@@ -31,16 +31,17 @@ final class MutantTable {
             ## Bugs planted in real nodes
 
             Each row is a bug planted in a node that runs as a real process. Each row names the trial that must expose the bug, and
-            the violation or verdict that the run must report. The Trial column gives either a fault schedule file or a
-            value of `-Dfaults`.
+            the violation or verdict that the run must report. The Trial column names either a file that lists the
+            faults to inject, or a single fault as you would pass it to `-Dfaults`.
 
             Each test cluster has three nodes, which all have the bug and use 150-300 ms election timeouts. The clusters
-            run in the `three-az` topology, with clients in each zone. The cluster whose nodes forget their votes runs in
-            the `single-zone` topology instead. The bugs are defined in
+            run in the `three-az` topology, with clients in each zone. The exception is `vote-in-memory-only`, which
+            runs in the `single-zone` topology. The bugs are defined in
             `chaos-tests/src/test/resources/broken-nodes`.
 
             `mvn verify -Dlong=true` runs every trial in the table, through the tests `BrokenNodesIT` and `ForgottenVoteIT`.
-            A trial that exposes its bug only by chance is repeated. Every trial must also pass on nodes without the bug.
+            Some bugs appear only with the right timing, so the tests try again if a trial does not expose its bug.
+            Every trial must also pass on nodes without the bug.
 
             | Node | Bug | Trial | Expected result |
             | --- | --- | --- | --- |

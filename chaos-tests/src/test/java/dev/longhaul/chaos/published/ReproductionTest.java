@@ -68,13 +68,13 @@ class ReproductionTest {
         Reproduction one = Reproduction.of(row, source, new Streams(1), 2000, 2).get(0);
         assertEquals("yes", one.verdict());
         assertEquals(
-                List.of("", "only the median, mean and p99 have a tolerance", "the published sample size is unknown",
-                        "no value was published"),
+                List.of("", "Longhaul checks only the median, mean and p99", "the published sample size is unknown",
+                        "no published number exists"),
                 one.judgements().stream().map(Judgement::unjudged).toList());
         PublishedPart part = new PublishedPart("t", true, List.of(), List.of(one));
         assertEquals(List.of("t: 1 of 1 checked values are within tolerance.",
-                "t: 1 value is not checked (p90), because only the median, mean and p99 have a tolerance.",
-                "t: 1 value is not checked (mean), because no value was published.",
+                "t: 1 value is not checked (p90), because Longhaul checks only the median, mean and p99.",
+                "t: 1 value is not checked (mean), because no published number exists.",
                 "t: 1 value is not checked (p99), because the published sample size is unknown."), part.summary());
     }
 
@@ -82,7 +82,7 @@ class ReproductionTest {
     void aRowOfWhichNothingIsJudgedIsNeitherReproducedNorMissed() throws InterruptedException {
         Reproduction only = run(row("max,p99", "1468.9,"), 200).get(0);
         assertFalse(only.judged());
-        assertEquals("not checked, because max: only the median, mean and p99 have a tolerance", only.verdict());
+        assertEquals("not checked, because max: Longhaul checks only the median, mean and p99", only.verdict());
         assertEquals("not checked, because nothing was published", run(row("p50", ""), 200).get(0).verdict());
     }
 
@@ -98,8 +98,8 @@ class ReproductionTest {
                 List.of(), 100_000, "longhaul published");
         assertFalse(page.within());
         assertEquals(List.of(
-                "t: 1 of 2 checked values are within tolerance. Out of tolerance: fig-9.12, 0 failed, disk 50 ms "
-                        + "(p50)."),
+                "t: 1 of 2 checked values are within tolerance. These cases do not match (statistics in parentheses): "
+                        + "fig-9.12, 0 failed, disk 50 ms (p50)."),
                 page.summary());
     }
 

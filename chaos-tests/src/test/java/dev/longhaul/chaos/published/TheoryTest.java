@@ -59,7 +59,7 @@ class TheoryTest {
         Check never = check(Theory.expectedTimes(Lines.of("t", TIMES + "3,1,150,150,300\n")).get(0));
         assertFalse(never.judged());
         assertEquals(0, never.n());
-        assertEquals("every term ends in a split vote, so the expected time is infinite", never.line().unjudged());
+        assertEquals("the expected time is infinite when every vote is split", never.line().unjudged());
     }
 
     @ParameterizedTest

@@ -20,17 +20,17 @@ final class DeviationPage {
             # Differences from Toxiproxy
 
             The [embedded proxy](../reference/proxy.md) has the API and toxics of Toxiproxy, and differs from it on purpose in the
-            cases below. In some of the listed cases, the flag `-stock` (`Settings.withStock(true)` in Java) makes the
-            embedded proxy behave like Toxiproxy.
+            cases below. The flag `-stock` (`Settings.withStock(true)` in Java) turns off some of these differences.
+            The table shows the behavior with and without the flag.
 
             `DeviationsTest` generates this page from the behavior that it observes, and `mvn verify -Dlong=true` fails if the page
             is out of date. To regenerate the page, start a Toxiproxy on port 8474 of this host and run:
 
                 mvn verify -pl regions -Dlinks.server=127.0.0.1:8474 -Ddeviations.write
 
-            Without `-Ddeviations.write`, the Maven command runs all proxy tests against the Toxiproxy on port 8474, and
-            verifies the table's Toxiproxy column. Toxiproxy and the tests must share the address 127.0.0.1, so a
-            Toxiproxy in a container needs host networking.
+            To check the table's Toxiproxy column without rewriting the page, omit `-Ddeviations.write`. The command
+            then runs all proxy tests against the Toxiproxy on port 8474. Toxiproxy and the tests must share the
+            address 127.0.0.1, so a Toxiproxy in a container needs host networking.
 
             """;
     private static final String BELOW = """
