@@ -63,11 +63,12 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--picture", paramLabel = "FILE.svg", description = "Draws the conflicting operations of the first non-linearizable history.")
     private Path picture;
 
-    @Option(names = "--export", paramLabel = "FORMAT:FILE", description = "Converts a single history to jepsen, porcupine-etcd or porcupine-kv format.")
+    @Option(names = "--export", paramLabel = "FORMAT:FILE", description = "Converts a single history to jepsen, "
+            + "porcupine-etcd or porcupine-kv format. If the format allows only numeric values, Longhaul replaces "
+            + "the history's values with numbers.")
     private String export;
 
-    @Option(names = "--key", paramLabel = "KEY", description = "Exports only this key's operations. Exported values "
-            + "are converted to numbers if the export format requires numbers.")
+    @Option(names = "--key", paramLabel = "KEY", description = "Exports only this key's operations.")
     private String key;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "A history file or a run directory. Each file is "

@@ -39,15 +39,15 @@ final class FuzzCommand implements Callable<Integer> {
     @Option(names = "--seeds", paramLabel = "N", description = "Maximum number of seeds. Default: no limit")
     private long seeds = Long.MAX_VALUE;
 
-    @Option(names = "--events", paramLabel = "N", description = "Stops starting new test cases once this many events "
-            + "have been simulated in total. Default: no limit")
+    @Option(names = "--events", paramLabel = "N", description = "Limit on the total number of simulated events. No new "
+            + "test case starts after the limit is reached. Default: no limit")
     private long events = Long.MAX_VALUE;
 
     @Option(names = "--protocol", paramLabel = "NAME", defaultValue = "raft", description = "The consensus protocol: raft or paxos. Default: ${DEFAULT-VALUE}")
     private String protocol;
 
-    @Option(names = "--from", paramLabel = "S", description = "The first seed. Seeds lower than the default first seed "
-            + "generate test cases with fewer kinds of faults. Default: "
+    @Option(names = "--from", paramLabel = "S", description = "The first seed. Start at or above the default: lower "
+            + "seeds test fewer kinds of faults. Default: "
             + Fuzzer.FIRST_SEED + " for raft, " + Fuzzer.FIRST_PAXOS_SEED + " for paxos")
     private Long given;
 

@@ -31,7 +31,7 @@ final class FigureTables {
             new Column("Write\ndowntime", "Write downtime: median after a kill.",
                     figures -> median(figures.writeDowntime(TrialKind.KILL))),
             new Column("Write\nlatency",
-                    "Write latency: median for the slowest combination of client region and leader region.",
+                    "Write latency: median, with the client and the leader in the slowest pair of regions.",
                     figures -> median(figures.writeLatency())),
             new Column("Spurious\nelections", "", FigureTables::spurious),
             new Column("Split-\nbrain", "Split-brain: longest time for which a stale leader kept its role.",

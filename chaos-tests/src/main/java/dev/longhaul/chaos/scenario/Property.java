@@ -57,15 +57,15 @@ public record Property(String name, String label, String byDefault, String group
             # Objectives
             objective.timeToLeader | TIME | none | Fails the run if a median time to leader exceeds this time.
             objective.timeToFirstWrite | TIME | none | Fails the run if the time to first write after a leader failure \
-            exceeds this time. The limit applies to the p99, or to the slowest trial if there are fewer than 299 \
+            exceeds this time. Longhaul checks the p99 of all trials, or the slowest trial if there are fewer than 299 \
             trials.
             objective.spuriousPerDay | N | none | Fails the run if there are more than N spurious elections per day.
             objective.writeFactor | N | none | Fails the run if write latency exceeds N times the minimum that the \
             RTTs allow.
             objective.rto | TIME | 60s | Recovery time objective: the longest acceptable downtime when products are \
             compared.
-            objective.rpo | TIME | 0 | Recovery point objective: the longest period of acknowledged writes that a \
-            product may lose.
+            objective.rpo | TIME | 0 | Recovery point objective: how much acknowledged data a product may lose, \
+            measured in time. With 5s, it may lose 5 seconds' worth of writes.
             objective.revocation | TIME | 30s | How long a revoked token or a replaced secret may still be accepted.
             objective.enforce | on/off | off | With 'on', a missed RTO, RPO or revocation objective fails the run.
             # Built-in node

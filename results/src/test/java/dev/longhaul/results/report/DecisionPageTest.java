@@ -127,8 +127,8 @@ class DecisionPageTest {
             long words = Stream.of(screen.split(" ")).filter(word -> word.chars().anyMatch(Character::isLetterOrDigit))
                     .count();
             assertTrue(words <= WORD_LIMIT, words + " words: " + screen);
-            assertHas(screen, "Store0 provisionally met the objectives", "Store" + (count - 1), "RTO 7 s", "140 ms",
-                    "Low confidence: 1 trial per fault", "longhaul run -Dadd=");
+            assertHas(screen, "provisionally met the objectives", "Store0", "Store" + (count - 1), "RTO 7 s",
+                    "140 ms", "Low confidence: 1 trial per fault", "longhaul run -Dadd=");
         }
     }
 

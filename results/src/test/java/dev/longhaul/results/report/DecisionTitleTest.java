@@ -50,8 +50,15 @@ class DecisionTitleTest {
 
     @Test
     void theFastestProductThatPassesIsRecommended() {
-        assertEquals("etcd provisionally met the objectives with the least write downtime: 2.2 s after a leader kill"
-                + " (OpenBao: 8 s)", title(three()));
+        assertEquals("etcd and OpenBao provisionally met the objectives; etcd had the least write downtime: 2.2 s"
+                + " after a leader kill (OpenBao: 8 s)", title(three()));
+    }
+
+    @Test
+    void aSlowerProductThatPassesIsNamedBesideATie() {
+        Drill drill = tried(tried(tried(new Drill(), "a", "A", 3200), "b", "B", 3400), "c", "C", 9000);
+        assertEquals("A, B and C provisionally met the objectives; A and B had the least write downtime: 2.2 s"
+                + " after a leader kill for A, 2.4 s for B", title(drill));
     }
 
     @Test
@@ -64,7 +71,7 @@ class DecisionTitleTest {
     void aProductThatIsFastOnlyAfterAKillIsRankedByItsSlowestFault() {
         Drill drill = tried(new Drill(), "zookeeper", "ZooKeeper, a coordination service", 2000)
                 .trial(TrialKind.CUT_OFF).write("eu", 1100, 9000, Outcome.OK);
-        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "etcd provisionally met",
+        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "etcd had the least write downtime",
                 "ZooKeeper: 8 s after a leader partition");
     }
 
@@ -91,7 +98,8 @@ class DecisionTitleTest {
     @Test
     void severalTopologiesShareOneTitle() {
         Run near = tried(tried(new Drill("near"), "a", "A", 2000), "b", "B", 5000).run();
-        assertEquals("A provisionally met the objectives with the least write downtime in both topologies",
+        assertEquals("Of the products that provisionally met the objectives, A had the least write downtime"
+                + " in both topologies",
                 DecisionTitle.of(
                         new Facts(Analysis
                                 .of(Drill.join(near, tried(tried(new Drill("far", 6), "a", "A", 3000), "b", "B", 8000)

@@ -30,7 +30,7 @@ class DecisionTrialsTest {
         assertHas(cell(killed(1), KILL), "○ RTO met in 1 trial");
         assertEquals("95%", cell(killed(1), "n = 1"));
         assertHas(cell(killed(1), "Lost writes"), "0 of 2 checked", "○ RPO met in 1 trial");
-        assertHas(firstScreen(page(killed(3).run())), "Low confidence: 3 trials", "cannot rule out a missed RTO");
+        assertHas(firstScreen(page(killed(3).run())), "Low confidence: 3 trials", "might still miss the RTO");
         assertFalse(firstScreen(page(killed(3).run())).contains("63%"));
         assertEquals("63%", cell(killed(3), "n = 3"));
         assertHas(firstScreen(page(killed(9).run())), "Moderate confidence: 9 trials", "28%");

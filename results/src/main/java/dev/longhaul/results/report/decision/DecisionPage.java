@@ -63,17 +63,19 @@ public final class DecisionPage {
             DowntimeChart.of(facts, "write-downtime-all", products).ifPresent(downtime::chart);
         }
         downtime.grid(figures("downtime")).note("Downtime is the longest time that a client waited for an "
-                + "acknowledgment after a fault. Only clients that could reach a quorum count. Each downtime is the "
-                + "median of the trials. If the trials split into a fast group and a much slower one, the table gives "
-                + "their range instead. The RTO applies to the longest write or read downtime, not to the median.");
+                + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. Each downtime is "
+                + "the median of the trials. If the trials split into a fast group and a much slower one, the table "
+                + "gives their range instead. The RTO applies to the longest write or read downtime, not to the "
+                + "median.");
         page.section("safety", "Safety").grid(figures("safety")).note("Revocation delay is how long any region still "
                 + "accepted a revoked token or served the old value of a rotated secret. A local read returns one "
                 + "node’s own, possibly stale, data. Local reads are exempt from the revocation objective, because "
                 + "clients get them only by opting in. Split-brain is the longest period in which two nodes both "
                 + "claimed to be leader.");
-        page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency is the median for the "
-                + "slowest combination of client region and leader region. “Manual steps” is the largest number of "
-                + "recovery steps that an operator had to perform after one fault.");
+        page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency depends on the "
+                + "regions of the client and the leader. The table gives the median for the slowest pair of regions. "
+                + "“Manual steps” is the largest number of recovery steps that an operator had to perform after one "
+                + "fault.");
         TestRecord.limits(page.section("limits", "Limits"), facts, products.stream());
         TestRecord.method(page.section("method", "Test record"), facts);
         return page;

@@ -49,19 +49,20 @@ public final class DecisionTitle {
         if (passing.isEmpty()) {
             return none(ranking.products());
         }
-        String met = met(best);
+        String passed = names(passing) + met(passing);
         Assessment first = best.get(0);
         if (best.size() > 1) {
-            return names(best) + met + " with similar write downtime: " + downtime(first) + " for "
-                    + name(first) + ", " + downtime(best.get(1), first) + " for " + name(best.get(1));
+            return passed + (passing.size() > best.size() ? "; " + fastest(best) : " with similar write downtime")
+                    + ": " + downtime(first) + " for " + name(first) + ", " + downtime(best.get(1), first) + " for "
+                    + name(best.get(1));
         }
         if (passing.size() > 1) {
-            return name(first) + met + " with the least write downtime: " + downtime(first) + " ("
+            return passed + "; " + fastest(best) + ": " + downtime(first) + " ("
                     + (passing.size() > 2 ? "next is " : "") + name(passing.get(1)) + ": "
                     + downtime(passing.get(1), first) + ")";
         }
         boolean only = ranking.products().size() > 1 && unknown(ranking.products()) == 0;
-        return (only ? "Only " : "") + name(first) + met + ": write downtime is " + downtime(first);
+        return (only ? "Only " : "") + passed + ": write downtime is " + downtime(first);
     }
 
     private String of(List<Ranking> rankings) {
@@ -73,8 +74,8 @@ public final class DecisionTitle {
                 .count() == 1) {
             List<Assessment> same = rankings.get(0).best();
             boolean rivals = rankings.stream().anyMatch(ranking -> ranking.passing().size() > same.size());
-            return names(same) + met(best)
-                    + (rivals ? " with the least write downtime" : "") + " in "
+            String met = met(rankings.stream().flatMap(ranking -> ranking.passing().stream()).toList());
+            return (rivals ? "Of the products that" + met + ", " + fastest(same) : names(same) + met) + " in "
                     + (rankings.size() == 2 ? "both" : "all " + rankings.size()) + " topologies";
         }
         return "The best product depends on the topology: " + rankings.stream().map(ranking -> {
@@ -106,6 +107,10 @@ public final class DecisionTitle {
         boolean provisional = products.stream().anyMatch(product -> status(product) == Status.PROVISIONAL);
         return (provisional ? " provisionally met " : " met ")
                 + (products.stream().allMatch(Assessment::complete) ? "the objectives" : "the tested objectives");
+    }
+
+    private String fastest(List<Assessment> best) {
+        return names(best) + (best.size() > MOST_NAMES ? " tied for" : " had") + " the least write downtime";
     }
 
     private String names(List<Assessment> products) {

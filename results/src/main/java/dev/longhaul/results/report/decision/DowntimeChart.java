@@ -42,8 +42,8 @@ final class DowntimeChart {
         }
         long rto = facts.decision().goals().service();
         String title = "Write downtime, one mark per trial";
-        String description = "Each row is a product. Each mark shows how long no write was acknowledged after one "
-                + "fault. The dashed line is the RTO.";
+        String description = "Each row is a product. Each mark is the write downtime after one fault: the time during "
+                + "which clients could not write. The dashed line is the RTO.";
         String svg = DotChart.draw(id, title, description, "seconds",
                 Assessment.FAULTS.stream().map(fault -> Words.sentence(Words.kind(fault, facts.nobodyLeads())))
                         .toList(),

@@ -109,7 +109,7 @@ final class FirstScreen {
         return bound < INFORMATIVE_BOUND
                 ? " At 95% confidence, a product that passed misses the RTO in at most " + Numbers.percent(bound)
                         + " of failures."
-                : " So few trials cannot rule out a missed RTO.";
+                : " A product that passed might still miss the RTO.";
     }
 
     /** The page may be shared, so it shows no path of this host. The same seed would repeat the same trials. */

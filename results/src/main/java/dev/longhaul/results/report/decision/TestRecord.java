@@ -50,8 +50,9 @@ final class TestRecord {
                 .row(FirstScreen.line(Value.of("The true miss rate may be up to"), sizes,
                         n -> Value.of(Numbers.percent(Proportion.unseen(n))))));
         List<String> limits = new ArrayList<>(List.of(
-                "The table shows how often a product could miss an objective even though n trials showed no miss "
-                        + "(exact upper bound at 95% confidence). A pass stays provisional ("
+                "A product that met an objective in every trial may still miss it sometimes. The table gives the "
+                        + "highest plausible miss rate for each number of trials (exact upper bound at 95% "
+                        + "confidence). A pass stays provisional ("
                         + Status.PROVISIONAL.symbol() + ") until each fault has been tested "
                         + "in " + Assessment.CONCLUSIVE_TRIALS
                         + " trials without missing an objective.",

@@ -94,30 +94,29 @@ public final class DistancePage {
         section.charts(systems.stream().flatMap(system -> RttCharts.degradedLinks(system).stream()).toList());
         if (!section.isEmpty()) {
             section.text(Prose.of("Measure the packet loss between your regions with ").code("ping")
-                    .text(". If your packet loss approaches the level at which elections begin, fix the link or use "
-                            + "longer election timeouts."));
+                    .text(". If your packet loss is close to a level that triggers elections in these charts, fix the "
+                            + "link or use longer election timeouts."));
         }
     }
 
     private static void method(Section section) {
         section.list(Stream.of(
-                "Write downtime runs from the leader kill to a client’s next acknowledged write. On real nodes, a "
-                        + "trial’s write downtime is that of the client region that waited longest. Simulated write "
-                        + "downtime is that of the client region with the highest median.",
+                "Write downtime runs from the leader kill to a client’s next acknowledged write. Each trial on real "
+                        + "nodes reports the downtime of the client region that waited longest. The simulation "
+                        + "computes a median downtime for each client region, and reports the highest.",
                 "A local client is in the leader’s region. A remote client is in one of the two regions without the "
                         + "leader.",
-                "The simulation runs the built-in Raft node with each product’s election timers. Only trials on real "
-                        + "nodes include the time that a product needs to process a write, or to start serving after "
-                        + "an election.",
+                "The simulation runs the built-in Raft node with each product’s election timers. Simulated results "
+                        + "omit the time that a product needs to process a write, or to start serving after an "
+                        + "election. Results from real nodes include that time.",
                 "A real OpenBao or Vault leader that loses its quorum steps down after half the minimum election "
-                        + "timeout. A simulated leader that loses its quorum steps down only after the full minimum "
-                        + "election timeout.",
+                        + "timeout. In the simulation, the leader waits twice as long before it steps down.",
                 "In steady state, latency spikes are what triggers elections. The frequency of latency spikes is "
                         + "assumed, not measured, so your network may give different results.",
                 "A lost packet blocks its connection until TCP retransmits it, after 0.2 s or 1.5 RTTs, whichever is "
                         + "longer. TCP’s retransmission delay doubles each time the same packet is lost again.",
-                "In the packet-loss trials, nodes send only heartbeats. On a connection with more traffic, TCP would "
-                        + "detect a lost packet sooner than it does in these trials.",
+                "In the packet-loss trials, nodes send only heartbeats. A busy cluster would recover from a lost "
+                        + "packet sooner, because TCP detects loss faster when more packets follow.",
                 "A latency spike raises a link to 1.2 to 4 times its usual latency, for 10 s on average.",
                 "In each one-minute trial, packet loss or latency spikes affect each of the leader’s links "
                         + "independently.")

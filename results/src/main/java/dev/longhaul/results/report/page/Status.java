@@ -10,13 +10,16 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public enum Status {
     PASS("✓", "Pass", "Every objective was met, with enough evidence."),
-    PROVISIONAL("○", "Provisional pass", "No objective was missed, but the evidence is too thin to confirm them all."),
+    PROVISIONAL("○", "Provisional pass", "No objective was missed, but there is too little evidence to confirm "
+            + "that every objective was met."),
     FRAGILE("△", "Fragile", "The setting passes, but a leader pause shorter than 200 ms can trigger an election."),
     MISSES_OBJECTIVE("!", "Misses an objective", "The cluster works, but a measured figure exceeds its objective."),
     FAIL("✕", "Fail", "The cluster cannot keep or elect a leader, or writes do not resume after a failure."),
     UNSAFE("‼", "Unsafe", "A safety check failed: for example, a write was lost or a term had two leaders."),
-    UNKNOWN("?", "Not enough data", "The run observed too little to rule out chance and host stalls."),
-    CONTROL("◇", "Control", "The nodes ran without Raft's protections, to show their effect. Do not use this setting.");
+    UNKNOWN("?", "Not enough data", "The run collected so little data that chance or delays on the host machine "
+            + "could explain the result."),
+    CONTROL("◇", "Control", "The nodes ran without PreVote, CheckQuorum and leader stickiness, to show what "
+            + "difference these protections make. Do not use this setting.");
 
     private final String symbol;
     private final String label;

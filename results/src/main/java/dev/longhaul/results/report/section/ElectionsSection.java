@@ -37,9 +37,9 @@ record ElectionsSection(Configurations run) {
         Tables.collapsed(section, "steady-state", "Steady state in the trials", "An election is necessary if the "
                 + "leader was down or had lost its quorum. The election rates exclude elections caused by a stall of "
                 + "the test host. A campaign is a Raft term in which at least one node became a candidate. A campaign "
-                + "fails if no candidate wins. When a cluster has no leader for more "
-                + "than " + Numbers.percent(Quiet.LEADERLESS_LIMIT) + " of the time, its "
-                + "verdict is based on the time without a leader, not on its election rate.", table);
+                + "fails if no candidate wins. The verdict ignores the election rate if the cluster had no leader for "
+                + "more than " + Numbers.percent(Quiet.LEADERLESS_LIMIT) + " of the time. Such a cluster is judged by "
+                + "its time without a leader.", table);
         section.details("traffic", "Traffic between nodes in steady state").table("Traffic", traffic());
     }
 

@@ -34,7 +34,7 @@ record FailoverSection(Configurations run) {
         int open = Math.min(2, charts.size());
         section.charts(charts.subList(0, open));
         section.text("Time to leader runs from the fault until a quorum follows a new leader. The median time to "
-                + "leader combines the trials that kill the leader with those that partition it." + leaderless());
+                + "leader is taken over all leader kills and leader partitions together." + leaderless());
         TradeOffChart tradeOff = new TradeOffChart(run);
         tradeOff.picture().filter(any -> tradeOff.hasSpuriousElections()).ifPresent(section::chart);
         Section more = section.details("failover-charts", "More charts: distributions and phases of failover");
@@ -44,9 +44,10 @@ record FailoverSection(Configurations run) {
         tradeOff.picture().filter(any -> !tradeOff.hasSpuriousElections()).ifPresent(more::chart);
         Tables.collapsed(section, "failover-table", "Time to leader by fault", "Times are medians unless the column "
                 + "says otherwise. In a cold start of the whole cluster, time to leader is measured from the moment "
-                + "the last node starts. “Predicted mean” is the time to leader given by the formula in section 9.2 of "
-                + "Ongaro’s Raft thesis. The first predicted value uses only the link latency, and the second uses the "
-                + "measured latency of a vote. Ongaro’s formula assumes that all links have the same latency; where "
+                + "the last node starts. The “Predicted mean” column estimates the mean time to leader with the "
+                + "formula in section 9.2 of Ongaro’s Raft thesis. The column’s first value assumes that a vote "
+                + "message takes only the link latency. Its second value uses the measured time of a vote message, "
+                + "which includes disk syncs. Ongaro’s formula assumes that all links have the same latency; where "
                 + "they do not, ~ marks the prediction as approximate.", table);
     }
 

@@ -25,8 +25,8 @@ record LatencySection(Configurations run) {
         section.charts(charts.stream().limit(2).toList());
         if (!charts.isEmpty()) {
             section.text("A write travels to " + (run.facts().nobodyLeads() ? "a node" : "the leader")
-                    + " and then to the nearest quorum, so the RTTs set a minimum latency. Latency counts from the "
-                    + "scheduled start of each write, so it includes any time spent in a queue."
+                    + " and then to the nearest quorum, so the RTTs set a minimum latency. Latency is measured from "
+                    + "the moment a write was due to be sent, so it includes any time spent in a queue."
                     + (featured.size() > 1 && featured.stream().anyMatch(this::incomplete)
                             ? " Some configurations were not measured with the leader in every region, so compare "
                                     + "latencies only for the same client region and leader region."
@@ -38,8 +38,8 @@ record LatencySection(Configurations run) {
             more.charts(charts.subList(i, Math.min(i + 2, charts.size())));
         }
         Tables.collapsed(section, "latency-table", "Write latency of every configuration",
-                "Latency covers acknowledged writes only. The latency figures exclude writes during which the leader "
-                        + "changed.",
+                "Latency covers acknowledged writes only. A write is excluded if the leader changed while the write "
+                        + "was in flight.",
                 table(run.all()));
     }
 

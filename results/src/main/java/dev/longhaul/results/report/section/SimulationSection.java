@@ -36,15 +36,16 @@ record SimulationSection(Configurations run) {
         List<String> distrusted = simulated.stream().filter(one -> simulation(one).disagrees())
                 .map(one -> run.name(one.cell())).toList();
         if (!distrusted.isEmpty()) {
-            section.warning(Prose.of("The verdicts of these configurations ignore the simulation, because it differs "
-                    + "from the real trials by more than chance can explain: " + String.join("; ", distrusted) + "."));
+            section.warning(Prose.of("In some configurations, the simulated and real results differ by more than "
+                    + "chance can explain. The verdicts therefore use only the real trials "
+                    + "for: " + String.join("; ", distrusted) + "."));
         }
         Tables.collapsed(section, "simulation-agreement", "Real and simulated figures compared", "A simulated figure "
-                + "matches the real one if the 95% CI of their ratio lies within 0.9 to 1.1. The two figures also "
-                + "match if the CI of their ratio contains 1 and lies within 0.8 to 1.2. A simulated figure differs "
-                + "from the real one if the CI of their ratio excludes 1 and extends outside 0.9 to 1.1. About one "
-                + "figure in 20 differs by chance alone, so Longhaul ignores a simulation only if the differences are "
-                + "larger than chance can explain.", agreement(simulated));
+                + "matches the real one if the 95% CI of their ratio lies within 0.9 to 1.1. A wider CI, within 0.8 to "
+                + "1.2, counts as a match if it contains 1. Any other CI that does not contain 1 means that the two "
+                + "figures differ. Even with an accurate simulation, about one figure in 20 differs by chance. A "
+                + "verdict therefore ignores the simulated results only if a difference is too large for chance, given "
+                + "the number of figures compared.", agreement(simulated));
         section.details("simulated-failover", "Simulated failover").table("Simulated failover", failovers(simulated))
                 .table("Simulated node failures", nodeFailures(simulated));
         section.details("simulated-steady-state", "Simulated steady state").table("Simulated steady state",
@@ -64,11 +65,12 @@ record SimulationSection(Configurations run) {
         List<String> parts = Stream.of(Words.count(totals.comparisons(Difference.Answer.SAME), "matches", "match"),
                 Words.count(totals.comparisons(Difference.Answer.DIFFERENT), "differs", "differ"),
                 Words.count(totals.comparisons(Difference.Answer.NOT_ENOUGH), "has", "have")
-                        + " too few real trials to tell")
+                        + " too few real trials for a comparison")
                 .filter(part -> !part.startsWith("0 ")).toList();
         return parts.isEmpty()
                 ? "No real trial measured a figure that the simulation could be compared with."
-                : "Of the figures that were both simulated and measured in real trials, " + Words.list(parts) + ".";
+                : "Longhaul compares each simulated figure with the same figure from the real "
+                        + "trials: " + Words.list(parts) + ".";
     }
 
     private static Optional<Difference> afterKill(CellResult one) {
@@ -86,7 +88,8 @@ record SimulationSection(Configurations run) {
         }
         String title = "Simulated ÷ real median time to leader after a leader kill";
         String description = "A bar that ends at the dashed line means that the simulation and the real trials have "
-                + "the same median. A whisker shows the 95% CI of the simulated median divided by the real one.";
+                + "the same median. Each bar is a ratio: the simulated median divided by the real median. A whisker "
+                + "shows the 95% CI of that ratio.";
         return bars.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Picture("simulated-ratio", title, description, BarChart.draw("simulated-ratio", title,

@@ -43,8 +43,8 @@ record SplitBrainSection(Configurations run) {
                 + "operations of all clients while two nodes claimed leadership.", byFault());
         OptionalLong clocks = run.facts().analysis.clockError();
         Tables.collapsed(section, "split-brain-windows", "The longest periods with two leaders",
-                "Each row is one period with two leaders. The columns count the requests that the stale leader "
-                        + "answered in that period, and those that it never answered."
+                "Each row is one period with two leaders. The last five columns count the requests sent to the stale "
+                        + "leader, by outcome."
                         + (clocks.isEmpty()
                                 ? ""
                                 : " The nodes’ timestamps are accurate to ± " + Numbers.duration(clocks.getAsLong())

@@ -130,8 +130,7 @@ record TestSetup(Facts facts, boolean service) {
                     .filter(source -> source.getValue().equals("assumed"))
                     .map(source -> source.getKey().replace("episodes", "latency spikes")).toList();
             if (!assumed.isEmpty()) {
-                all.add("In " + topology.name() + ", the values for these network parameters are assumed, not "
-                        + "measured: "
+                all.add("The " + topology.name() + " topology uses assumed values, not measurements, for "
                         + Words.list(assumed) + ".");
             }
         }

@@ -42,8 +42,8 @@ record VerdictsAndTrials(Configurations run) {
         section.table("Symbols", legend).table("Verdict of each configuration", verdicts);
         if (!run.facts().nobodyLeads()) {
             section.text("A setting such as 150-300 ms is the range from which a follower draws its election timeout. "
-                    + "The heartbeat interval is half the minimum election timeout, unless it follows a slash, as in "
-                    + "1000-2000/100 ms.");
+                    + "A number after a slash is the heartbeat interval, such as 100 ms in 1000-2000/100 ms. By "
+                    + "default, the heartbeat interval is half the minimum election timeout.");
         }
         if (run.facts().products()) {
             section.text("These verdicts judge failover, elections and write latency. The first screen and the "
@@ -51,10 +51,10 @@ record VerdictsAndTrials(Configurations run) {
         } else {
             section.text("A paused leader keeps its role if the pause is shorter than the minimum election timeout "
                     + "minus the heartbeat interval. Process pauses of up "
-                    + "to " + Numbers.duration(Pauses.USUAL) + " are common: Linux throttles a "
-                    + "container for up to 100 ms, and Java’s default garbage collector targets 200 ms. Longhaul "
-                    + "therefore prefers election timeouts that tolerate common leader pauses, even if shorter "
-                    + "timeouts fail over faster.");
+                    + "to " + Numbers.duration(Pauses.USUAL) + " are common: Linux throttles a container for up to 100 "
+                    + "ms, and Java’s default garbage collector aims for pauses of at most 200 ms. Longhaul therefore "
+                    + "prefers election timeouts that tolerate common leader pauses, even if shorter timeouts fail "
+                    + "over faster.");
         }
         if (run.all().stream().anyMatch(CellResult::leaderless)) {
             section.text("A leaderless system has no election timeout. It fails if some region cannot write after "
@@ -103,8 +103,8 @@ record VerdictsAndTrials(Configurations run) {
             section.text("A trial’s measurement error is the sum of three parts: the time taken to inject the fault, "
                     + "the length of any host stall, and three times the error in the emulated RTT. Longhaul excludes "
                     + "a trial from a metric if the trial’s measurement error "
-                    + "exceeds " + Numbers.percent(TrialError.SMALL) + " of that metric’s median. Longhaul excludes a "
-                    + "steady-state period if the emulated RTT is off by more than "
+                    + "exceeds " + Numbers.percent(TrialError.SMALL) + " of that metric’s median. Longhaul discards a "
+                    + "steady-state measurement if the measured RTT misses its target by more than "
                     + Numbers.percent(TrialError.SMALL) + " of the minimum election timeout.")
                     .table("Excluded trials", table);
         }

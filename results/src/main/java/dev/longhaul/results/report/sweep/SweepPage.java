@@ -52,8 +52,8 @@ public final class SweepPage {
                 Metric.ELECTION_TRIGGERED, Metric.MEDIAN_LEADERLESS, Metric.P99_LEADERLESS);
         maps("elections", "Elections", "In steady state, the cluster runs without injected faults.",
                 Metric.ELECTIONS_PER_DAY, Metric.LEADERLESS_PER_YEAR);
-        maps("latency", "Write latency", "Each write latency is the median for the slowest combination of client "
-                + "region and leader region.",
+        maps("latency", "Write latency", "Write latency depends on the regions of the client and the leader. Each "
+                + "value is the median for the slowest pair of regions.",
                 Metric.WRITE_LATENCY);
         safety(page.section("safety", "Safety"));
         Section method = page.section("method", "Method");
@@ -153,8 +153,9 @@ public final class SweepPage {
 
     private static void method(Section section) {
         section.list(Stream.of(
-                "Each configuration runs the built-in node’s Raft code on simulated clocks, disks and links, with the "
-                        + "same trials as a real run. The simulation omits the overhead of a real host.",
+                "Each configuration runs the built-in node’s Raft code on simulated clocks, disks and links. The "
+                        + "simulation injects the same faults and takes the same measurements as a run on real nodes. "
+                        + "The simulation omits the overhead of a real host.",
                 "Heat maps show the 95% CI below each value. For a p99, the lower and upper limits are each a "
                         + "one-sided 95% confidence bound.",
                 "A dash marks a value that was not measured or had too few trials. Estimating a p99 takes at least "

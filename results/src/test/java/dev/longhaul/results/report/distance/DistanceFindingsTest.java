@@ -55,7 +55,7 @@ class DistanceFindingsTest {
     void aStableSystemGetsAnUpperBoundOnElections() {
         TestedSystem stable = system(point(150, 0, 0, 2000), point(1, 0, 0, 1000));
         assertEquals("etcd keeps its leader at up to 150 ms RTT (simulated)", stable.headline());
-        assertTrue(stable.evidence().matches("No election occurred in 30 d .* 0 to 3.69 per month\\)\\."),
+        assertTrue(stable.evidence().matches("No election occurred at .*30 d .* 0 to 3.69 per month\\)\\."),
                 stable.evidence());
     }
 
