@@ -89,7 +89,7 @@ public final class Advice {
     private static List<String> checked(Checked checked) {
         return List.of("Time to leader: median " + value(checked.timeToLeader().median()) + ", p99 "
                 + value(checked.timeToLeader().p99()) + " (n = " + Numbers.count(checked.timeToLeader().n())
-                + " leader kills, separate from those used to choose the setting).",
+                + " new leader kills, run after the setting was chosen).",
                 "If you kill " + TRIED + " leaders yourself, expect a median time to leader of "
                         + between(Prediction.median(checked.timeToLeader(), TRIED)) + " (95% prediction interval).",
                 "Spurious elections: " + elections(checked.elections()) + ".",

@@ -98,7 +98,7 @@ final class StorySentences {
     }
 
     private void faults() {
-        add(N + ", the leader, is killed\\. The other nodes get no warning: its messages simply stop\\.",
+        add(N + ", the leader, is killed\\. The other nodes get no warning: they simply stop receiving messages\\.",
                 (s, t) -> struck("kill", s, t) && trial.reported(t, node(s.group(1)), "down"));
         add(N + ", the leader, is partitioned from the other nodes, along with the clients in " + N + "\\.",
                 (s, t) -> struck("cut_off", s, t) && s.group(1).equals(s.group(2))

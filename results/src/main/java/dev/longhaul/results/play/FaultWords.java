@@ -35,7 +35,7 @@ final class FaultWords {
         return switch (fault.nature()) {
             case KILL, KILL_ALL -> who + is + "killed. " + (all
                     ? "No node is left to serve clients."
-                    : "The other nodes get no warning: " + (one ? "its" : "their") + " messages simply stop.");
+                    : "The other nodes get no warning: they simply stop receiving messages.");
             case POWER_CUT -> who + (one ? " loses" : " lose") + " power. Data that was not yet synced to disk may "
                     + "be lost.";
             case PAUSE -> who + is + "paused. A paused process stays alive but does no work.";

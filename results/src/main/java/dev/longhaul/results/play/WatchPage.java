@@ -140,12 +140,12 @@ final class WatchPage {
                 + (!film.followed()
                         ? "The animation shows the clients’ writes but not their reads. "
                         : "The animation shows only the two writes that the captions describe. ")
-                + "Playback slows down around events and speeds up between them. At any instant, everything on the map moves at "
-                + "the same time scale.")).append("</p>\n<p>");
+                + "Playback slows down around events and speeds up between them. The playback speed applies to all "
+                + "messages equally.")).append("</p>\n<p>");
         html.append(text(scene.own
-                ? "Longhaul does not record messages between nodes, so the animation draws only those that Raft "
-                        + "implies. A candidate or a new leader always contacts all other nodes. A reply is drawn "
-                        + "when a quorum was needed and no other node could have replied in time. Heartbeats are "
+                ? "Longhaul does not record messages between nodes, so the animation draws only those that must have "
+                        + "been sent. A candidate or a new leader always contacts all other nodes. A reply is drawn "
+                        + "only if the quorum could not have formed in time without it. Heartbeats are "
                         + "not drawn. Each message travels at the latency of its link."
                 : "Longhaul does not record the messages between this product’s nodes, so none are drawn."));
         html.append("</p>\n");
