@@ -1,4 +1,4 @@
-what: A candidate needs every vote instead of a quorum. The node also skips its JVM warm-up, which could not finish with this bug.
+what: A candidate needs every vote instead of a quorum. The node's JVM warm-up is turned off, because the bug would keep the warm-up from finishing.
 changes:
   - file: dev/longhaul/raft/Votes.java
     snippet: |-

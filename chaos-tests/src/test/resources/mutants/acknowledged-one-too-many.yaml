@@ -1,4 +1,4 @@
-what: When a client session discards the results that the client has acknowledged, it also discards the result of the current command.
+what: A node discards the stored result of a client's latest command, although the client has acknowledged only earlier results.
 file: dev/longhaul/raft/Sessions.java
 snippet: |-
   session.results.headMap(once.acknowledged() + 1).clear();

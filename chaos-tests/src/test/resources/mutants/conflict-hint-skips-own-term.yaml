@@ -1,4 +1,4 @@
-what: After a log conflict, a leader resends from the first entry of the conflicting term. It should skip the entries that the follower already has.
+what: After a log conflict, a leader resends from the first entry of the conflicting term, instead of skipping the entries that the follower already has.
 file: dev/longhaul/raft/Replication.java
 snippet: |-
   return last == 0 ? refusal.conflictIndex() : last + 1;

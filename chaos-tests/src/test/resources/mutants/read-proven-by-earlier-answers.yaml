@@ -1,4 +1,4 @@
-what: A leader must confirm its leadership before it serves a read. It accepts replies to messages sent before the read arrived as that confirmation.
+what: To confirm its leadership for a read, a leader counts replies to messages that it sent before the read arrived.
 file: dev/longhaul/raft/Leadership.java
 snippet: |-
   lastRound = Math.max(now, lastRound) + 1;

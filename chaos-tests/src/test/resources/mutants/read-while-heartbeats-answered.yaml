@@ -1,4 +1,4 @@
-what: A leader serves reads from its own state as long as a quorum answers its heartbeats. It does so even before it has committed an entry in its term.
+what: While a quorum answers its heartbeats, a leader serves reads from its own state, even before it has committed an entry in its term.
 file: dev/longhaul/raft/RaftServer.java
 snippet: |-
   append(read.request(), Entry.Kind.NO_OP, Bytes.EMPTY);

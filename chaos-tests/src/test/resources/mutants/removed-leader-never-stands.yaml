@@ -1,4 +1,4 @@
-what: A node stops starting elections as soon as its removal is in its log, before the removal is committed. It stays passive even if no other node can win (thesis 4.2.2).
+what: A node stops starting elections as soon as its removal is in its log, before the removal is committed. The node starts no election even if no other node can become leader (thesis 4.2.2).
 file: dev/longhaul/raft/Membership.java
 snippet: |-
   } else if (one.index() <= commitIndex) {

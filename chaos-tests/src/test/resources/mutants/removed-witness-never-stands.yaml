@@ -1,4 +1,4 @@
-what: A witness (a voter that serves no clients) stops starting elections as soon as its removal is in its log, before the removal is committed. It stays passive even if no other node can win.
+what: A witness (a voter that serves no clients) stops starting elections as soon as its removal is in its log, before the removal is committed. The witness starts no election even if no other node can become leader.
 file: dev/longhaul/raft/ServerState.java
 snippet: |-
   return !mayLead && (votes || membership.isWitnessUntilCommitted(id, commitIndex));

@@ -1,4 +1,4 @@
-what: A node that rejoins after losing its data votes before it has all committed entries.
+what: After losing its data, a node rejoins and votes before it has received all committed entries.
 file: dev/longhaul/raft/Voting.java
 snippet: |-
   if (state.isBlank()) {

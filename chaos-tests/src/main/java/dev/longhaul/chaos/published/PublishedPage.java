@@ -128,7 +128,7 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
                 + (outside.isEmpty() ? "" : " Out of tolerance: " + outside + "."));
         Map<String, Long> shown = checks.stream().filter(check -> !check.judged()).collect(
                 Collectors.groupingBy(check -> check.line().unjudged(), TreeMap::new, Collectors.counting()));
-        shown.forEach((why, count) -> lines.add(title + ": " + count + (count == 1 ? " value is" : " values are")
+        shown.forEach((why, count) -> lines.add(title + ": " + count + (count == 1 ? " setup is" : " setups are")
                 + " not checked, because " + why + "."));
         return lines;
     }
@@ -139,7 +139,7 @@ public record PublishedPage(List<PublishedPart> parts, List<Check> splitVotes, L
         }
         String furthest = checks.stream().filter(Check::judged)
                 .max(Comparator.comparingDouble(check -> check.off() / check.allowed()))
-                .map(worst -> " The checked setup that uses the largest share of its tolerance is '"
+                .map(worst -> " The worst match among the checked setups, relative to the tolerance, is '"
                         + worst.line().about() + "' (formula: "
                         + PublishedTables.number(worst.line().formula(), digits) + ", simulated: "
                         + PublishedTables.number(worst.simulated(), digits) + ").")

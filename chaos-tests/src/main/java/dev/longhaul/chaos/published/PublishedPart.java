@@ -49,12 +49,13 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
                 .map(r -> r.name() + " (" + r.verdict().substring(4) + ")")
                 .collect(Collectors.joining("; "));
         lines.add(title + (main ? "" : " (for information only)") + ": " + within + " of " + judged
-                + " checked values are within tolerance."
-                + (outside.isEmpty() ? "" : " These cases do not match (statistics in parentheses): " + outside + "."));
+                + " checked statistics are within tolerance."
+                + (outside.isEmpty() ? "" : " These cases fail on the statistics in parentheses: " + outside + "."));
         Map<String, List<Judgement>> shown = all.stream().filter(j -> !j.judged())
                 .collect(Collectors.groupingBy(Judgement::unjudged, TreeMap::new, Collectors.toList()));
         shown.forEach((why,
-                which) -> lines.add(title + ": " + which.size() + (which.size() == 1 ? " value is" : " values are")
+                which) -> lines.add(title + ": " + which.size()
+                        + (which.size() == 1 ? " statistic is" : " statistics are")
                         + " not checked ("
                         + which.stream().map(Judgement::figure).collect(Collectors.toCollection(TreeSet::new)).stream()
                                 .collect(Collectors.joining(", "))
@@ -91,23 +92,23 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
                 ? "Medians and means must agree within 2%, a strict limit because both sides are simulations."
                 : "Medians and means must agree within 10%, which allows for the noise of a real network.");
         out.append(
-                " The p99 varies from sample to sample, so it has its own tolerance. Longhaul uses binomial ranks to "
-                        + "find the range that holds the simulated p99 in 95% of samples of the published size. "
-                        + "The p99 tolerance is that range plus 2% at each end, and the published p99 must lie "
-                        + "inside it.\n\n");
+                " The p99 varies from sample to sample, so it has its own tolerance. Suppose that the simulation ran "
+                        + "only as many elections as the publication did. Longhaul calculates a range in which the "
+                        + "p99 of such a run would fall 95% of the time (using binomial ranks). The published p99 "
+                        + "must lie in this 95% range, widened by 2% at each end.\n\n");
         open(out, rows);
         out.append(Markdown.table(numbers)).append('\n');
         rows.stream().map(r -> r.source().note()).distinct()
                 .forEach(note -> out.append("Setup: ").append(Markdown.escape(note)).append("\n\n"));
-        rows.forEach(r -> out.append("- ").append(Markdown.escape(r.name())).append(": ")
+        rows.forEach(r -> out.append("- Case '").append(Markdown.escape(r.name())).append("': ")
                 .append(withTimeouts(r)).append("Longhaul simulated ").append(Numbers.count(r.elections().times().n()))
-                .append(" elections. The published sample size is ")
+                .append(" elections. The number of elections in the published curve is ")
                 .append(r.source().n().isPresent()
                         ? Numbers.count(r.source().n().getAsInt())
                         : "unknown")
-                .append(". Of the simulated elections, ")
+                .append(". In ")
                 .append(Numbers.percent(r.elections().split()))
-                .append(" produced no leader in their first term.\n"));
+                .append(" of this case's simulated elections, the first term ended without a leader.\n"));
     }
 
     private static void open(StringBuilder out, List<Reproduction> rows) {
@@ -128,11 +129,11 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
         }
         out.append("\nValues out of tolerance:\n\n");
         for (Reproduction one : outside) {
-            out.append("- ").append(Markdown.escape(one.name())).append(": ").append(withTimeouts(one))
+            out.append("- Case '").append(Markdown.escape(one.name())).append("': ").append(withTimeouts(one))
                     .append(one.judgements().stream().filter(j -> !j.within()).map(PublishedPart::miss)
-                            .collect(Collectors.joining(". Likewise, ")))
-                    .append(". Of the simulated elections, ").append(Numbers.percent(one.elections().split()))
-                    .append(" produced no leader in their first term.\n");
+                            .collect(Collectors.joining(". In addition, ")))
+                    .append(". In ").append(Numbers.percent(one.elections().split()))
+                    .append(" of this case's simulated elections, the first term ended without a leader.\n");
         }
     }
 
@@ -143,7 +144,8 @@ public record PublishedPart(String title, boolean main, List<String> comments, L
     private static String miss(Judgement judgement) {
         return "the published " + judgement.figure() + " (" + PublishedPicture.duration(judgement.published())
                 + ") does not match the simulated " + judgement.figure() + " ("
-                + PublishedPicture.duration(judgement.simulated()) + "). A match needs a published value of "
+                + PublishedPicture.duration(judgement.simulated())
+                + "). To match, the published value would have to be "
                 + PublishedTables.allowed(judgement) + " ms" + judgement.unit();
     }
 }

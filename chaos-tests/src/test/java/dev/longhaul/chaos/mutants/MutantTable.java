@@ -9,8 +9,8 @@ final class MutantTable {
             # Raft mutants
 
             A mutant is a bug planted on purpose, to prove that Longhaul's checks catch it. Each row names a mutant and
-            the simulator invariant that the mutant violates. Seed is the first fuzzer seed that exposes the mutant.
-            Events is the number of simulated events before the violation.
+            the simulator invariant that the mutant violates. The Seed column gives the first fuzzer seed that exposes
+            the mutant. The Events column counts the simulated events before the violation.
 
             The mutants change the Raft core or the simulated node's request handling. Mutants whose names start with
             `paxos-` change the Paxos node. In the table, "section" and "Figure" refer to the Raft paper, and "thesis"
@@ -31,8 +31,8 @@ final class MutantTable {
             ## Bugs planted in real nodes
 
             Each row is a bug planted in a node that runs as a real process. Each row names the trial that must expose the bug, and
-            the violation or verdict that the run must report. The Trial column names either a file that lists the
-            faults to inject, or a single fault as you would pass it to `-Dfaults`.
+            the violation or verdict that the run must report. The Trial column says which faults are injected. It
+            holds the name of one fault (as in `-Dfaults`) or the name of a file that lists the faults.
 
             Each test cluster has three nodes, which all have the bug and use 150-300 ms election timeouts. The clusters
             run in the `three-az` topology, with clients in each zone. The exception is `vote-in-memory-only`, which
@@ -40,7 +40,7 @@ final class MutantTable {
             `chaos-tests/src/test/resources/broken-nodes`.
 
             `mvn verify -Dlong=true` runs every trial in the table, through the tests `BrokenNodesIT` and `ForgottenVoteIT`.
-            Some bugs appear only with the right timing, so the tests try again if a trial does not expose its bug.
+            Some bugs appear only with the right timing, so the tests repeat a trial that misses the planted bug.
             Every trial must also pass on nodes without the bug.
 
             | Node | Bug | Trial | Expected result |

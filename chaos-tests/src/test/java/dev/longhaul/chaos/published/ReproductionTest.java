@@ -72,10 +72,10 @@ class ReproductionTest {
                         "no published number exists"),
                 one.judgements().stream().map(Judgement::unjudged).toList());
         PublishedPart part = new PublishedPart("t", true, List.of(), List.of(one));
-        assertEquals(List.of("t: 1 of 1 checked values are within tolerance.",
-                "t: 1 value is not checked (p90), because Longhaul checks only the median, mean and p99.",
-                "t: 1 value is not checked (mean), because no published number exists.",
-                "t: 1 value is not checked (p99), because the published sample size is unknown."), part.summary());
+        assertEquals(List.of("t: 1 of 1 checked statistics are within tolerance.",
+                "t: 1 statistic is not checked (p90), because Longhaul checks only the median, mean and p99.",
+                "t: 1 statistic is not checked (mean), because no published number exists.",
+                "t: 1 statistic is not checked (p99), because the published sample size is unknown."), part.summary());
     }
 
     @Test
@@ -98,8 +98,8 @@ class ReproductionTest {
                 List.of(), 100_000, "longhaul published");
         assertFalse(page.within());
         assertEquals(List.of(
-                "t: 1 of 2 checked values are within tolerance. These cases do not match (statistics in parentheses): "
-                        + "fig-9.12, 0 failed, disk 50 ms (p50)."),
+                "t: 1 of 2 checked statistics are within tolerance. These cases fail on the statistics in "
+                        + "parentheses: fig-9.12, 0 failed, disk 50 ms (p50)."),
                 page.summary());
     }
 
@@ -112,7 +112,7 @@ class ReproductionTest {
         PublishedPage page = new PublishedPage(List.of(further), List.of(), List.of(), 300, "c");
         assertTrue(page.within());
         assertTrue(page.summary().get(0)
-                .startsWith("Further (for information only): 0 of 1 checked values are within"),
+                .startsWith("Further (for information only): 0 of 1 checked statistics are within"),
                 page.summary()::toString);
         PublishedPart main = new PublishedPart("Main", true, List.of(), misses);
         assertFalse(new PublishedPage(List.of(main), List.of(), List.of(), 300, "c").within());

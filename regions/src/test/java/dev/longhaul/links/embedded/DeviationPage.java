@@ -21,7 +21,7 @@ final class DeviationPage {
 
             The [embedded proxy](../reference/proxy.md) has the API and toxics of Toxiproxy, and differs from it on purpose in the
             cases below. The flag `-stock` (`Settings.withStock(true)` in Java) turns off some of these differences.
-            The table shows the behavior with and without the flag.
+            The table shows how the embedded proxy behaves with and without `-stock`.
 
             `DeviationsTest` generates this page from the behavior that it observes, and `mvn verify -Dlong=true` fails if the page
             is out of date. To regenerate the page, start a Toxiproxy on port 8474 of this host and run:
@@ -40,8 +40,9 @@ final class DeviationPage {
             - The embedded proxy allows 4,096 connections per proxy, and limits the bytes in flight to a quarter of the
               JVM heap.
             - With `-runtime-metrics`, `/metrics` shows process and JVM metrics instead of Go metrics.
-            - With `-proxy-metrics`, the embedded proxy counts bytes as they pass, whereas Toxiproxy counts them when the
-              connection ends. The embedded proxy also counts bytes addressed to an upstream that it never reached.
+            - With `-proxy-metrics`, the embedded proxy updates its byte counters continuously. Toxiproxy updates its
+              counters only when a connection ends. The embedded proxy also counts bytes addressed to an upstream that
+              it never reached.
             """;
 
     private final Map<Deviation, String> tests;
