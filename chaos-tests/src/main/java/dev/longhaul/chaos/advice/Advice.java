@@ -89,8 +89,8 @@ public final class Advice {
     private static List<String> checked(Checked checked) {
         return List.of("Time to leader: median " + value(checked.timeToLeader().median()) + ", p99 "
                 + value(checked.timeToLeader().p99()) + " (n = " + Numbers.count(checked.timeToLeader().n())
-                + " new leader kills, run after the setting was chosen).",
-                "If you kill " + TRIED + " leaders yourself, expect a median time to leader of "
+                + " leader kills, separate from those used to choose the setting).",
+                "If you kill your cluster's leader " + TRIED + " times, expect a median time to leader of "
                         + between(Prediction.median(checked.timeToLeader(), TRIED)) + " (95% prediction interval).",
                 "Spurious elections: " + elections(checked.elections()) + ".",
                 "Leader pauses of " + Numbers.duration(Pauses.USUAL) + ": " + checked.paused().hits() + " of "
@@ -123,10 +123,10 @@ public final class Advice {
         leaders.forEach(writes -> add("  " + writes.leader() + ": " + span(writes)));
         add("", "Adding nodes");
         if (world.nodes().size() % 2 == 1) {
-            add("  One more node: the quorum grows by one, so the number of node failures that the cluster tolerates "
-                    + "stays the same.");
+            add("  Adding one node does not let the cluster tolerate more node failures, because the quorum also grows "
+                    + "by one.");
         } else {
-            add("  One more node: the number of node failures that the cluster tolerates rises from "
+            add("  Adding one node raises the number of node failures that the cluster tolerates from "
                     + (world.nodes().size() / 2 - 1) + " to " + (world.nodes().size() / 2) + ".");
         }
         Places.withTwoMore(world).ifPresent(placed -> placement("Two more nodes", placed));

@@ -43,8 +43,8 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", arity = "0..1", description = "The result directory of an earlier 'longhaul "
-            + "distance'. Given a directory, Longhaul rebuilds the HTML page in it and runs no trials.")
+    @Parameters(paramLabel = "DIR", arity = "0..1", description = "A result directory that 'longhaul distance' wrote "
+            + "earlier. Given a directory, Longhaul rebuilds the HTML page in it and runs no trials.")
     private Path earlier;
 
     @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)

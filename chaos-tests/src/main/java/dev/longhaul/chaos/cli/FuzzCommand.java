@@ -39,15 +39,15 @@ final class FuzzCommand implements Callable<Integer> {
     @Option(names = "--seeds", paramLabel = "N", description = "Maximum number of seeds. Default: no limit")
     private long seeds = Long.MAX_VALUE;
 
-    @Option(names = "--events", paramLabel = "N", description = "Limit on the total number of simulated events. No new "
-            + "test case starts after the limit is reached. Default: no limit")
+    @Option(names = "--events", paramLabel = "N", description = "Limit on the total number of simulated events. After "
+            + "N events, the fuzzer starts no new test case. Default: no limit")
     private long events = Long.MAX_VALUE;
 
     @Option(names = "--protocol", paramLabel = "NAME", defaultValue = "raft", description = "The consensus protocol: raft or paxos. Default: ${DEFAULT-VALUE}")
     private String protocol;
 
-    @Option(names = "--from", paramLabel = "S", description = "The first seed. Start at or above the default: lower "
-            + "seeds test fewer kinds of faults. Default: "
+    @Option(names = "--from", paramLabel = "S", description = "The first seed. Seeds below the default test fewer "
+            + "kinds of faults, so use the default or a higher seed. Default: "
             + Fuzzer.FIRST_SEED + " for raft, " + Fuzzer.FIRST_PAXOS_SEED + " for paxos")
     private Long given;
 

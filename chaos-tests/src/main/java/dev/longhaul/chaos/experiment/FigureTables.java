@@ -26,7 +26,8 @@ final class FigureTables {
     private record Column(String head, String note, Function<KeyFigures, String> value) {}
 
     private static final List<Column> FIGURES = List.of(
-            new Column("Time to\nleader", "Time to leader: median over all leader kills and leader partitions.",
+            new Column("Time to\nleader", "Time to leader: median time until a quorum follows a new leader, over all "
+                    + "leader kills and leader partitions.",
                     figures -> median(figures.timeToLeader())),
             new Column("Write\ndowntime", "Write downtime: median after a kill.",
                     figures -> median(figures.writeDowntime(TrialKind.KILL))),

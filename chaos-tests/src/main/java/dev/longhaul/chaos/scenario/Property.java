@@ -65,9 +65,10 @@ public record Property(String name, String label, String byDefault, String group
             objective.rto | TIME | 60s | Recovery time objective: the longest acceptable downtime when products are \
             compared.
             objective.rpo | TIME | 0 | Recovery point objective: how much acknowledged data a product may lose, \
-            measured in time. With 5s, it may lose 5 seconds' worth of writes.
+            measured in time. For example, 5s allows the loss of 5 seconds' worth of writes.
             objective.revocation | TIME | 30s | How long a revoked token or a replaced secret may still be accepted.
-            objective.enforce | on/off | off | With 'on', a missed RTO, RPO or revocation objective fails the run.
+            objective.enforce | on/off | off | With 'on', the run fails if a product exceeds objective.rto, \
+            objective.rpo or objective.revocation.
             # Built-in node
             protection | NAMES | all | Raft extensions that protect against spurious elections and stale leaders: all, \
             none, or a list of prevote, checkquorum and stickiness.
@@ -89,7 +90,7 @@ public record Property(String name, String label, String byDefault, String group
             image.jre | IMAGE | %s | Base image for the built-in node and the embedded proxy.
             # Output
             verbose | | off | Prints one line per trial.
-            add | DIR | none | An earlier run whose trials are included in this run.
+            add | DIR | none | Includes the trials of the earlier run in DIR in this run's results.
             documented | FILE | none | A YAML file of figures from vendors' documentation, to show beside the measured \
             products in decision.html.
             """.formatted(ImageNames.TOXIPROXY, ImageNames.JRE);

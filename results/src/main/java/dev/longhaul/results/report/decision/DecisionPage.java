@@ -65,13 +65,13 @@ public final class DecisionPage {
         downtime.grid(figures("downtime")).note("Downtime is the longest time that a client waited for an "
                 + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. Each downtime is "
                 + "the median of the trials. If the trials split into a fast group and a much slower one, the table "
-                + "gives their range instead. The RTO applies to the longest write or read downtime, not to the "
-                + "median.");
+                + "gives the shortest and longest downtime instead. The RTO applies to the longest write or read "
+                + "downtime, not to the median.");
         page.section("safety", "Safety").grid(figures("safety")).note("Revocation delay is how long any region still "
                 + "accepted a revoked token or served the old value of a rotated secret. A local read returns one "
-                + "node’s own, possibly stale, data. Local reads are exempt from the revocation objective, because "
-                + "clients get them only by opting in. Split-brain is the longest period in which two nodes both "
-                + "claimed to be leader.");
+                + "node’s own, possibly stale, data. The limit on revocation delay does not apply to local reads, "
+                + "because a client must explicitly ask for a local read. Split-brain is the longest period in which "
+                + "two nodes both claimed to be leader.");
         page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency depends on the "
                 + "regions of the client and the leader. The table gives the median for the slowest pair of regions. "
                 + "“Manual steps” is the largest number of recovery steps that an operator had to perform after one "

@@ -50,8 +50,8 @@ final class TestRecord {
                 .row(FirstScreen.line(Value.of("The true miss rate may be up to"), sizes,
                         n -> Value.of(Numbers.percent(Proportion.unseen(n))))));
         List<String> limits = new ArrayList<>(List.of(
-                "A product that met an objective in every trial may still miss it sometimes. The table gives the "
-                        + "highest plausible miss rate for each number of trials (exact upper bound at 95% "
+                "A product that met an objective in every trial may still miss it sometimes. The table shows how often "
+                        + "it could still miss, depending on how many trials it passed (exact upper bound at 95% "
                         + "confidence). A pass stays provisional ("
                         + Status.PROVISIONAL.symbol() + ") until each fault has been tested "
                         + "in " + Assessment.CONCLUSIVE_TRIALS

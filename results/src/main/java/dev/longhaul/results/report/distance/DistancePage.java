@@ -108,10 +108,10 @@ public final class DistancePage {
                         + "leader.",
                 "The simulation runs the built-in Raft node with each product’s election timers. Simulated results "
                         + "omit the time that a product needs to process a write, or to start serving after an "
-                        + "election. Results from real nodes include that time.",
-                "A real OpenBao or Vault leader that loses its quorum steps down after half the minimum election "
-                        + "timeout. In the simulation, the leader waits twice as long before it steps down.",
-                "In steady state, latency spikes are what triggers elections. The frequency of latency spikes is "
+                        + "election. Results from real nodes include both of these delays.",
+                "A simulated OpenBao or Vault leader that loses its quorum steps down after the minimum election "
+                        + "timeout. The real products step down in half that time.",
+                "When no fault is injected, elections are caused by latency spikes. The frequency of latency spikes is "
                         + "assumed, not measured, so your network may give different results.",
                 "A lost packet blocks its connection until TCP retransmits it, after 0.2 s or 1.5 RTTs, whichever is "
                         + "longer. TCP’s retransmission delay doubles each time the same packet is lost again.",

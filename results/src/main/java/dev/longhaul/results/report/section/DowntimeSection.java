@@ -46,17 +46,18 @@ record DowntimeSection(Configurations run) {
                 "“Over” marks a lower bound: the trial ended before the clients were served.", byRegion());
         String victim = run.facts().nobodyLeads() ? "the failed node" : "the leader";
         Tables.collapsed(section, "first-writes", "Time to first write", "Time to first write runs from the fault "
-                + "until a write sent after the fault is acknowledged. A partition can leave a client on the same side "
-                + "as " + victim + ". No cluster could serve such a client, so the times and the verdicts exclude "
-                + "it.", firstWrites());
+                + "until a write sent after the fault is acknowledged. A partition can cut a client off from the "
+                + "quorum, together with " + victim + ". No cluster could serve a client that is cut off, so the times "
+                + "and the verdicts exclude those clients.", firstWrites());
         Tables.collapsed(section, "availability-table", "Availability", "Availability is the share of 100 ms windows "
                 + "in which writes succeeded, from the fault to the end of the measurement. A window with no "
-                + "acknowledged write counts as unavailable only if a client was waiting for a write. That write must "
-                + "have failed or been unusually slow. A write gap runs from the last acknowledged write before an "
-                + "outage to the first one after it.", availability());
+                + "acknowledged write counts as unavailable only if a client was waiting for a write that failed or "
+                + "was unusually slow. A write gap runs from the last acknowledged write before an outage to the first "
+                + "one after it.", availability());
         Tables.collapsed(section, "healing-table", "Recovery after healing", "Recovery runs from the moment the fault "
                 + "is healed until a new write is acknowledged. Longhaul stops measuring as soon as one region can "
-                + "write again. The other regions may therefore have needed longer than the times shown.", healing());
+                + "write again. Clients in the remaining regions may therefore have recovered later than the table "
+                + "shows.", healing());
     }
 
     private Grid grid() {

@@ -38,8 +38,8 @@ record ElectionsSection(Configurations run) {
                 + "leader was down or had lost its quorum. The election rates exclude elections caused by a stall of "
                 + "the test host. A campaign is a Raft term in which at least one node became a candidate. A campaign "
                 + "fails if no candidate wins. The verdict ignores the election rate if the cluster had no leader for "
-                + "more than " + Numbers.percent(Quiet.LEADERLESS_LIMIT) + " of the time. Such a cluster is judged by "
-                + "its time without a leader.", table);
+                + "more than " + Numbers.percent(Quiet.LEADERLESS_LIMIT) + " of the time. The verdict then uses the "
+                + "time without a leader instead.", table);
         section.details("traffic", "Traffic between nodes in steady state").table("Traffic", traffic());
     }
 

@@ -37,15 +37,15 @@ record SimulationSection(Configurations run) {
                 .map(one -> run.name(one.cell())).toList();
         if (!distrusted.isEmpty()) {
             section.warning(Prose.of("In some configurations, the simulated and real results differ by more than "
-                    + "chance can explain. The verdicts therefore use only the real trials "
-                    + "for: " + String.join("; ", distrusted) + "."));
+                    + "chance can explain. The verdicts of these configurations therefore use only the real "
+                    + "trials: " + String.join("; ", distrusted) + "."));
         }
         Tables.collapsed(section, "simulation-agreement", "Real and simulated figures compared", "A simulated figure "
-                + "matches the real one if the 95% CI of their ratio lies within 0.9 to 1.1. A wider CI, within 0.8 to "
-                + "1.2, counts as a match if it contains 1. Any other CI that does not contain 1 means that the two "
-                + "figures differ. Even with an accurate simulation, about one figure in 20 differs by chance. A "
-                + "verdict therefore ignores the simulated results only if a difference is too large for chance, given "
-                + "the number of figures compared.", agreement(simulated));
+                + "matches the real one if the 95% CI of their ratio lies within 0.9 to 1.1. The two figures also "
+                + "match if the CI contains 1 and lies within 0.8 to 1.2. They differ if they do not match and the CI "
+                + "excludes 1. Even with an accurate simulation, about one figure in 20 differs by chance. Longhaul "
+                + "allows for this: the more figures it compares, the larger a difference must be to rule out chance. "
+                + "Only a difference that large makes a verdict ignore the simulated results.", agreement(simulated));
         section.details("simulated-failover", "Simulated failover").table("Simulated failover", failovers(simulated))
                 .table("Simulated node failures", nodeFailures(simulated));
         section.details("simulated-steady-state", "Simulated steady state").table("Simulated steady state",

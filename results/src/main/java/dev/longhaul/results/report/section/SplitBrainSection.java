@@ -32,7 +32,8 @@ record SplitBrainSection(Configurations run) {
             section.text("Two leaders in the same term are a safety violation. A stale leader belongs to an older "
                     + "term: it cannot commit writes, but it may still answer reads."
                     + (run.facts().protections().contains("none")
-                            ? " “Protection none” disables PreVote, CheckQuorum and leader stickiness."
+                            ? " Configurations labeled “protection none” ran without PreVote, CheckQuorum and leader "
+                                    + "stickiness."
                             : ""))
                     .grid(grid);
         } else if (partitions > 0) {

@@ -121,7 +121,8 @@ record TestSetup(Facts facts, boolean service) {
                     + "between nodes. A stall of the host pauses all nodes at once.");
             all.add("The proxy adds latency by delaying the bytes of each TCP stream, not individual packets. The "
                     + "proxy does not emulate congestion, limited bandwidth or dropped packets.");
-            all.add("Longhaul calibrates the latency between nodes, but not the latency between clients and nodes.");
+            all.add("Longhaul checks that the latency between nodes matches its target. It does not check the latency "
+                    + "between clients and nodes.");
             all.add("Bytes in flight are still delivered after their sender is killed.");
             all.add("A seed repeats the order and timing of faults, but real nodes can react differently.");
         }

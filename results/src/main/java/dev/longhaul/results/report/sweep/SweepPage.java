@@ -156,21 +156,23 @@ public final class SweepPage {
                 "Each configuration runs the built-in node’s Raft code on simulated clocks, disks and links. The "
                         + "simulation injects the same faults and takes the same measurements as a run on real nodes. "
                         + "The simulation omits the overhead of a real host.",
-                "Heat maps show the 95% CI below each value. For a p99, the lower and upper limits are each a "
-                        + "one-sided 95% confidence bound.",
+                "Heat maps show the 95% CI below each value. For a p99, the 95% applies to each limit separately "
+                        + "(one-sided bounds), not to the range between them.",
                 "A dash marks a value that was not measured or had too few trials. Estimating a p99 takes at least "
                         + Sample.MIN_FOR_P99 + " trials.",
                 "In a heat map, " + Status.FAIL.symbol() + " marks a configuration that fails and "
-                        + Status.UNSAFE.symbol() + " an unsafe one, however good the value looks.",
+                        + Status.UNSAFE.symbol() + " marks one that violated safety. These marks apply even if the "
+                        + "value shown looks good.",
                 "Write downtime is the median over all trials, for the client region that waited longest.",
-                "For a fault that does not always depose the leader, Longhaul adds up all time without a leader from "
-                        + "the start of the fault to the end of the trial. Each trial continues for a while after its "
-                        + "fault is healed.",
+                "Some faults do not always cause a failover. For these faults, Longhaul reports the total time without "
+                        + "a leader, from the start of the fault to the end of the trial. Each trial continues for a "
+                        + "while after its fault is healed.",
                 "The CI for the yearly time without a leader comes from Fay and Feuer’s method, which assumes that "
-                        + "outages occur at random times. If no outage occurred, the CI’s upper limit assumes 3.69 "
-                        + "outages (the Poisson bound for zero events), each as long as the slowest failover. The "
-                        + "yearly time without a leader has no CI if the slowest failover time is unknown, or if one "
-                        + "outage took over 5% of the observed time.")
+                        + "outages occur at random times. A simulation can see no outage just by luck. In that case, "
+                        + "the CI’s upper limit assumes 3.69 outages in the observed time (the Poisson bound for zero "
+                        + "events). Each assumed outage lasts as long as the slowest failover, so no CI is shown if "
+                        + "that failover time is unknown. The CI is also omitted if a single outage took over 5% of "
+                        + "the observed time.")
                 .map(Prose::of).toList());
     }
 

@@ -106,8 +106,8 @@ final class SweepSummary {
         if (sweep.finished().stream().noneMatch(figures -> figures.writesStopped().measured())) {
             top.note(Prose
                     .of("No client wrote during a failover, so the verdicts do not show whether writes resume. To test "
-                            + "whether writes resume, set ")
-                    .code("clients: working").text(" in the sweep file."));
+                            + "whether writes resume, add the line ")
+                    .code("clients: working").text(" to the sweep file."));
         }
     }
 
