@@ -103,7 +103,7 @@ abstract class LinkFaultContract {
         Effect effect = inEffect(Which.ONE_LINK, Target.node(0), new Trouble.Slow(60 * MILLI));
         int other = effect.nodes().get(1);
         int third = 3 - other;
-        assertTrue(effect.proof().contains("read back"), effect::proof);
+        assertTrue(effect.proof().contains("settings verified"), effect::proof);
         assertTrue(quickest(0, other) >= 60 * MILLI && quickest(other, 0) >= 60 * MILLI);
         assertTrue(quickest(0, other) < 120 * MILLI, "one direction alone");
         assertTrue(quickest(0, third) < 60 * MILLI);

@@ -31,7 +31,7 @@ class BackendChoiceIT {
     void autoTakesContainersWhereAnEngineHasTheImages() {
         Containers.choice();
         BackendChoice choice = BackendChoice.of("auto", ImageNames.DEFAULTS);
-        assertTrue(choice.containers().isPresent() && choice.reason().endsWith("answers"), choice.reason());
+        assertTrue(choice.containers().isPresent() && choice.reason().endsWith("is available"), choice.reason());
     }
 
     @Test
@@ -87,7 +87,7 @@ class BackendChoiceIT {
     @Test
     @NeedsLinux
     void aHelperContainerThatNobodyNeedsIsNotPulled() throws Exception {
-        String cure = "set TESTCONTAINERS_RYUK_DISABLED=true";
+        String cure = "set the environment variable TESTCONTAINERS_RYUK_DISABLED=true";
         String auto = chosen("auto");
         assertTrue(auto.startsWith("processes: containers are unavailable: " + cure), auto);
         String refused = chosen("containers");

@@ -115,7 +115,8 @@ final class Summary {
         return switch (objective.metric()) {
             case SPURIOUS_PER_DAY -> VerdictWords.limit(objective.metric(), limit).replace("fewer than", "under");
             case TIME_TO_FIRST_WRITE -> "writes resume within " + Numbers.duration(limit);
-            case WRITE_FACTOR -> "write latency within " + Numbers.significant(limit) + "× its network and disk minimum";
+            case WRITE_FACTOR ->
+                "write latency within " + Numbers.significant(limit) + "× its network and disk minimum";
             default -> VerdictWords.limit(objective.metric(), limit);
         };
     }
