@@ -24,10 +24,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the headline figures of every page and file with those that {@link RawFigures} takes from the raw files. */
+@Tag("long")
 class HeadlineFiguresTest {
     private static final double MILLISECOND = 1e6;
     /** Pages round to three significant digits. */
