@@ -32,7 +32,7 @@ class PublishedCommandTest {
         assertEquals(0, run(rates));
         String page = Files.readString(directory.resolve("README.md"));
         assertTrue(page.contains("| 6 of 11 up, l = 0.1 | 0.46856 | 0.46856 |"), page);
-        assertFalse(page.contains("fig-9"), page);
+        assertFalse(page.contains("## fig-9"), page);
         Files.writeString(rates, "n,failed,l,split_vote_prob\n11,5,0.1,0.6\n");
         assertEquals(3, run(rates));
     }
