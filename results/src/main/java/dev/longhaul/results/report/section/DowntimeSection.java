@@ -46,8 +46,8 @@ record DowntimeSection(Configurations run) {
                 "“Over” marks a lower bound: the trial ended before the clients were served.", byRegion());
         String victim = run.facts().nobodyLeads() ? "the failed node" : "the leader";
         Tables.collapsed(section, "first-writes", "Time to first write", "Time to first write runs from the fault "
-                + "until a write sent after the fault is acknowledged. A partition can cut a client off from the "
-                + "quorum, together with " + victim + ". No cluster could serve a client that is cut off, so the times "
+                + "until a write sent after the fault is acknowledged. A partition can isolate both a client and "
+                + victim + " from the quorum. No cluster could serve a client that is cut off, so the times "
                 + "and the verdicts exclude those clients.", firstWrites());
         Tables.collapsed(section, "availability-table", "Availability", "Availability is the share of 100 ms windows "
                 + "in which writes succeeded, from the fault to the end of the measurement. A window with no "

@@ -168,7 +168,7 @@ public final class SweepPage {
                         + "a leader, from the start of the fault to the end of the trial. Each trial continues for a "
                         + "while after its fault is healed.",
                 "The CI for the yearly time without a leader comes from Fay and Feuer’s method, which assumes that "
-                        + "outages occur at random times. A simulation can see no outage just by luck. In that case, "
+                        + "outages occur at random times. A short simulation may contain no outage. In that case, "
                         + "the CI’s upper limit assumes 3.69 outages in the observed time (the Poisson bound for zero "
                         + "events). Each assumed outage lasts as long as the slowest failover, so no CI is shown if "
                         + "that failover time is unknown. The CI is also omitted if a single outage took over 5% of "
