@@ -64,18 +64,18 @@ public final class DecisionPage {
         }
         downtime.grid(figures("downtime")).note("Downtime is the longest time that a client waited for an "
                 + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. Each downtime is "
-                + "the median of the trials. If the trials split into a fast group and a much slower one, the table "
-                + "gives the shortest and longest downtime instead. The RTO applies to the longest write or read "
-                + "downtime, not to the median.");
+                + "the median of the trials. If the trials form two groups, one fast and one much slower, the table "
+                + "replaces the median with the shortest and longest downtime. The RTO applies to the longest write or "
+                + "read downtime, not to the median.");
         page.section("safety", "Safety").grid(figures("safety")).note("Revocation delay is how long any region still "
                 + "accepted a revoked token or served the old value of a rotated secret. A local read returns one "
-                + "node’s own, possibly stale, data. The limit on revocation delay does not apply to local reads, "
-                + "because a client must explicitly ask for a local read. Split-brain is the longest period in which "
-                + "two nodes both claimed to be leader.");
+                + "node’s own, possibly stale, data. Clients that choose local reads accept stale data, so the "
+                + "revocation objective does not apply to those reads. Split-brain is the longest period in which two "
+                + "nodes both claimed to be leader.");
         page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency depends on the "
-                + "regions of the client and the leader. The table gives the median for the slowest pair of regions. "
-                + "“Manual steps” is the largest number of recovery steps that an operator had to perform after one "
-                + "fault.");
+                + "regions of the client and the leader. The table gives the median write latency for the slowest "
+                + "combination of client region and leader region. “Manual steps” is the largest number of recovery "
+                + "steps that an operator had to perform after one fault.");
         TestRecord.limits(page.section("limits", "Limits"), facts, products.stream());
         TestRecord.method(page.section("method", "Test record"), facts);
         return page;

@@ -50,9 +50,9 @@ final class TestRecord {
                 .row(FirstScreen.line(Value.of("The true miss rate may be up to"), sizes,
                         n -> Value.of(Numbers.percent(Proportion.unseen(n))))));
         List<String> limits = new ArrayList<>(List.of(
-                "A product that met an objective in every trial may still miss it sometimes. The table shows how often "
-                        + "it could still miss, depending on how many trials it passed (exact upper bound at 95% "
-                        + "confidence). A pass stays provisional ("
+                "A product that met an objective in every trial may still miss it sometimes. The table gives an upper "
+                        + "bound on how often that could happen (exact, at 95% confidence). The more trials a product "
+                        + "passes, the lower the bound. A pass stays provisional ("
                         + Status.PROVISIONAL.symbol() + ") until each fault has been tested "
                         + "in " + Assessment.CONCLUSIVE_TRIALS
                         + " trials without missing an objective.",

@@ -102,15 +102,15 @@ public final class DistancePage {
     private static void method(Section section) {
         section.list(Stream.of(
                 "Write downtime runs from the leader kill to a client’s next acknowledged write. Each trial on real "
-                        + "nodes reports the downtime of the client region that waited longest. The simulation "
-                        + "computes a median downtime for each client region, and reports the highest.",
+                        + "nodes reports the downtime of the client region that waited longest. The simulation reports "
+                        + "the median downtime of the client region whose median is longest.",
                 "A local client is in the leader’s region. A remote client is in one of the two regions without the "
                         + "leader.",
                 "The simulation runs the built-in Raft node with each product’s election timers. Simulated results "
                         + "omit the time that a product needs to process a write, or to start serving after an "
                         + "election. Results from real nodes include both of these delays.",
                 "A simulated OpenBao or Vault leader that loses its quorum steps down after the minimum election "
-                        + "timeout. The real products step down in half that time.",
+                        + "timeout. A real OpenBao or Vault leader steps down after half the minimum election timeout.",
                 "When no fault is injected, elections are caused by latency spikes. The frequency of latency spikes is "
                         + "assumed, not measured, so your network may give different results.",
                 "A lost packet blocks its connection until TCP retransmits it, after 0.2 s or 1.5 RTTs, whichever is "
@@ -118,8 +118,8 @@ public final class DistancePage {
                 "In the packet-loss trials, nodes send only heartbeats. A busy cluster would recover from a lost "
                         + "packet sooner, because TCP detects loss faster when more packets follow.",
                 "A latency spike raises a link to 1.2 to 4 times its usual latency, for 10 s on average.",
-                "In each one-minute trial, packet loss or latency spikes affect each of the leader’s links "
-                        + "independently.")
+                "Each packet-loss or latency-spike trial lasts one minute. Losses or spikes on one of the leader’s "
+                        + "links are independent of those on its other links.")
                 .map(Prose::of).toList());
     }
 

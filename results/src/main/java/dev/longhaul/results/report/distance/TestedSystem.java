@@ -57,8 +57,8 @@ record TestedSystem(Setting setting, String name, RttSeries series) {
                         ? "any RTT tested"
                         : Words.list(series.simulated().stream().filter(RttFigures::stable)
                                 .map(one -> Numbers.significant(one.rtt())).toList()) + " ms RTT")
-                + " (" + Numbers.duration(point.elections().nanos()) + " of simulated steady state per RTT; 95% CI: "
-                + "0 to " + Numbers.significant(point.electionsPerMonth().high()) + " per month).");
+                + " (" + Numbers.duration(point.elections().nanos()) + " of steady state simulated at each RTT; 95% "
+                + "CI: 0 to " + Numbers.significant(point.electionsPerMonth().high()) + " per month).");
         Optional<String> slow = series.slowdown().map(point -> "At " + rtt(point) + ", write downtime is at least "
                 + RttSeries.SLOWDOWN + " times as long as at " + rtt(series.simulated().get(0)) + ".");
         Optional<String> unstable = unstable().map(point -> "At " + rtt(point) + ", the cluster has "

@@ -34,9 +34,9 @@ record DowntimeSection(Configurations run) {
         timelines.stream().findFirst().ifPresent(section::chart);
         Grid grid = grid();
         if (!grid.isEmpty()) {
-            section.text("Write downtime is the longest time after a fault for which a client region cannot write. The "
-                    + "table gives the median write downtime over all trials. Clients that the fault isolated from the "
-                    + "quorum are excluded." + (KeyFigures.existingCluster(run.facts().header())
+            section.text("Write downtime is the longest time that a region’s clients are unable to write after a "
+                    + "fault. The table gives the median write downtime over all trials. Clients that the fault "
+                    + "isolated from the quorum are excluded." + (KeyFigures.existingCluster(run.facts().header())
                             ? " All clients ran on the test host, whichever region they are named after."
                             : ""));
         }
@@ -47,13 +47,13 @@ record DowntimeSection(Configurations run) {
         String victim = run.facts().nobodyLeads() ? "the failed node" : "the leader";
         Tables.collapsed(section, "first-writes", "Time to first write", "Time to first write runs from the fault "
                 + "until a write sent after the fault is acknowledged. A partition can isolate both a client and "
-                + victim + " from the quorum. No cluster could serve a client that is cut off, so the times "
-                + "and the verdicts exclude those clients.", firstWrites());
-        Tables.collapsed(section, "availability-table", "Availability", "Availability is the share of 100 ms windows "
-                + "in which writes succeeded, from the fault to the end of the measurement. A window with no "
-                + "acknowledged write counts as unavailable only if a client was waiting for a write that failed or "
-                + "was unusually slow. A write gap runs from the last acknowledged write before an outage to the first "
-                + "one after it.", availability());
+                + victim + " from the quorum. Without a quorum, no cluster can accept that client’s writes. Such "
+                + "clients are left out of these times and of the verdicts.", firstWrites());
+        Tables.collapsed(section, "availability-table", "Availability", "Longhaul splits the time from the fault to "
+                + "the end of the measurement into 100 ms windows. A window is unavailable if no write was "
+                + "acknowledged in it and a client was kept waiting by a failed or unusually slow write. Availability "
+                + "is the percentage of windows that were available. A write gap runs from the last acknowledged write "
+                + "before an outage to the first one after it.", availability());
         Tables.collapsed(section, "healing-table", "Recovery after healing", "Recovery runs from the moment the fault "
                 + "is healed until a new write is acknowledged. Longhaul stops measuring as soon as one region can "
                 + "write again. Clients in the remaining regions may therefore have recovered later than the table "

@@ -46,9 +46,10 @@ record FailoverSection(Configurations run) {
                 + "says otherwise. In a cold start of the whole cluster, time to leader is measured from the moment "
                 + "the last node starts. The “Predicted mean” column estimates the mean time to leader with the "
                 + "formula in section 9.2 of Ongaro’s Raft thesis. The column gives two predictions. The first "
-                + "prediction assumes that a vote message takes only the link latency. The second prediction uses the "
-                + "measured time of a vote message, which includes disk syncs. Ongaro’s formula assumes that all links "
-                + "have the same latency; where they do not, ~ marks the prediction as approximate.", table);
+                + "prediction assumes that network latency is the only delay in delivering a vote message. The second "
+                + "prediction uses the measured time of a vote message, which includes disk syncs. Ongaro’s formula "
+                + "assumes that all links have the same latency; where they do not, ~ marks the prediction as "
+                + "approximate.", table);
     }
 
     private String leaderless() {

@@ -77,8 +77,8 @@ record LatencySection(Configurations run) {
         String id = "writes-" + Facts.slug(cell.world() + (run.facts().products() ? " " + cell.system() : ""));
         String title = "Write latency from client" + (one.leaderless() ? " region" : " → leader") + " ("
                 + run.name(cell) + ")";
-        String description = "Each bar is a median, and its whisker spans p25 to p75. The dashed line marks the "
-                + "minimum latency that the RTTs allow.";
+        String description = "Each bar is a median, and its whisker spans p25 to p75. The dashed line marks the lowest "
+                + "possible write latency, given the network round-trip times.";
         return new Picture(id, title, description,
                 BarChart.draw(id, title, description, "median, ms (dashed: RTT minimum)", bars), false,
                 table(List.of(one)));

@@ -188,7 +188,7 @@ record SafetySection(Configurations run, boolean service) {
 
     private String leaders(Cell cell, Example example) {
         Optional<DualLeader.NodeTerm> current = example.leader();
-        return "When the operation in the table’s last row began, " + current
+        return "At the start of the last operation listed above, " + current
                 .map(leader -> run.node(cell, leader.node()) + " was leader in term " + leader.term() + ".")
                 .orElse("the cluster had no leader.")
                 + example.window().stream().flatMap(split -> split.leaders().stream())

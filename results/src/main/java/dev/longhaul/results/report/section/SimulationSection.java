@@ -31,21 +31,22 @@ record SimulationSection(Configurations run) {
             return;
         }
         chart().ifPresent(section::chart);
-        section.text("The simulation runs the built-in node’s code over modeled links and disks, to find the rare "
-                + "events that a few real trials miss. " + comparisons());
+        section.text("The simulation runs the built-in node’s code over modeled links and disks, so it can run enough "
+                + "trials to find rare events. A few real trials would miss those events. " + comparisons());
         List<String> distrusted = simulated.stream().filter(one -> simulation(one).disagrees())
                 .map(one -> run.name(one.cell())).toList();
         if (!distrusted.isEmpty()) {
             section.warning(Prose.of("In some configurations, the simulated and real results differ by more than "
-                    + "chance can explain. The verdicts of these configurations therefore use only the real "
-                    + "trials: " + String.join("; ", distrusted) + "."));
+                    + "chance can explain. Their verdicts therefore use only the real trials. The affected "
+                    + "configurations are: " + String.join("; ", distrusted) + "."));
         }
-        Tables.collapsed(section, "simulation-agreement", "Real and simulated figures compared", "A simulated figure "
-                + "matches the real one if the 95% CI of their ratio lies within 0.9 to 1.1. The two figures also "
-                + "match if the CI contains 1 and lies within 0.8 to 1.2. They differ if they do not match and the CI "
-                + "excludes 1. Even with an accurate simulation, about one figure in 20 differs by chance. Longhaul "
-                + "allows for this: the more figures it compares, the larger a difference must be to rule out chance. "
-                + "Only a difference that large makes a verdict ignore the simulated results.", agreement(simulated));
+        Tables.collapsed(section, "simulation-agreement", "Real and simulated figures compared", "Longhaul divides "
+                + "each simulated figure by the real one and computes the 95% CI of this ratio. The figures match if "
+                + "the whole CI is between 0.9 and 1.1. If the CI contains 1, the allowed range widens to between 0.8 "
+                + "and 1.2. Any other CI that excludes 1 is reported as a difference. Even with an accurate "
+                + "simulation, about one figure in 20 differs by chance. A verdict therefore ignores the simulation "
+                + "only if a difference passes a stricter test. The more figures Longhaul compares, the stricter that "
+                + "test is.", agreement(simulated));
         section.details("simulated-failover", "Simulated failover").table("Simulated failover", failovers(simulated))
                 .table("Simulated node failures", nodeFailures(simulated));
         section.details("simulated-steady-state", "Simulated steady state").table("Simulated steady state",
@@ -69,8 +70,8 @@ record SimulationSection(Configurations run) {
                 .filter(part -> !part.startsWith("0 ")).toList();
         return parts.isEmpty()
                 ? "No real trial measured a figure that the simulation could be compared with."
-                : "Longhaul compares each simulated figure with the same figure from the real "
-                        + "trials: " + Words.list(parts) + ".";
+                : "Longhaul checks the simulated figures against the real trials. Of those "
+                        + "figures, " + Words.list(parts) + ".";
     }
 
     private static Optional<Difference> afterKill(CellResult one) {

@@ -97,7 +97,8 @@ record TestSetup(Facts facts, boolean service) {
                 + "target, whichever is larger."
                 + (overhead.isEmpty()
                         ? ""
-                        : " The target RTT includes the proxy’s measured overhead: " + overhead + "."),
+                        : " The proxy adds some delay of its own, which counts toward the target RTT. Measured proxy "
+                                + "overhead: " + overhead + "."),
                 table);
     }
 

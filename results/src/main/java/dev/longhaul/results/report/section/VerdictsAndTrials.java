@@ -103,8 +103,9 @@ record VerdictsAndTrials(Configurations run) {
             section.text("A trial’s measurement error is the sum of three parts: the time taken to inject the fault, "
                     + "the length of any host stall, and three times the error in the emulated RTT. Longhaul excludes "
                     + "a trial from a metric if the trial’s measurement error "
-                    + "exceeds " + Numbers.percent(TrialError.SMALL) + " of that metric’s median. Longhaul discards a "
-                    + "steady-state measurement if the measured RTT misses its target by more than "
+                    + "exceeds " + Numbers.percent(TrialError.SMALL) + " of that metric’s median. A steady-state "
+                    + "measurement is discarded if the emulated RTT was too far from its target. The largest error "
+                    + "allowed is "
                     + Numbers.percent(TrialError.SMALL) + " of the minimum election timeout.")
                     .table("Excluded trials", table);
         }

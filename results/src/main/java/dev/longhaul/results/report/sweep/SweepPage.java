@@ -53,7 +53,7 @@ public final class SweepPage {
         maps("elections", "Elections", "In steady state, the cluster runs without injected faults.",
                 Metric.ELECTIONS_PER_DAY, Metric.LEADERLESS_PER_YEAR);
         maps("latency", "Write latency", "Write latency depends on the regions of the client and the leader. Each "
-                + "value is the median for the slowest pair of regions.",
+                + "value is the median latency for the slowest combination of client region and leader region.",
                 Metric.WRITE_LATENCY);
         safety(page.section("safety", "Safety"));
         Section method = page.section("method", "Method");
@@ -156,23 +156,24 @@ public final class SweepPage {
                 "Each configuration runs the built-in node’s Raft code on simulated clocks, disks and links. The "
                         + "simulation injects the same faults and takes the same measurements as a run on real nodes. "
                         + "The simulation omits the overhead of a real host.",
-                "Heat maps show the 95% CI below each value. For a p99, the 95% applies to each limit separately "
-                        + "(one-sided bounds), not to the range between them.",
+                "Heat maps show the 95% CI below each value. For a p99, the two numbers are one-sided bounds: a 95% "
+                        + "lower bound and a 95% upper bound.",
                 "A dash marks a value that was not measured or had too few trials. Estimating a p99 takes at least "
                         + Sample.MIN_FOR_P99 + " trials.",
                 "In a heat map, " + Status.FAIL.symbol() + " marks a configuration that fails and "
-                        + Status.UNSAFE.symbol() + " marks one that violated safety. These marks apply even if the "
-                        + "value shown looks good.",
+                        + Status.UNSAFE.symbol() + " marks one that violated safety. A configuration can have either "
+                        + "mark even if its value in that heat map looks good.",
                 "Write downtime is the median over all trials, for the client region that waited longest.",
-                "Some faults do not always cause a failover. For these faults, Longhaul reports the total time without "
-                        + "a leader, from the start of the fault to the end of the trial. Each trial continues for a "
-                        + "while after its fault is healed.",
-                "The CI for the yearly time without a leader comes from Fay and Feuer’s method, which assumes that "
-                        + "outages occur at random times. A short simulation may contain no outage. In that case, "
-                        + "the CI’s upper limit assumes 3.69 outages in the observed time (the Poisson bound for zero "
-                        + "events). Each assumed outage lasts as long as the slowest failover, so no CI is shown if "
-                        + "that failover time is unknown. The CI is also omitted if a single outage took over 5% of "
-                        + "the observed time.")
+                "Some kinds of fault may or may not cause a failover. For those kinds, Longhaul reports the total time "
+                        + "without a leader, from the start of the fault to the end of the trial. Each trial continues "
+                        + "for a while after its fault is healed.",
+                "Longhaul estimates how much time per year the cluster has no leader. The CI of this estimate uses Fay "
+                        + "and Feuer’s method, which assumes that outages occur at random times. Even if the "
+                        + "simulation had no outage, a longer one might have some. The upper limit of the CI then "
+                        + "assumes 3.69 outages in the simulated time (the Poisson bound for zero events). It also "
+                        + "assumes that each outage lasts as long as the slowest failover. If that failover time is "
+                        + "unknown, the estimate has no CI. The estimate also has no CI if the cluster was leaderless "
+                        + "for more than 5% of the simulated time in a single outage.")
                 .map(Prose::of).toList());
     }
 
