@@ -88,11 +88,15 @@ public final class RunReport {
         return facts.systems().size() == 1 ? names.system(cells.get(0)) + " · " : "";
     }
 
+    private static String withoutPackage(String test) {
+        return test.replaceFirst("^([a-z]\\w*\\.)+", "");
+    }
+
     private Document failedTest(FailedTest failed) {
         Optional<String> violation = SafetySummary.worst(facts);
         Document page = new Document(
                 "Longhaul test report · " + String.join(", ", facts.worlds()) + " · " + RunNotes.date(facts.header()),
-                violation.map(name -> name + " in " + failed.test()).orElse(failed.test() + " failed"));
+                violation.map(name -> name + " in " + withoutPackage(failed.test())).orElse(failed.test() + " failed"));
         SafetySummary.addViolations(page.top(), facts);
         RunNotes.addWarnings(page.top(), facts);
         (violation.isEmpty() ? page.top() : page.top().details("test", "Failure message of the test"))
