@@ -164,7 +164,7 @@ public final class SweepPage {
                         + Status.UNSAFE.symbol() + " marks one that violated safety. A configuration can have either "
                         + "mark even if its value in that heat map looks good.",
                 "Write downtime is the median over all trials, for the client region that waited longest.",
-                "Some kinds of fault may or may not cause a failover. For such a fault, Longhaul reports the total time "
+                "Some faults may or may not cause a failover. For such a fault, Longhaul reports the total time "
                         + "without a leader, from the start of the fault to the end of the trial. Each trial continues "
                         + "for a while after its fault is healed.",
                 "Longhaul estimates how much time per year the cluster has no leader. The CI of this estimate uses Fay "
