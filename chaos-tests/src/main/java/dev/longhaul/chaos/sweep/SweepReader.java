@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Reads a sweep's file; its format is told in {@code docs/guides/simulate.md}. */
+/** Reads a sweep file. {@code docs/guides/simulate.md} describes the format. */
 final class SweepReader {
     private static final List<String> KEYS = List.of("title", "seed", "worlds", "timeouts", "heartbeat", "protection",
             "faults", "clients", "failovers", "quiet", "writes", "election-timer");

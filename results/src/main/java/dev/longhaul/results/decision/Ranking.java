@@ -11,7 +11,7 @@ import org.apiguardian.api.API;
  * The products of one topology, including deployments that place their own nodes.
  *
  * @param products those that pass come first, by rising write downtime
- * @param references the built-in node, which nobody can choose
+ * @param references the built-in node, which is shown for comparison and not ranked
  */
 @API(status = API.Status.INTERNAL)
 public record Ranking(String topology, List<Assessment> products, List<Assessment> references) {
