@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A named world: where the nodes and the clients of a cluster sit, and how the links between them behave.
@@ -22,9 +23,12 @@ import java.util.Optional;
  * @param drift slow drift, the same law for each pair
  * @param episodes slow episodes, the same law for each directed link between nodes
  * @param sources where each figure comes from, by parameter; {@code assumed} where nobody measured it
+ * @param roles role of each node, by node id
+ * @param loss share of the packets, 0 to below 1, that are lost from one region to another; other pairs lose none
  */
 public record World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
-        double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources) implements Serializable {
+        double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
+        Map<RegionPair, Double> loss) implements Serializable {
 
     static final int MOST_SITES = 101;
 
@@ -34,9 +38,17 @@ public record World(String name, String title, List<String> nodes, List<String> 
         clients = List.copyOf(clients);
         oneWay = Collections.unmodifiableMap(new LinkedHashMap<>(oneWay));
         sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));
+        roles = List.copyOf(roles);
+        loss = Collections.unmodifiableMap(new LinkedHashMap<>(loss));
         if (nodes.isEmpty() || nodes.size() > MOST_SITES || clients.size() > MOST_SITES) {
             throw new IllegalArgumentException(
                     "a topology must have 1 to " + MOST_SITES + " nodes and at most " + MOST_SITES + " clients");
+        }
+        if (roles.size() != nodes.size() || !roles.contains(NodeRole.VOTER)) {
+            throw new IllegalArgumentException("a topology needs one role for each node, and at least one voter");
+        }
+        if (!loss.values().stream().allMatch(share -> share >= 0 && share < 1)) {
+            throw new IllegalArgumentException("packet loss must be at least 0% and below 100%");
         }
         if (!(jitterShare >= 0 && jitterShare <= 1)) {
             throw new IllegalArgumentException("the jitter share must be between 0 and 1, but is " + jitterShare);
@@ -48,6 +60,13 @@ public record World(String name, String title, List<String> nodes, List<String> 
                         "no delay is defined from " + pair.from() + " to " + pair.to());
             }
         }
+    }
+
+    /** A topology in which every node is a voter and no link loses packets. */
+    public World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
+            double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources) {
+        this(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources,
+                Collections.nCopies(nodes.size(), NodeRole.VOTER), Map.of());
     }
 
     /**
@@ -83,11 +102,13 @@ public record World(String name, String title, List<String> nodes, List<String> 
         all.addAll(regions);
         Map<RegionPair, Long> delays = new LinkedHashMap<>(oneWay);
         regions.forEach(region -> delays.putIfAbsent(new RegionPair(region, region), 0L));
-        return new World(name, title, all, clients, delays, jitterShare, drift, episodes, sources);
+        List<NodeRole> allRoles = new ArrayList<>(roles);
+        allRoles.addAll(Collections.nCopies(regions.size(), NodeRole.VOTER));
+        return new World(name, title, all, clients, delays, jitterShare, drift, episodes, sources, allRoles, loss);
     }
 
     /**
-     * The same with its nodes elsewhere.
+     * The same with its nodes elsewhere. Every node of the result is a voter.
      *
      * @param as what tells it apart: its name is {@code WORLD/AS}
      * @param places regions of its nodes, each by name or by number among those of this world, from 1
@@ -97,7 +118,28 @@ public record World(String name, String title, List<String> nodes, List<String> 
         List<String> sites = places.stream().map(this::regionOf).toList();
         Map<RegionPair, Long> delays = new LinkedHashMap<>(oneWay);
         sites.forEach(region -> delays.putIfAbsent(new RegionPair(region, region), 0L));
-        return new World(name + "/" + as, title, sites, clients, delays, jitterShare, drift, episodes, sources);
+        return new World(name + "/" + as, title, sites, clients, delays, jitterShare, drift, episodes, sources,
+                Collections.nCopies(sites.size(), NodeRole.VOTER), loss);
+    }
+
+    /** This topology with other roles, one for each node. */
+    public World withRoles(List<NodeRole> newRoles) {
+        return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, newRoles, loss);
+    }
+
+    /** This topology with other packet loss between its regions. */
+    public World withLoss(Map<RegionPair, Double> newLoss) {
+        return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, newLoss);
+    }
+
+    /** The ids of the nodes that count toward a quorum: voters and witnesses. */
+    public List<Integer> votingNodes() {
+        return IntStream.range(0, nodes.size()).filter(node -> roles.get(node).votes()).boxed().toList();
+    }
+
+    /** The share of the packets that a directed link loses, from 0 to below 1. */
+    public double loss(LinkId link) {
+        return loss.getOrDefault(new RegionPair(region(link.from()), region(link.to())), 0.0);
     }
 
     /**
@@ -178,18 +220,13 @@ public record World(String name, String title, List<String> nodes, List<String> 
 
     /**
      * Least time in nanoseconds from a proposal to its commit at the leader: the round trip to its floor(n/2)-th nearest
-     * follower; 0 for a cluster of one.
+     * voting follower; 0 for a cluster of one.
      *
      * @param leader node id
      */
     public long commitBound(int leader) {
-        long[] followers = new long[nodes.size() - 1];
-        for (int node = 0, i = 0; node < nodes.size(); node++) {
-            if (node != leader) {
-                followers[i++] = roundTrip(LinkId.nodes(leader, node));
-            }
-        }
-        return majorityRoundTrip(followers);
+        return majorityRoundTrip(votingNodes().stream().filter(node -> node != leader)
+                .mapToLong(node -> roundTrip(LinkId.nodes(leader, node))).toArray());
     }
 
     /**
@@ -200,6 +237,15 @@ public record World(String name, String title, List<String> nodes, List<String> 
      */
     public long writeBound(int client, int leader) {
         return roundTrip(LinkId.client(client, leader)) + commitBound(leader);
+    }
+
+    /** Omits roles and loss where they have their defaults, because a sweep's directory is named after this text. */
+    @Override
+    public String toString() {
+        return "World[name=" + name + ", title=" + title + ", nodes=" + nodes + ", clients=" + clients + ", oneWay="
+                + oneWay + ", jitterShare=" + jitterShare + ", drift=" + drift + ", episodes=" + episodes
+                + ", sources=" + sources + (roles.stream().allMatch(NodeRole.VOTER::equals) ? "" : ", roles=" + roles)
+                + (loss.isEmpty() ? "" : ", loss=" + loss) + "]";
     }
 
     /** The floor(n/2)-th smallest of a leader's n - 1 round trips to its followers: with itself that is a majority. */

@@ -77,6 +77,7 @@ final class BadMinutes {
         double perHour = -Math.log1p(-percent / WHOLE) * HOUR / usual.meanNanos();
         return new World(world.name(), world.title(), world.nodes(), world.clients(), world.oneWay(),
                 world.jitterShare(), world.drift(),
-                new Episodes(perHour, usual.meanNanos(), usual.leastFactor(), usual.mostFactor()), world.sources());
+                new Episodes(perHour, usual.meanNanos(), usual.leastFactor(), usual.mostFactor()), world.sources(),
+                world.roles(), world.loss());
     }
 }

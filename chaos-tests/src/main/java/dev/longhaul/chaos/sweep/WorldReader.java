@@ -79,7 +79,7 @@ final class WorldReader {
         String name = placement.has("name") ? placement.text("name") : base.name() + "[" + counted(nodes) + "]";
         try {
             return new World(name, base.title(), nodes, clients, base.oneWay(), base.jitterShare(), base.drift(),
-                    base.episodes(), base.sources());
+                    base.episodes(), base.sources()).withLoss(base.loss());
         } catch (IllegalArgumentException lacking) {
             throw placement.error("nodes", lacking.getMessage() + " in the topology " + base.name()
                     + ". Add 'local:' to the topology file to set the RTT within a region.");
