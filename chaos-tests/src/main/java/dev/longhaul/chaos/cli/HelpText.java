@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.TerminalText;
 import dev.longhaul.chaos.scenario.Property;
+import dev.longhaul.results.report.page.TerminalText;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;

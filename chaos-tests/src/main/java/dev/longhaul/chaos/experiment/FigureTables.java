@@ -10,6 +10,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import java.nio.charset.Charset;
 import java.util.ArrayList;

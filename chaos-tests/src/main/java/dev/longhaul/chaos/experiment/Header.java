@@ -12,6 +12,7 @@ import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import java.time.Instant;
 import java.time.ZoneId;

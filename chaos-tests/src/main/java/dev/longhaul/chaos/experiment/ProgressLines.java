@@ -4,6 +4,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import dev.longhaul.results.report.page.TerminalText;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;

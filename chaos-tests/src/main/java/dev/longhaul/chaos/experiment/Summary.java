@@ -11,6 +11,7 @@ import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import java.nio.file.Files;
 import java.nio.file.Path;

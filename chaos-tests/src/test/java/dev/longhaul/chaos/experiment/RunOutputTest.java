@@ -7,6 +7,7 @@ import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.longhaul.chaos.experiment;
+package dev.longhaul.results.report.page;
 
 import java.util.ArrayList;
 import java.util.Arrays;
