@@ -11,7 +11,6 @@ import dev.longhaul.chaos.twin.NamedSchedule;
 import dev.longhaul.chaos.twin.Twin;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Disturbance;
 import dev.longhaul.results.measure.Pauses;
 import dev.longhaul.results.measure.Proportion;
@@ -23,10 +22,11 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.TrialKind;
-import java.util.ArrayList;
+import dev.longhaul.results.report.page.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Finds the setting of a product that replaces a lost leader soonest in a world, of those that hold: soonest for all but one in a hundred, since short
@@ -37,7 +37,8 @@ public final class Screening {
     private static final long MOST_WATCHED = 30 * 24 * 3600 * SECOND;
     private static final int PAUSED = 100;
     private static final int WRITTEN = 60;
-    private static final int MOST_ELECTIONS = 400;
+    /** One spurious election fails a setting. These many end the steady state early, and still give a rough rate. */
+    private static final int MOST_ELECTIONS = 10;
     /** Share of the losses of a region's leader after which nobody may be able to write until it is back. */
     private static final double UNSERVED = 0.05;
     private static final String PAUSE = "pause";
@@ -46,6 +47,8 @@ public final class Screening {
     private final long seed;
     private final Effort search;
     private final Effort check;
+    private final Map<Choice, Result> screened = new ConcurrentHashMap<>();
+    private final Map<Choice, Result> confirmed = new ConcurrentHashMap<>();
 
     /**
      * How much is simulated of a setting.
@@ -88,48 +91,103 @@ public final class Screening {
      */
     public record Checked(Sample timeToLeader, Rate elections, Proportion paused) {}
 
+    /**
+     * The simulation of one setting.
+     *
+     * @param confirmation whether this is the longer second simulation, which has its own seed
+     * @param failure the first check that the setting failed, as a sentence
+     */
+    record Result(Choice choice, Checked figures, boolean confirmation, Optional<String> failure) {
+        boolean passes() {
+            return failure.isEmpty();
+        }
+    }
+
     /** Goes through the settings of a product, the quickest first, until none of the others can replace a leader sooner than the best. */
     public Found of(TunedProduct product) {
-        List<Rejected> rejected = new ArrayList<>();
+        Optional<Choice> best = fastest(product.choices());
+        List<Rejected> rejected = product.choices().stream().takeWhile(choice -> !best.equals(Optional.of(choice)))
+                .map(choice -> new Rejected(choice,
+                        screened(choice).failure().orElse("This setting has a longer p99 time to leader.")))
+                .toList();
+        return new Found(product, best, rejected, best.map(choice -> confirm(choice).figures()));
+    }
+
+    /** Of the settings that pass the first simulation, the one with the lowest p99 time to leader. */
+    Optional<Choice> fastest(List<Choice> shortestFirst) {
         Optional<Choice> best = Optional.empty();
         long soonest = Long.MAX_VALUE;
-        for (Choice choice : product.choices()) {
+        for (Choice choice : shortestFirst) {
             if (choice.timeouts().min() >= soonest) {
                 break;
             }
-            SimulatedCell cell = measured(choice, search, seed);
-            long slowest = lost(cell).p99().filter(time -> !time.beyond()).map(Quantile::value).orElse(Long.MAX_VALUE);
-            Optional<String> why = why(choice, cell);
-            if (why.isPresent()) {
-                rejected.add(new Rejected(choice, why.get()));
-            } else if (slowest < soonest) {
-                best.ifPresent(quicker -> rejected.add(new Rejected(quicker,
-                        "This setting has a longer p99 time to leader.")));
+            Result result = screened(choice);
+            long slowest = result.figures().timeToLeader().p99().map(Quantile::value).orElse(Long.MAX_VALUE);
+            if (result.passes() && slowest < soonest) {
                 best = Optional.of(choice);
                 soonest = slowest;
             }
         }
-        return new Found(product, best, rejected, best.map(this::check));
+        return best;
     }
 
-    private Optional<String> why(Choice choice, SimulatedCell cell) {
-        Sample lost = lost(cell);
-        if (lost.censoredCount() > 0 || lost.isEmpty()) {
-            return Optional.of(
-                    "No new leader was elected after " + lost.censoredCount() + " of " + lost.n() + " leader kills.");
+    /** The confirmation of a setting if there was one, or else its first simulation. */
+    Result result(Choice choice) {
+        return Optional.ofNullable(confirmed.get(choice)).orElseGet(() -> screened(choice));
+    }
+
+    /** Simulates a setting again, for longer and with another seed, because it may have passed by luck. */
+    Result confirm(Choice choice) {
+        return remembered(confirmed, choice, true);
+    }
+
+    /** Repeats a simulation without packet loss; empty if the topology has none. */
+    Optional<Result> withoutLoss(Result result) {
+        return world.loss().values().stream().allMatch(share -> share == 0)
+                ? Optional.empty()
+                : Optional.of(new Screening(world.withLoss(Map.of()), seed, search, check).simulate(result.choice(),
+                        result.confirmation()));
+    }
+
+    private Result screened(Choice choice) {
+        return remembered(screened, choice, false);
+    }
+
+    /** Not computeIfAbsent, which would block the threads of other product families during the simulation. */
+    private Result remembered(Map<Choice, Result> results, Choice choice, boolean confirmation) {
+        if (!results.containsKey(choice)) {
+            results.put(choice, simulate(choice, confirmation));
         }
-        Rate spurious = SimulatedCells.result(cell, Map.of()).quiet().spurious();
+        return results.get(choice);
+    }
+
+    private Result simulate(Choice choice, boolean confirmation) {
+        SimulatedCell cell = confirmation ? measured(choice, check, seed + 1) : measured(choice, search, seed);
+        Checked figures = new Checked(lost(cell), SimulatedCells.result(cell, Map.of()).quiet().spurious(),
+                paused(cell));
+        return new Result(choice, figures, confirmation,
+                failure(figures).or(() -> confirmation ? Optional.empty() : unserved(choice)));
+    }
+
+    private static Optional<String> failure(Checked figures) {
+        Sample lost = figures.timeToLeader();
+        if (lost.isEmpty()) {
+            return Optional.of("The cluster cannot keep a leader.");
+        }
+        if (lost.censoredCount() > 0) {
+            return Optional.of("No new leader was elected after " + Numbers.count(lost.censoredCount()) + " of "
+                    + Numbers.count(lost.n()) + " leader kills.");
+        }
+        Rate spurious = figures.elections();
         if (spurious.events() > 0) {
-            return Optional
-                    .of("This setting causes " + Numbers.significant(spurious.perDay())
-                            + " spurious elections per day.");
+            return Optional.of("The cluster held " + Words.count(spurious.events(), "spurious election",
+                    "spurious elections") + " in " + Numbers.duration(spurious.nanos()) + ".");
         }
-        Proportion paused = paused(cell);
+        Proportion paused = figures.paused();
         return paused.hits() > 0
-                ? Optional
-                        .of("A " + Numbers.duration(Pauses.USUAL) + " leader pause triggered an election in "
-                                + paused.hits() + " of " + paused.n() + " trials.")
-                : unserved(choice);
+                ? Optional.of("A " + Numbers.duration(Pauses.USUAL) + " leader pause triggered an election in "
+                        + paused.hits() + " of " + paused.n() + " trials.")
+                : Optional.empty();
     }
 
     /** Elections may find a leader, and leave no time for a write before the next one. */
@@ -143,14 +201,8 @@ public final class Screening {
     }
 
     private static String told(LostRegion region) {
-        return "Writes stop while " + region.region() + " is down (" + region.unserved() + " of " + region.losses()
-                + " leader kills in that region).";
-    }
-
-    private Checked check(Choice choice) {
-        SimulatedCell cell = measured(choice, check, seed + 1);
-        CellResult result = SimulatedCells.result(cell, Map.of());
-        return new Checked(lost(cell), result.quiet().spurious(), paused(cell));
+        return "Writes did not resume after " + region.unserved() + " of " + region.losses() + " leader kills in "
+                + region.region() + ".";
     }
 
     private Cell cell(Choice choice) {

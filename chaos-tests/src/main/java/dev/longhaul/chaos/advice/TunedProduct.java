@@ -43,18 +43,24 @@ public record TunedProduct(String name, String rule, List<Choice> choices) {
 
     /** Those that there are. */
     public static List<TunedProduct> all() {
-        Timing etcd = SystemFiles.load("etcd").timing().orElseThrow();
-        Timing multiplied = SystemFiles.load("openbao").timing().orElseThrow();
-        List<Choice> openbao = IntStream.rangeClosed(1, MOST_MULTIPLIER)
-                .mapToObj(times -> choice("openbao", multiplied, times * 1000L)).toList();
-        return List.of(
-                new TunedProduct("etcd", "each heartbeat resets the election timer",
-                        LongStream.of(TIMEOUTS).mapToObj(min -> choice("etcd", etcd, min)).toList()),
-                new TunedProduct("OpenBao and Vault", "heartbeats do not reset the election timer", openbao),
-                new TunedProduct("Consul", "heartbeats do not reset the election timer",
-                        openbao.stream().map(same -> new Choice(
+        TunedProduct openbao = openBao();
+        return List.of(etcd(), openbao,
+                new TunedProduct("Consul", openbao.rule(),
+                        openbao.choices().stream().map(same -> new Choice(
                                 same.words().replace("performance_multiplier", "raft_multiplier"), same.timeouts(),
                                 same.timer())).toList()));
+    }
+
+    static TunedProduct etcd() {
+        Timing timing = SystemFiles.load("etcd").timing().orElseThrow();
+        return new TunedProduct("etcd", "each heartbeat resets the election timer",
+                LongStream.of(TIMEOUTS).mapToObj(min -> choice("etcd", timing, min)).toList());
+    }
+
+    static TunedProduct openBao() {
+        Timing timing = SystemFiles.load("openbao").timing().orElseThrow();
+        return new TunedProduct("OpenBao and Vault", "heartbeats do not reset the election timer", IntStream
+                .rangeClosed(1, MOST_MULTIPLIER).mapToObj(times -> choice("openbao", timing, times * 1000L)).toList());
     }
 
     /** @param min milliseconds */

@@ -1,0 +1,165 @@
+package dev.longhaul.chaos.advice;
+
+import dev.longhaul.chaos.advice.ProductFamily.Snippet;
+import dev.longhaul.chaos.advice.Screening.Checked;
+import dev.longhaul.chaos.advice.Screening.Result;
+import dev.longhaul.chaos.advice.TunedProduct.Choice;
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.measure.Prediction;
+import dev.longhaul.results.measure.Rate;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The wording of the advice for one product family. The console and the page both show it. */
+final class FamilyText {
+    /** The number of kills with which a user might check the advice. */
+    private static final int TRIED = 10;
+    private static final int DAYS_PER_MONTH = 30;
+
+    private final FamilyAdvice advice;
+    private final ProductFamily family;
+
+    /** One setting in the table. */
+    record Row(String name, String setting, Result result, boolean recommended) {
+        Sample timeToLeader() {
+            return result.figures().timeToLeader();
+        }
+
+        /** Returns an empty text if there were too few failovers for a p99. */
+        String p99() {
+            return timeToLeader().p99().map(q -> "p99 " + (q.beyond() ? "over " : "") + Numbers.duration(q.value()))
+                    .orElse("");
+        }
+
+        String elections() {
+            Rate rate = result.figures().elections();
+            return rate.events() == 0 ? Words.rate(rate) : Numbers.significant(rate.perDay()) + " per day";
+        }
+
+        Status status() {
+            return result.passes() ? Status.PASS : Status.FAIL;
+        }
+    }
+
+    FamilyText(FamilyAdvice advice) {
+        this.advice = advice;
+        this.family = advice.family();
+    }
+
+    String heading() {
+        return family.name();
+    }
+
+    /** The default first, then the vendor's setting and the recommended one where they differ. */
+    List<Row> rows() {
+        List<Row> rows = new ArrayList<>();
+        add(rows, "Default", advice.byDefault());
+        add(rows, "Vendor", advice.vendor());
+        advice.recommended().ifPresent(result -> add(rows, "Recommended", result));
+        return rows;
+    }
+
+    private void add(List<Row> rows, String name, Result result) {
+        if (rows.stream().noneMatch(row -> row.result().choice().equals(result.choice()))) {
+            rows.add(new Row(name, family.label(result.choice()), result,
+                    advice.recommended().filter(result::equals).isPresent()));
+        }
+    }
+
+    /** The vendor's rule, and the reason for each failed row. */
+    List<String> findings() {
+        List<String> findings = new ArrayList<>(List.of(family.rule(advice.rtt())));
+        rows().forEach(row -> row.result().failure()
+                .ifPresent(why -> findings.add(Words.sentence(name(row.result().choice())) + " fails. " + why)));
+        return findings;
+    }
+
+    /** Problems that no setting solves. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        advice.withoutLoss().ifPresent(result -> warnings.add("The problem is packet loss, not the setting: without "
+                + "the loss, " + name(result.choice()) + " passes, with a median time to leader of " + median(result)
+                + ". Fix the links first."));
+        List<String> limits = family.exceededLimits(advice.rtt());
+        if (!limits.isEmpty()) {
+            warnings.add("An RTT of " + Numbers.duration(advice.rtt()) + " is beyond the vendor's limit. "
+                    + String.join(" ", limits));
+        }
+        return warnings;
+    }
+
+    String recommendation() {
+        if (advice.recommended().isEmpty()) {
+            return "No setting passes the checks in this topology.";
+        }
+        Choice choice = advice.recommended().get().choice();
+        return "Recommended" + (advice.withoutLoss().isPresent() ? " until the links are fixed: " : ": ")
+                + (choice.equals(family.defaultChoice()) ? "keep " : "") + name(choice) + ".";
+    }
+
+    List<Snippet> snippets() {
+        return advice.recommended().map(Result::choice).filter(choice -> !choice.equals(family.defaultChoice()))
+                .map(family::snippets).orElse(List.of());
+    }
+
+    /** What the recommended setting risks, and what to expect of it. */
+    List<String> consequences() {
+        List<String> texts = new ArrayList<>();
+        advice.recommended().ifPresent(result -> {
+            comparison(result).ifPresent(texts::add);
+            stalls(result.choice()).ifPresent(texts::add);
+            texts.add(expectation(result.figures()));
+        });
+        return texts;
+    }
+
+    List<String> sources() {
+        return family.sources();
+    }
+
+    private Optional<String> comparison(Result result) {
+        Result vendor = advice.vendor();
+        Optional<String> departure = family.departure(result.choice(), advice.rtt());
+        if (result.equals(vendor)) {
+            return departure;
+        }
+        return Optional.of(departure.map(text -> text + " ").orElse("") + "With " + name(vendor.choice())
+                + ", the median time to leader would be " + median(vendor) + " instead of " + median(result)
+                + (vendor.passes() ? "." : ", but that setting fails a check."));
+    }
+
+    private Optional<String> stalls(Choice choice) {
+        long timeout = family.electionTimeout(choice);
+        long byDefault = family.electionTimeout(family.defaultChoice());
+        return timeout >= byDefault
+                ? Optional.empty()
+                : Optional.of("The election timeout is below the default (" + Numbers.duration(timeout)
+                        + " instead of " + Numbers.duration(byDefault) + "), so shorter disk stalls and CPU stalls can "
+                        + "trigger an election. The simulation has no disk stalls: check your slowest fsync first.");
+    }
+
+    private static String expectation(Checked figures) {
+        Interval median = Prediction.median(figures.timeToLeader(), TRIED);
+        return "If you kill your cluster's leader " + TRIED + " times, expect a median time to leader of "
+                + Numbers.duration(median.low()) + " to " + Numbers.duration(median.high())
+                + " (95% prediction interval). Expect 0 to "
+                + Numbers.significant(DAYS_PER_MONTH * figures.elections().dailyInterval().high())
+                + " spurious elections per month (95% CI).";
+    }
+
+    private String name(Choice choice) {
+        if (choice.equals(family.defaultChoice())) {
+            return "the default";
+        }
+        return choice.equals(advice.vendor().choice()) ? "the vendor's setting" : family.label(choice);
+    }
+
+    private static String median(Result result) {
+        return Words.middle(result.figures().timeToLeader());
+    }
+}

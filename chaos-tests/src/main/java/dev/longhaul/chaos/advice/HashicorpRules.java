@@ -1,0 +1,98 @@
+package dev.longhaul.chaos.advice;
+
+import dev.longhaul.chaos.advice.TunedProduct.Choice;
+import dev.longhaul.chaos.system.SystemFiles;
+import dev.longhaul.chaos.system.Timing;
+import dev.longhaul.results.chart.Numbers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The rules for OpenBao, Vault and Consul. All three use hashicorp/raft and scale its timers with one multiplier. */
+final class HashicorpRules implements ProductFamily {
+    private static final long VAULT_RTT = 8_000_000;
+    private static final long CONSUL_RTT = 50_000_000;
+
+    private final Timing timing = SystemFiles.load("openbao").timing().orElseThrow();
+    private final List<Choice> choices = TunedProduct.openBao().choices();
+
+    @Override
+    public String name() {
+        return "OpenBao, Vault and Consul";
+    }
+
+    @Override
+    public Choice defaultChoice() {
+        return Choice.of(timing, timing.usual());
+    }
+
+    @Override
+    public Choice vendorChoice(long rtt) {
+        return choices.get(0);
+    }
+
+    /** The vendors recommend the lowest multiplier, so aggressive advice has no further settings. */
+    @Override
+    public List<Choice> candidates(long rtt, boolean aggressive) {
+        return choices;
+    }
+
+    @Override
+    public long electionTimeout(Choice choice) {
+        return choice.timeouts().min();
+    }
+
+    private long multiplier(Choice choice) {
+        return electionTimeout(choice) / timing.step();
+    }
+
+    @Override
+    public String label(Choice choice) {
+        return "multiplier " + multiplier(choice);
+    }
+
+    @Override
+    public String rule(long rtt) {
+        return "The vendors recommend multiplier 1 for production. Consul adds that networks with more latency do "
+                + "better with a higher multiplier.";
+    }
+
+    @Override
+    public Optional<String> departure(Choice choice, long rtt) {
+        return choice.equals(vendorChoice(rtt))
+                ? Optional.empty()
+                : Optional.of("This setting departs from the vendors' recommendation.");
+    }
+
+    @Override
+    public List<String> exceededLimits(long rtt) {
+        List<String> limits = new ArrayList<>();
+        if (rtt >= VAULT_RTT) {
+            limits.add("Vault's reference architecture asks for less than " + Numbers.duration(VAULT_RTT)
+                    + " between zones. OpenBao, a fork of Vault, has no known limit of its own.");
+        }
+        if (rtt >= CONSUL_RTT) {
+            limits.add("Consul requires an average RTT below " + Numbers.duration(CONSUL_RTT) + ".");
+        }
+        return limits;
+    }
+
+    /** Outside its block, the key is an error in Consul, and OpenBao ignores it with only a warning. */
+    @Override
+    public List<Snippet> snippets(Choice choice) {
+        return List.of(
+                new Snippet("OpenBao and Vault: add the key to the storage block that every server already has:",
+                        "storage \"raft\" {\n  # Keep your existing keys, such as path and node_id.\n  "
+                                + choice.words() + "\n}"),
+                new Snippet("Consul: add this line to the HCL configuration of every server:",
+                        "performance { raft_multiplier = " + multiplier(choice) + " }"));
+    }
+
+    @Override
+    public List<String> sources() {
+        return List.of("https://openbao.org/docs/configuration/storage/raft",
+                "https://developer.hashicorp.com/vault/docs/configuration/storage/raft",
+                "https://learn.hashicorp.com/vault/day-one/raft-reference-architecture",
+                "https://developer.hashicorp.com/consul/docs/reference/architecture/server");
+    }
+}

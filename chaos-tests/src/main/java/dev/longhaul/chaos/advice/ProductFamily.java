@@ -1,0 +1,55 @@
+package dev.longhaul.chaos.advice;
+
+import dev.longhaul.chaos.advice.TunedProduct.Choice;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Products that share their election timers, and what their vendors document about those timers. Every {@code rtt} is
+ * the longest RTT between two voting nodes, in nanoseconds.
+ */
+interface ProductFamily {
+    /**
+     * Configuration text to copy.
+     *
+     * @param instruction says where the text belongs
+     */
+    record Snippet(String instruction, String text) {}
+
+    static List<ProductFamily> all() {
+        return List.of(new EtcdRules(), new HashicorpRules());
+    }
+
+    /** The names of the products. */
+    String name();
+
+    /** The setting of a product that nobody has tuned. */
+    Choice defaultChoice();
+
+    /** The setting that the vendor's documentation leads to. */
+    Choice vendorChoice(long rtt);
+
+    /** The settings that may be recommended, shortest first. They include the vendor's setting. */
+    List<Choice> candidates(long rtt, boolean aggressive);
+
+    /** The election timeout as the product's documentation counts it, in nanoseconds. */
+    long electionTimeout(Choice choice);
+
+    /** A setting in a table or a sentence. */
+    String label(Choice choice);
+
+    /** The vendor's rule, in sentences. */
+    String rule(long rtt);
+
+    /** A sentence that says how a setting departs from the vendor's rule, if it does. */
+    Optional<String> departure(Choice choice, long rtt);
+
+    /** One statement for each documented RTT limit that the topology exceeds. */
+    List<String> exceededLimits(long rtt);
+
+    /** The configuration of each product. */
+    List<Snippet> snippets(Choice choice);
+
+    /** The addresses of the documents that state the rule and the limits. */
+    List<String> sources();
+}

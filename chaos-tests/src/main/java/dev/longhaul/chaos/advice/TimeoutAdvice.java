@@ -1,0 +1,148 @@
+package dev.longhaul.chaos.advice;
+
+import dev.longhaul.chaos.advice.FamilyText.Row;
+import dev.longhaul.chaos.advice.ProductFamily.Snippet;
+import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.Pauses;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.TerminalText;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The election timeouts that {@code longhaul advise} recommends for a topology, for the console and for the page.
+ *
+ * @param families empty if the layout cannot fail over with any setting
+ */
+record TimeoutAdvice(World world, List<FamilyAdvice> families) {
+    private static final int LEAST_VOTES = 3;
+    private static final String INDENT = "  ";
+
+    /** Simulates the settings of every product family. The same seed gives the same advice. */
+    static TimeoutAdvice of(World world, long seed, boolean aggressive) {
+        return of(world, new Screening(world, seed), aggressive);
+    }
+
+    /** The same with a screening of this topology that has its own effort. */
+    static TimeoutAdvice of(World world, Screening screening, boolean aggressive) {
+        return new TimeoutAdvice(world, noFailover(world).isPresent()
+                ? List.of()
+                : ProductFamily.all().parallelStream()
+                        .map(family -> FamilyAdvice.of(family, screening, rtt(world), aggressive)).toList());
+    }
+
+    /** Non-voters never start an election, so their distance does not bear on the timeouts. */
+    private static long rtt(World world) {
+        List<Integer> voting = world.votingNodes();
+        return world.nodeLinks().stream()
+                .filter(link -> voting.contains(link.from().index()) && voting.contains(link.to().index()))
+                .mapToLong(world::roundTrip).max().orElse(0);
+    }
+
+    private static Optional<String> noFailover(World world) {
+        int votes = world.votingNodes().size();
+        if (votes < LEAST_VOTES) {
+            return Optional.of("with " + Words.count(votes, "voting node", "voting nodes")
+                    + ", no quorum remains when the leader fails");
+        }
+        return Collections.frequency(world.roles(), NodeRole.VOTER) == 1
+                ? Optional.of("only one voting node serves clients")
+                : Optional.empty();
+    }
+
+    private List<String> introduction() {
+        Optional<String> noFailover = noFailover(world);
+        if (noFailover.isPresent()) {
+            return List.of("No timeout setting can give this layout a failover: " + noFailover.get()
+                    + ". Change the layout first, then run 'longhaul advise' again.");
+        }
+        List<String> texts = new ArrayList<>(List.of("A setting passes if every leader kill ends in a failover, writes "
+                + "resume, no spurious election occurs, and the leader survives a " + Numbers.duration(Pauses.USUAL)
+                + " pause. The longest RTT between voting nodes is " + Numbers.duration(rtt(world)) + "."));
+        world.nodeLinks().stream().max(Comparator.comparingDouble(world::loss)).filter(link -> world.loss(link) > 0)
+                .ifPresent(link -> texts.add(loss(link)));
+        List<String> missing = Stream.of(world.jitterShare() == 0 ? "jitter" : "",
+                world.episodes().perHour() == 0 ? "latency spikes" : "").filter(name -> !name.isEmpty()).toList();
+        if (!missing.isEmpty()) {
+            texts.add("This topology has no " + String.join(" and no ", missing)
+                    + ", so a real network may cause more elections than the simulation.");
+        }
+        return texts;
+    }
+
+    private String loss(LinkId worst) {
+        return "The simulation includes packet loss of up to " + Numbers.percent(world.loss(worst)) + " (from "
+                + world.region(worst.from()) + " to " + world.region(worst.to())
+                + "). Lost packets also delay writes, and no timeout setting changes that.";
+    }
+
+    /** The heading and the advice, within the width of the console. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>(List.of("Election timeouts (simulated)"));
+        introduction().forEach(text -> wrap(lines, 1, text));
+        for (FamilyAdvice family : families) {
+            FamilyText text = new FamilyText(family);
+            lines.add("");
+            wrap(lines, 1, text.heading());
+            table(text.rows()).lines().forEach(line -> wrap(lines, 2, line));
+            Stream.concat(text.findings().stream(), text.warnings().stream()).forEach(line -> wrap(lines, 2, line));
+            lines.add("");
+            wrap(lines, 2, text.recommendation());
+            for (Snippet snippet : text.snippets()) {
+                wrap(lines, 2, snippet.instruction());
+                snippet.text().lines().forEach(line -> wrap(lines, 4, line));
+            }
+            text.consequences().forEach(line -> wrap(lines, 2, line));
+            text.sources().forEach(source -> wrap(lines, 2, "Source: " + source));
+        }
+        return lines;
+    }
+
+    private static void wrap(List<String> lines, int depth, String text) {
+        lines.addAll(TerminalText.wrap(INDENT.repeat(depth) + text, TerminalText.WIDTH));
+    }
+
+    private static String table(List<Row> rows) {
+        List<List<String>> cells = new ArrayList<>();
+        cells.add(List.of("", "Setting", "Median time to leader", "Spurious elections", "Checks"));
+        rows.forEach(row -> cells.add(List.of(row.name(), row.setting(),
+                Words.middle(row.timeToLeader()) + (row.p99().isEmpty() ? "" : " (" + row.p99() + ")"),
+                row.elections(), row.status().label())));
+        return TerminalText.table(cells, TerminalText.WIDTH - 2 * INDENT.length());
+    }
+
+    /** Writes the same advice into a section of the page. */
+    void addTo(Section section) {
+        introduction().forEach(section::text);
+        for (FamilyAdvice family : families) {
+            FamilyText text = new FamilyText(family);
+            section.heading(text.heading()).grid(grid(text.rows()));
+            text.findings().forEach(section::text);
+            text.warnings().forEach(warning -> section.warning(Prose.of(warning)));
+            section.text(new Prose().strong(text.recommendation()));
+            text.snippets().forEach(snippet -> section.text(snippet.instruction()).code(snippet.text()));
+            section.list(text.consequences().stream().map(Prose::of).toList());
+            section.note("Sources: " + String.join(", ", text.sources()));
+        }
+    }
+
+    private static Grid grid(List<Row> rows) {
+        Grid grid = new Grid(Stream.of("Setting", "Median time to leader", "Spurious elections", "Checks")
+                .map(Value::of).toList()).bars();
+        rows.forEach(row -> grid.row(List.of(Value.of(row.name()).note(row.setting()).highlight(row.recommended()),
+                Value.median(row.timeToLeader()).note(row.p99()), Value.of(row.elections()),
+                Value.of(row.status().label()).status(row.status()))));
+        return grid;
+    }
+}
