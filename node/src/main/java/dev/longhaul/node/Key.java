@@ -73,7 +73,8 @@ enum Key {
             "How a follower's election timer works. With reset (default), every message from the leader"
                     + " restarts the timer. With last-contact, as in OpenBao, Vault and Consul, messages do not"
                     + " restart it: when it expires, the follower starts an election unless it heard from the"
-                    + " leader within the minimum election timeout."),
+                    + " leader within the minimum election timeout. A last-contact leader steps down after half that"
+                    + " time without a quorum, and its heartbeat interval is at most a fifth of that time."),
     PROTOCOL(
             "protocol",
             "NAME",

@@ -84,7 +84,7 @@ final class NodeParts implements AutoCloseable {
         String rest = doors.rest().address().toString();
         peers = new Peers(config, config.join().isPresent() ? rest + " " + doors.dialled(config.listen()) : rest,
                 network.next(), remarks);
-        distances = new PeerDistances(network.next(), peers, config.options().electionTimeoutMin(), remarks);
+        distances = new PeerDistances(network.next(), peers, TimeoutFit.Limit.of(config.options()), remarks);
         waiting = new NonVoterNotice(network.next(), config.dataDir(), inbox, remarks);
         loop = new EventLoop(core(config, stored.recovered()), stored.storage(), inbox, peers, feed,
                 config.options().leastElectionTimeout(), config.sessionTimeout(), hardware.clock(), onFailure);

@@ -18,8 +18,6 @@ import io.netty.util.concurrent.Future;
  * Says when the timeouts do not fit that. Used by the network thread; what it has found is read by any.
  */
 final class PeerDistances {
-    /** In the place of an election timeout, where nobody is elected: any distance fits. */
-    static final long NO_ELECTIONS = Long.MAX_VALUE;
     private static final long INTERVAL_MS = 1000;
     /** An echo that comes later than so many greetings is none. */
     private static final int KEPT_ROUNDS = 1024;
@@ -30,7 +28,7 @@ final class PeerDistances {
 
     private final EventLoop eventLoop;
     private final Peers peers;
-    private final long electionTimeoutMin;
+    private final TimeoutFit.Limit limit;
     private final Remarks remarks;
     private final SortedMap<ServerId, Echoes> echoes = new TreeMap<>();
     private long round;
@@ -61,10 +59,10 @@ final class PeerDistances {
         }
     }
 
-    PeerDistances(EventLoop eventLoop, Peers peers, long electionTimeoutMin, Remarks remarks) {
+    PeerDistances(EventLoop eventLoop, Peers peers, TimeoutFit.Limit limit, Remarks remarks) {
         this.eventLoop = eventLoop;
         this.peers = peers;
-        this.electionTimeoutMin = electionTimeoutMin;
+        this.limit = limit;
         this.remarks = remarks;
     }
 
@@ -114,7 +112,7 @@ final class PeerDistances {
         });
         List<Long> ascending = new ArrayList<>(roundTrips.values());
         Collections.sort(ascending);
-        Optional<String> misfit = TimeoutFit.misfit(echoes.size(), ascending, electionTimeoutMin);
+        Optional<String> misfit = TimeoutFit.misfit(echoes.size(), ascending, limit);
         misfits = misfit.isPresent() ? misfits + 1 : 0;
         if (misfits == SURE) {
             remarks.say(misfit.get());

@@ -39,7 +39,7 @@ final class RunningPaxosNode implements StartedNode {
         }
         EventFeed feed = new EventFeed();
         peers = new Peers(config, doors.rest().address().toString(), network.next(), remarks);
-        distances = new PeerDistances(network.next(), peers, PeerDistances.NO_ELECTIONS, remarks);
+        distances = new PeerDistances(network.next(), peers, TimeoutFit.Limit.NONE, remarks);
         PaxosServer core = new PaxosServer(config.id(), new TreeSet<>(config.peers().keySet()),
                 new Options(config.paxos().orElseThrow(), PaxosLoop.ASSUMED_ROUND_TRIP), new PaxosMachine(),
                 storage.recovered(), random);

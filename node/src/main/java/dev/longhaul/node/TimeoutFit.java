@@ -1,11 +1,12 @@
 package dev.longhaul.node;
 
+import dev.longhaul.raft.Options;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether an election timeout fits the distance. A leader needs the answers of a majority within T_min, or CheckQuorum deposes it, and a
- * candidate needs them before it asks anew: where a round trip takes as long, no leader stays.
+ * Whether an election timeout fits the distance. A leader needs the answers of a majority within its quorum timeout, or CheckQuorum deposes
+ * it, and a candidate needs them before it asks anew: where a round trip takes as long, no leader stays.
  */
 final class TimeoutFit {
     /** A range that fits begins at so many round trips, and ends at twice as many. */
@@ -14,36 +15,48 @@ final class TimeoutFit {
     private TimeoutFit() {
     }
 
+    /** The time within which a quorum must reply, and what the user calls that time. */
+    record Limit(long nanos, String name) {
+        /** Without elections, any distance fits. */
+        static final Limit NONE = new Limit(Long.MAX_VALUE, "");
+
+        static Limit of(Options options) {
+            long min = options.electionTimeoutMin();
+            long lease = options.electionTimer().quorumTimeout(min);
+            return options.checkQuorum() && lease < min
+                    ? new Limit(lease, "the leader lease (half the minimum election timeout)")
+                    : new Limit(min, "the minimum election timeout");
+        }
+    }
+
     /**
      * What does not fit, in a sentence.
      *
      * @param others how many members there are beside this node
      * @param roundTrips to those of them that answer, nanoseconds, ascending
-     * @param electionTimeoutMin T_min, nanoseconds
      */
-    static Optional<String> misfit(int others, List<Long> roundTrips, long electionTimeoutMin) {
+    static Optional<String> misfit(int others, List<Long> roundTrips, Limit limit) {
         int needed = (others + 1) / 2;
         if (needed == 0 || roundTrips.size() < needed) {
             return Optional.empty();
         }
         long nearest = roundTrips.get(needed - 1);
-        if (nearest >= electionTimeoutMin) {
-            return Optional.of("the RTT to the nearest quorum is " + text(nearest, electionTimeoutMin)
+        if (nearest >= limit.nanos()) {
+            return Optional.of("the RTT to the nearest quorum is " + text(nearest, limit)
                     + ", so the cluster cannot keep a leader. " + cure(nearest));
         }
         boolean spare = needed < others;
-        if (spare && roundTrips.size() > needed && roundTrips.get(needed) >= electionTimeoutMin) {
+        if (spare && roundTrips.size() > needed && roundTrips.get(needed) >= limit.nanos()) {
             long next = roundTrips.get(needed);
             return Optional.of("if a nearby member fails, the RTT to a quorum will be "
-                    + text(next, electionTimeoutMin) + ", so the cluster will not be able to keep a leader. "
+                    + text(next, limit) + ", so the cluster will not be able to keep a leader. "
                     + cure(next));
         }
         return Optional.empty();
     }
 
-    private static String text(long roundTrip, long electionTimeoutMin) {
-        return ms(roundTrip) + " ms, but the minimum election timeout is " + ConfigReader.ms(electionTimeoutMin)
-                + " ms";
+    private static String text(long roundTrip, Limit limit) {
+        return ms(roundTrip) + " ms, but " + limit.name() + " is " + ConfigReader.ms(limit.nanos()) + " ms";
     }
 
     private static String cure(long roundTrip) {

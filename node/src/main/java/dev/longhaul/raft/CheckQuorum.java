@@ -4,7 +4,11 @@ import java.util.Optional;
 
 /**
  * Thesis 6.2: a leader that a majority no longer answers steps down. The window slides: it begins at the receipt of the latest
- * acknowledgements by which a majority, itself included, had answered (its election counts as the first), and is T_min long.
+ * acknowledgements by which a majority, itself included, had answered (its election counts as the first), and is as long as
+ * {@link ElectionTimer#quorumTimeout} says.
+ *
+ * <p>hashicorp/raft's {@code checkLeaderLease} is the same sliding window: it schedules each check for the moment at which the oldest contact
+ * expires. Any reply to an AppendEntries counts as contact when it arrives, whether it accepts or refuses.
  */
 final class CheckQuorum {
     private final ServerState state;
@@ -20,7 +24,8 @@ final class CheckQuorum {
         if (!state.options.checkQuorum() || state.voters == 1 && state.votes) {
             return Long.MAX_VALUE;
         }
-        return leadership.acknowledgedByMajorityAt() + state.timeouts.min();
+        return leadership.acknowledgedByMajorityAt()
+                + state.options.electionTimer().quorumTimeout(state.timeouts.min());
     }
 
     /**

@@ -11,8 +11,26 @@ public enum ElectionTimer {
      * Nothing but its own end, as in hashicorp/raft ({@code runFollower} and {@code requestPreVote} in its {@code raft.go}): the follower looks then
      * whether the last contact is T_min ago, and goes on if not. So it stands T_min to T_min + T_max after that contact. Where it holds to its
      * leader (stickiness) it does so until then, however long ago it heard it.
+     *
+     * <p>The leader follows hashicorp/raft too: see {@link #quorumTimeout} and {@link #heartbeat}.
      */
     LAST_CONTACT;
+
+    /** hashicorp/raft waits a tenth to a fifth of T_min between two heartbeats. */
+    private static final int LEAST_HEARTBEATS = 5;
+
+    /**
+     * Returns how long a leader keeps its role without replies from a quorum. With {@link #LAST_CONTACT}, this is
+     * hashicorp/raft's {@code LeaderLeaseTimeout}. It has nothing to do with the lease for reads.
+     */
+    public long quorumTimeout(long electionTimeoutMin) {
+        return this == RESET ? electionTimeoutMin : electionTimeoutMin / 2;
+    }
+
+    /** Returns the heartbeat interval in effect. The usual half of T_min would let every leader lease expire. */
+    long heartbeat(long wanted, long electionTimeoutMin) {
+        return this == RESET ? wanted : Math.min(wanted, Math.max(1, electionTimeoutMin / LEAST_HEARTBEATS));
+    }
 
     /** As settings have it. */
     public String text() {

@@ -7,10 +7,10 @@ import java.util.List;
  *
  * @param electionTimeoutMin lower end of the randomised election timeout, T_min; more than {@code heartbeat}
  * @param electionTimeoutMax upper end, T_max; not less than {@code electionTimeoutMin}
- * @param heartbeat interval between a leader's heartbeats, positive
+ * @param heartbeat interval between a leader's heartbeats, positive; {@link ElectionTimer#LAST_CONTACT} limits it to a fifth of T_min
  * @param preVote ask before raising the term (thesis 9.6)
  * @param checkQuorum a leader steps down when T_min has passed since the receipt of the latest acknowledgements by which a majority,
- *        itself included, had answered; its election counts as the first (thesis 6.2)
+ *        itself included, had answered; its election counts as the first (thesis 6.2). {@link ElectionTimer#LAST_CONTACT} halves that time
  * @param stickiness refuse votes and pre-votes for T_min after the last message of a leader (thesis 4.2.3)
  * @param maxAppendBytes most bytes of commands in one AppendEntries
  * @param maxInFlight most AppendEntries with entries that may be unacknowledged per follower
@@ -75,6 +75,7 @@ public record Options(long electionTimeoutMin, long electionTimeoutMax, long hea
                     + " which need a fixed timeout, or"
                     + " with the last-contact election timer");
         }
+        heartbeat = electionTimer.heartbeat(heartbeat, electionTimeoutMin);
     }
 
     /** The same with other preferred leaders. */

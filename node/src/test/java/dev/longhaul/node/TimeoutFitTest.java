@@ -2,6 +2,8 @@ package dev.longhaul.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.longhaul.raft.ElectionTimer;
+import dev.longhaul.raft.Options;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -12,7 +14,23 @@ import org.junit.jupiter.api.Test;
 class TimeoutFitTest {
     private static Optional<String> misfit(int others, long... roundTripsMs) {
         List<Long> nanos = LongStream.of(roundTripsMs).mapToObj(ms -> ms * 1_000_000).toList();
-        return TimeoutFit.misfit(others, nanos, 150_000_000);
+        return TimeoutFit.misfit(others, nanos, TimeoutFit.Limit.of(options(true)));
+    }
+
+    private static Options options(boolean checkQuorum) {
+        return new Options(150_000_000, 300_000_000, 15_000_000, true, checkQuorum, true, 1, 1);
+    }
+
+    @Test
+    void aLastContactLeaderNeedsItsQuorumWithinHalfTheTimeout() {
+        List<Long> roundTrips = List.of(80_000_000L, 80_000_000L);
+        assertEquals(Optional.of("the RTT to the nearest quorum is 80 ms, but the leader lease (half the minimum"
+                + " election timeout) is 75 ms, so the cluster cannot keep a leader. Use --election-timeout 400-800"
+                + " on every node."),
+                TimeoutFit.misfit(2, roundTrips,
+                        TimeoutFit.Limit.of(options(true).timedBy(ElectionTimer.LAST_CONTACT))));
+        assertEquals(Optional.empty(), TimeoutFit.misfit(2, roundTrips,
+                TimeoutFit.Limit.of(options(false).timedBy(ElectionTimer.LAST_CONTACT))));
     }
 
     @Test

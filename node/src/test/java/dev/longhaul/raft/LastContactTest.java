@@ -73,6 +73,26 @@ class LastContactTest {
         assertEquals(250, script.receive(1, append(1, 0, 0, 0)).deadline());
     }
 
+    @Test
+    void leaderStepsDownHalfOfTMinAfterTheLastReplyOfAQuorum() {
+        Scripted script = new Scripted(3, RULE).leader(3);
+        script.later(30);
+        script.acknowledge(1, 1);
+        script.later(49);
+        assertEquals(RoleName.LEADER, script.view().role());
+        assertEquals(script.now + 1, script.last.deadline());
+        script.later(1);
+        assertEquals(RoleName.FOLLOWER, script.view().role());
+    }
+
+    @Test
+    void heartbeatIntervalIsAtMostAFifthOfTMin() {
+        assertEquals(20, new Options(100, 200, 50, true, true, true, 1, 1).timedBy(ElectionTimer.LAST_CONTACT)
+                .heartbeat());
+        assertEquals(10, new Options(100, 200, 10, true, true, true, 1, 1).timedBy(ElectionTimer.LAST_CONTACT)
+                .heartbeat());
+    }
+
     /** It votes, and would keep the other from leading for ever. */
     @Test
     void aWitnessLetsGoOfASilentLeaderThoughItDoesNotStand() {

@@ -114,10 +114,13 @@ public final class SweepRun {
         if (extent.writes() > 0) {
             settings.put("writes", counted(extent.writes(), "measurement window") + " with each node as leader");
         }
+        String version = Fingerprint.taken();
         if (extent.timer() != ElectionTimer.RESET) {
-            settings.put("election timer", extent.timer().text());
+            settings.put(SweepHeader.ELECTION_TIMER, extent.timer().text());
+            // The fingerprint covers only the reset timer, and earlier versions simulated no leader lease.
+            version += " with leader lease";
         }
-        return new SweepHeader(SweepHeader.FORMAT, plan.title(), plan.file(), plan.digest(), Fingerprint.taken(),
+        return new SweepHeader(SweepHeader.FORMAT, plan.title(), plan.file(), plan.digest(), version,
                 plan.seed(), "longhaul sweep " + plan.file(), settings,
                 plan.worlds().stream().map(WorldRecords::of).toList(), plan.cells());
     }

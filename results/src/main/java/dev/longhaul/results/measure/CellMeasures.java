@@ -5,7 +5,6 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
-import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -164,8 +163,7 @@ final class CellMeasures {
                 .map(t -> TwinMeasures.of(t, busy ? List.of() : recoveries, busy ? Quiet.NONE : seen, header.seed()));
         CellResult open = new CellResult(cell, counts, seen, recoveries, splits, writes.result(), availability,
                 List.copyOf(traffic.values()), LostRegions.of(this.world, results, leaderless), clockError, measured,
-                null,
-                leaderless);
+                null, leaderless, FollowerTimer.of(header, cell));
         boolean simulated = !results.isEmpty()
                 && results.stream().allMatch(r -> r.trial().backend().equals("simulated"));
         return open.with(new VerdictRules(objectives, open, world, Stalls.replacement(this.world, cell.timeouts()),
@@ -208,7 +206,7 @@ final class CellMeasures {
         long momentError = timed.stream().mapToLong(r -> r.error().moment()).max().orElse(0);
         Optional<Expectation> expectation = expectations && cell.own() && !cell.timeouts().adaptive()
                 && kind == TrialKind.KILL
-                && header.system(cell).map(SystemRecord::timer).orElse(FollowerTimer.RESET) == FollowerTimer.RESET
+                && FollowerTimer.of(header, cell) == FollowerTimer.RESET
                         ? Expectations.of(world, cell, total, part(found, Takeover::election), header.seed())
                         : Optional.empty();
         return new Recovery(kind, total, part(found, Takeover::detection), part(found, Takeover::election),

@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.TrialKind;
 
@@ -17,11 +18,21 @@ import dev.longhaul.results.record.TrialKind;
  *            the harness's, so that there is none
  * @param twin its simulated twin, if one ran
  * @param leaderless whether no node of its system ever leads: all that is about leaders is empty, and the nodes were hit one after the other
+ * @param timer the election timer of its nodes
  */
 public record CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
         List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
         List<TrafficRate> traffic, List<LostRegion> lostRegions, OptionalLong clockError, Optional<Twin> twin,
-        Verdict verdict, boolean leaderless) {
+        Verdict verdict, boolean leaderless, FollowerTimer timer) {
+    /** Of nodes whose election timer is reset by each heartbeat. */
+    public CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
+            List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
+            List<TrafficRate> traffic, List<LostRegion> lostRegions, OptionalLong clockError, Optional<Twin> twin,
+            Verdict verdict, boolean leaderless) {
+        this(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions, clockError, twin,
+                verdict, leaderless, FollowerTimer.RESET);
+    }
+
     /** Of a system that has leaders. */
     public CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
             List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
@@ -42,7 +53,18 @@ public record CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Qui
     /** The same cell judged so. */
     CellResult with(Verdict judged) {
         return new CellResult(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions,
-                clockError, twin, judged, leaderless);
+                clockError, twin, judged, leaderless, timer);
+    }
+
+    /** Returns the same results for nodes with another election timer. */
+    public CellResult timedBy(FollowerTimer other) {
+        return new CellResult(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions,
+                clockError, twin, verdict, leaderless, other);
+    }
+
+    /** Returns the longest leader pause that cannot cause an election, ns. */
+    public long toleratedPause() {
+        return timer.toleratedPause(cell.timeouts());
     }
 
     /** Whether nothing speaks against it but that it ran without protections: that shows what they are for, and nobody is to take it. */

@@ -14,6 +14,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DelayChange;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
@@ -39,6 +40,7 @@ final class ClusterRun {
     final WorldRecord world;
     /** Whether no node ever leads: all that is about leaders says nothing of it. */
     final boolean leaderless;
+    final FollowerTimer timer;
     final List<TrialRecord> trials;
     /** Of its events. */
     final List<RunEvent.RoleChanged> roles = new ArrayList<>();
@@ -62,6 +64,7 @@ final class ClusterRun {
         this.cell = trials.get(0).cell();
         this.world = world;
         this.leaderless = fold.leaderless;
+        this.timer = fold.timer;
         this.trials = trials;
         this.faults = sorted(lines.faults(), BY_FAULT);
         this.faults.removeIf(f -> f.inEffect() <= 0 || f.nature() == FaultNature.RESTART);

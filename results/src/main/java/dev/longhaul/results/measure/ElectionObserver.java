@@ -2,6 +2,7 @@ package dev.longhaul.results.measure;
 
 import dev.longhaul.results.record.DelayChange;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunEvent.LeaderChanged;
@@ -42,18 +43,18 @@ public final class ElectionObserver {
      */
     public ElectionObserver(String cluster, int members, Timeouts timeouts, long[][] oneWay,
             Consumer<Observation> sink) {
-        this(cluster, members, members / 2 + 1, timeouts, oneWay, sink);
+        this(cluster, members, members / 2 + 1, timeouts, FollowerTimer.RESET, oneWay, sink);
     }
 
     /** @param enough how many members, itself included, have to recognise a leader */
-    ElectionObserver(String cluster, int members, int enough, Timeouts timeouts, long[][] oneWay,
+    ElectionObserver(String cluster, int members, int enough, Timeouts timeouts, FollowerTimer timer, long[][] oneWay,
             Consumer<Observation> sink) {
         this.cluster = cluster;
         this.members = new Member[members];
         Arrays.setAll(this.members, Member::new);
         this.majority = enough;
         this.sink = sink;
-        this.noise = new MachineNoise(timeouts, Arrays.stream(oneWay).map(long[]::clone).toArray(long[][]::new));
+        this.noise = new MachineNoise(timeouts, timer, Arrays.stream(oneWay).map(long[]::clone).toArray(long[][]::new));
         this.rounds = new Campaigns(sink);
         this.dual = new DualWatch(cluster, sink);
     }

@@ -1,6 +1,7 @@
 package dev.longhaul.results.measure;
 
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LinkRecord;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
@@ -10,13 +11,16 @@ import dev.longhaul.results.record.SystemRecord;
 final class Fold {
     final ElectionObserver observer;
     final boolean leaderless;
+    final FollowerTimer timer;
     private Findings found = new Findings();
 
     Fold(RunHeader header, String cluster, WorldRecord world, Cell cell) {
         int members = world.nodes().size();
         leaderless = header.leaderless(cell);
+        timer = FollowerTimer.of(header, cell);
         boolean alone = header.system(cell).filter(SystemRecord::alone).isPresent();
-        observer = new ElectionObserver(cluster, members, alone ? 1 : members / 2 + 1, cell.timeouts(), oneWay(world),
+        observer = new ElectionObserver(cluster, members, alone ? 1 : members / 2 + 1, cell.timeouts(), timer,
+                oneWay(world),
                 this::keep);
     }
 

@@ -5,29 +5,32 @@ import java.util.Deque;
 
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.Timeouts;
 
 /**
- * The rule that lays an election to the machine: a stall of leader, campaigner or link process of at least (T_min - heartbeat) / 2 that
+ * The rule that lays an election to the machine: a stall of leader, campaigner or link process of at least half the tolerated pause that
  * overlaps [first candidacy - T_max - the link's one-way delay, first candidacy]. What a node waits for while a fault holds up its disk is
  * no noise of the machine.
  */
 final class MachineNoise {
     private final Timeouts timeouts;
+    private final long least;
     private final long[][] oneWay;
     private final int[] held;
     private final Deque<RunEvent.Stall> stalls = new ArrayDeque<>();
 
-    MachineNoise(Timeouts timeouts, long[][] oneWay) {
+    MachineNoise(Timeouts timeouts, FollowerTimer timer, long[][] oneWay) {
+        this.least = least(timeouts, timer);
         this.timeouts = timeouts;
         this.oneWay = oneWay;
         this.held = new int[oneWay.length];
     }
 
     /** The shortest stall that may cost a leader its followers, ns. */
-    static long least(Timeouts timeouts) {
-        return timeouts.toleratedPause() / 2;
+    static long least(Timeouts timeouts, FollowerTimer timer) {
+        return timer.toleratedPause(timeouts) / 2;
     }
 
     private static boolean holds(FaultNature fault) {
@@ -52,7 +55,7 @@ final class MachineNoise {
 
     void accept(RunEvent.Stall stall) {
         boolean byFault = stall.node() != RunEvent.NO_NODE && held[stall.node()] > 0;
-        if (!byFault && stall.length() >= least(timeouts)) {
+        if (!byFault && stall.length() >= least) {
             stalls.addLast(stall);
         }
     }

@@ -26,7 +26,7 @@ final class Recommendations {
                 .filter(c -> c.verdict().kind().usable() && !c.showsRisk())
                 .min(Comparator.comparing((CellResult c) -> c.verdict().kind() == Verdict.Kind.AT_A_COST)
                         .thenComparing(c -> c.quiet().excused())
-                        .thenComparingLong(c -> -Math.min(Pauses.USUAL, c.cell().timeouts().toleratedPause()))
+                        .thenComparingLong(c -> -Math.min(Pauses.USUAL, c.toleratedPause()))
                         .thenComparing(c -> c.verdict().kind())
                         .thenComparingLong(Recommendations::missed).thenComparingLong(Recommendations::median))
                 .map(CellResult::cell);

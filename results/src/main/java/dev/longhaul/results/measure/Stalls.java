@@ -39,7 +39,8 @@ final class Stalls {
         }
         Timeouts timeouts = run.cell.timeouts();
         stalls = apart(all, 0);
-        explained = apart(all.stream().filter(stall -> stall.length() >= MachineNoise.least(timeouts)).toList(),
+        explained = apart(
+                all.stream().filter(stall -> stall.length() >= MachineNoise.least(timeouts, run.timer)).toList(),
                 replacement(run.world, timeouts));
     }
 

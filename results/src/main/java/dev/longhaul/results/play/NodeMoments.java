@@ -1,5 +1,6 @@
 package dev.longhaul.results.play;
 
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import java.util.List;
@@ -181,8 +182,10 @@ final class NodeMoments {
         return scene.protects("checkquorum")
                 ? first(step) + " has not heard from a quorum for "
                         + (scene.trial.cell().timeouts().adaptive() ? "at least " : "")
-                        + TimeWords.text(scene.trial.cell().timeouts().least())
-                        + " and steps down (CheckQuorum), because the other nodes may have elected a new leader."
+                        + TimeWords.text(scene.timer.quorumTimeout(scene.trial.cell().timeouts()))
+                        + " and steps down ("
+                        + (scene.timer == FollowerTimer.LAST_CONTACT ? "leader lease" : "CheckQuorum")
+                        + "), because the other nodes may have elected a new leader."
                 : first(step) + " steps down as leader.";
     }
 

@@ -5,6 +5,7 @@ import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.DelayChange;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
@@ -31,6 +32,7 @@ final class Scene {
     /** Whether Longhaul's own nodes stood there, whose protocol is known to the letter. */
     final boolean own;
     final boolean leaderless;
+    final FollowerTimer timer;
     final Names names;
     final Standings nodes;
     final Ways ways;
@@ -52,6 +54,7 @@ final class Scene {
                         + trial.cell().world() + ", which is missing from run.json."));
         own = trial.cell().own();
         leaderless = run.header().leaderless(trial.cell());
+        timer = FollowerTimer.of(run.header(), trial.cell());
         names = new Names(world.nodes());
         Predicate<RunLine> cluster = line -> line.cluster().equals(trial.cluster());
         List<RunEvent> events = run.events().stream().filter(cluster).toList();

@@ -9,6 +9,26 @@ public enum FollowerTimer {
     /** As {@link #RESET}, counted in whole heartbeats, of which the one under way counts (etcd): a heartbeat less than MIN to one less than MAX. */
     TICKS;
 
+    /** With {@link #LAST_CONTACT}, a leader sends at least so many heartbeats within MIN. */
+    private static final int LEAST_HEARTBEATS = 5;
+
+    /** Returns the timer of a configuration's nodes. */
+    public static FollowerTimer of(RunHeader run, Cell cell) {
+        return run.system(cell).map(SystemRecord::timer).orElse(RESET);
+    }
+
+    /** Returns how long a leader keeps its role without a quorum, ns. hashicorp/raft's leader lease is half of MIN. */
+    public long quorumTimeout(Timeouts setting) {
+        return this == LAST_CONTACT ? setting.min() / 2 : setting.least();
+    }
+
+    /** Returns the longest leader pause that cannot cause an election, ns. */
+    public long toleratedPause(Timeouts setting) {
+        return this == LAST_CONTACT
+                ? quorumTimeout(setting) - Math.min(setting.heartbeat(), setting.min() / LEAST_HEARTBEATS)
+                : setting.toleratedPause();
+    }
+
     /** The shortest time after its leader's last message at which a follower stands, ns. */
     public long shortest(Timeouts setting) {
         return this == TICKS ? setting.min() - setting.heartbeat() : setting.min();

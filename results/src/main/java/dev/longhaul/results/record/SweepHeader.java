@@ -25,6 +25,8 @@ public record SweepHeader(int format, String title, String file, String digest, 
         String command, SortedMap<String, String> settings, List<WorldRecord> worlds, List<Cell> cells) {
     /** The format that is written. */
     public static final int FORMAT = 3;
+    /** The key in {@link #settings()} that names an election timer other than the default one. */
+    public static final String ELECTION_TIMER = "election timer";
     /** The oldest format that is read. */
     static final int OLDEST = 2;
 
@@ -32,5 +34,10 @@ public record SweepHeader(int format, String title, String file, String digest, 
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
         worlds = List.copyOf(worlds);
         cells = List.copyOf(cells);
+    }
+
+    /** Returns the election timer of all simulated nodes. */
+    public FollowerTimer timer() {
+        return "last-contact".equals(settings.get(ELECTION_TIMER)) ? FollowerTimer.LAST_CONTACT : FollowerTimer.RESET;
     }
 }

@@ -2,6 +2,7 @@ package dev.longhaul.results.measure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.Timeouts;
@@ -15,11 +16,12 @@ class LeadsAloneTest {
     /** Two of three nodes are lost with their region, and the third is promoted. */
     private static List<Integer> leadersFound(int enough) {
         List<Integer> leaders = new ArrayList<>();
-        ElectionObserver observer = new ElectionObserver("c1", 3, enough, TIMEOUTS, new long[3][3], observation -> {
-            if (observation instanceof Observation.Recognised recognised) {
-                leaders.add(recognised.leader());
-            }
-        });
+        ElectionObserver observer = new ElectionObserver("c1", 3, enough, TIMEOUTS, FollowerTimer.RESET, new long[3][3],
+                observation -> {
+                    if (observation instanceof Observation.Recognised recognised) {
+                        leaders.add(recognised.leader());
+                    }
+                });
         observer.accept(new RunEvent.RoleChanged(1_000, "c1", "t1", 0, Role.Leader, 4));
         for (int node = 0; node < 3; node++) {
             observer.accept(new RunEvent.LeaderChanged(2_000, "c1", "t1", node, 0, 4));

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.simulation.invariant;
 
 import dev.longhaul.chaos.simulation.Node;
+import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
@@ -11,7 +12,8 @@ import java.util.Arrays;
 /**
  * Thesis 6.2: where CheckQuorum is on, a server leads no more once T_min has passed in which no majority, itself included, answered it, whatever
  * arrives at that moment, and wants to be woken then. One that a majority answers gives up for a later term alone. Where the timeout is adaptive, T_min
- * is the longest that it can be where a leader has to give up, and the shortest where it must not.
+ * is the longest that it can be where a leader has to give up, and the shortest where it must not. With {@link ElectionTimer#LAST_CONTACT}, the
+ * leader has half of T_min.
  */
 final class QuorumKeepsLeader extends Invariant {
     private final boolean[] leads;
@@ -33,8 +35,10 @@ final class QuorumKeepsLeader extends Invariant {
     public void stepped(Node node, Input input, Output output) {
         int id = node.id();
         boolean led = leads[id];
-        boolean answered = led && isAnswered(node, node.localTime(), node.options().leastElectionTimeout());
-        boolean mayLead = led && isAnswered(node, node.localTime(), node.options().mostElectionTimeoutMin());
+        boolean answered = led
+                && isAnswered(node, node.localTime(), limit(node, node.options().leastElectionTimeout()));
+        long longest = limit(node, node.options().mostElectionTimeoutMin());
+        boolean mayLead = led && isAnswered(node, node.localTime(), longest);
         long ledTerm = term[id];
         for (int i = 0; i < output.events().size(); i++) {
             if (output.events().get(i) instanceof Event.RoleChanged changed) {
@@ -55,10 +59,22 @@ final class QuorumKeepsLeader extends Invariant {
             answeredAt[id][received.envelope().from().value()] = node.localTime();
         }
         if (node.options().checkQuorum() && node.members() > 1
-                && !isAnswered(node, output.deadline() - 1, node.options().mostElectionTimeoutMin())) {
+                && !isAnswered(node, output.deadline() - 1, longest)) {
             throw violated(node, "the leader set its next deadline to " + output.deadline()
-                    + ", by which time no quorum will have responded within the minimum election timeout");
+                    + ", by which time no quorum will have responded within " + limitName(node));
         }
+    }
+
+    private static long limit(Node node, long timeout) {
+        return hasLeaderLease(node) ? timeout / 2 : timeout;
+    }
+
+    private static String limitName(Node node) {
+        return hasLeaderLease(node) ? "the leader lease" : "the minimum election timeout";
+    }
+
+    private static boolean hasLeaderLease(Node node) {
+        return node.options().electionTimer() == ElectionTimer.LAST_CONTACT;
     }
 
     /** Whether this node leads and a majority, itself included, has answered it within this time, as far as this has been told. */
@@ -81,11 +97,11 @@ final class QuorumKeepsLeader extends Invariant {
         int id = node.id();
         if (leads[id] && term[id] == ledTerm && node.options().checkQuorum() && !mayLead) {
             throw violated(node, "the node remained leader although no quorum of the " + node.members()
-                    + " nodes responded within the minimum election timeout");
+                    + " nodes responded within " + limitName(node));
         }
         if (!leads[id] && term[id] == ledTerm && (answered || !node.options().checkQuorum())) {
             throw violated(node, "the leader of term " + ledTerm + " stepped down although "
-                    + (answered ? "a quorum responded within the minimum election timeout" : "CheckQuorum is off"));
+                    + (answered ? "a quorum responded within " + limitName(node) : "CheckQuorum is off"));
         }
     }
 

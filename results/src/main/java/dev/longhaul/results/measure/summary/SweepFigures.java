@@ -9,6 +9,7 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.measure.TrialCount;
 import dev.longhaul.results.measure.WriteLatency;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
@@ -29,8 +30,13 @@ public final class SweepFigures {
     private final List<Disturbance> disturbances;
 
     public SweepFigures(SimulatedCell stored) {
+        this(stored, FollowerTimer.RESET);
+    }
+
+    /** @param timer the election timer of the simulated nodes */
+    public SweepFigures(SimulatedCell stored, FollowerTimer timer) {
         this.stored = stored;
-        result = SimulatedCells.result(stored, Map.of());
+        result = SimulatedCells.result(stored, Map.of()).timedBy(timer);
         disturbances = SimulatedCells.disturbances(stored);
     }
 

@@ -87,7 +87,7 @@ public final class MetricsJson {
             node.put("adaptive", true);
         }
         node.put("leaderless", cell.leaderless());
-        node.put("toleratedPause", cell.cell().timeouts().toleratedPause());
+        node.put("toleratedPause", cell.toleratedPause());
         clock(node, cell.clockError());
         node.set("verdict", verdict(cell.verdict()));
         ObjectNode trials = node.putObject("trials");

@@ -36,7 +36,7 @@ public enum Status {
         if (result.showsRisk()) {
             return CONTROL;
         }
-        boolean fragile = result.cell().own() && !result.leaderless() && !Pauses.outlived(result.cell().timeouts());
+        boolean fragile = result.cell().own() && !result.leaderless() && result.toleratedPause() < Pauses.USUAL;
         Status status = of(result.verdict().kind());
         return fragile && status.passes() ? FRAGILE : status;
     }

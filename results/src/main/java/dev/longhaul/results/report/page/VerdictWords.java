@@ -127,7 +127,7 @@ public final class VerdictWords {
     public static String reason(Facts facts, CellResult result) {
         Verdict.Finding finding = result.verdict().deciding();
         return switch (Status.of(result)) {
-            case FRAGILE -> "a " + Numbers.duration(result.cell().timeouts().toleratedPause())
+            case FRAGILE -> "a " + Numbers.duration(result.toleratedPause())
                     + " pause can trigger an election";
             case PASS, PROVISIONAL, CONTROL -> result.timeToLeader().isEmpty()
                     ? "no objective missed"

@@ -9,6 +9,7 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Prose;
@@ -50,7 +51,11 @@ record VerdictsAndTrials(Configurations run) {
                     + "decision page judge each system against the RTO and RPO instead.");
         } else {
             section.text("A paused leader keeps its role if the pause is shorter than the minimum election timeout "
-                    + "minus the heartbeat interval. Process pauses of up "
+                    + "minus the heartbeat interval. "
+                    + (run.facts().analysis.cells().stream().anyMatch(one -> one.timer() == FollowerTimer.LAST_CONTACT)
+                            ? "With the last-contact timer, only half the minimum election timeout counts. "
+                            : "")
+                    + "Process pauses of up "
                     + "to " + Numbers.duration(Pauses.USUAL) + " are common: Linux throttles a container for up to 100 "
                     + "ms, and Java’s default garbage collector aims for pauses of at most 200 ms. Longhaul therefore "
                     + "prefers election timeouts that tolerate common leader pauses, even if shorter timeouts fail "

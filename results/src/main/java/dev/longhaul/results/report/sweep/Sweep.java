@@ -22,7 +22,7 @@ final class Sweep {
 
     Sweep(SweepRecord stored) {
         this.stored = stored;
-        stored.cells().forEach(cell -> figures.put(cell.cell(), new SweepFigures(cell)));
+        stored.cells().forEach(cell -> figures.put(cell.cell(), new SweepFigures(cell, stored.header().timer())));
         columns = Column.of(finished());
     }
 
