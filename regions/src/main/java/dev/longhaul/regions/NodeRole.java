@@ -1,5 +1,7 @@
 package dev.longhaul.regions;
 
+import java.util.Locale;
+
 /** The part that a node of a topology takes in consensus. */
 public enum NodeRole {
     /** Votes, stores the data, serves clients and can become leader. */
@@ -12,5 +14,10 @@ public enum NodeRole {
     /** Whether the node counts toward a quorum. */
     public boolean votes() {
         return this != NON_VOTER;
+    }
+
+    /** The role's name in messages, such as {@code non-voter}. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -2,14 +2,14 @@ package dev.longhaul.regions;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
 /** Reads a region profile; see {@code docs/guides/define-a-topology.md} for the format. */
 final class ProfileReader {
 
-    private static final List<String> KEYS = List.of("title", "nodes", "clients", "matrix", "roundTrips", "oneWay",
+    private static final List<String> KEYS = List.of("title", "nodes", NodeRoles.NON_VOTERS, NodeRoles.WITNESSES,
+            "clients", "matrix", "roundTrips", "oneWay",
             "local", "jitter", "drift", "episodes", "source");
     private static final long SECOND = 1_000_000_000L;
     private static final long HOUR = 3600 * SECOND;
@@ -31,14 +31,16 @@ final class ProfileReader {
     private World world() {
         String title = fields.text("title");
         List<String> nodes = fields.texts("nodes", 1, World.MOST_SITES);
+        List<NodeRole> roles = NodeRoles.read(fields, nodes);
         List<String> clients = fields.has("clients")
                 ? fields.texts("clients", 0, World.MOST_SITES)
-                : List.copyOf(new LinkedHashSet<>(nodes));
+                : NodeRoles.defaultClients(nodes, roles);
         Map<RegionPair, Long> oneWay = new RoundTrips(profile, fields, sources).oneWay(nodes, clients);
         double jitter = jitter();
         Drift drift = drift();
         Episodes episodes = episodes();
-        return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources);
+        return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources)
+                .withRoles(roles);
     }
 
     private double jitter() {

@@ -137,6 +137,16 @@ public record World(String name, String title, List<String> nodes, List<String> 
         return IntStream.range(0, nodes.size()).filter(node -> roles.get(node).votes()).boxed().toList();
     }
 
+    /** The ids of the nodes with a role. Those of {@link NodeRole#VOTER} are the nodes that can be leader. */
+    public List<Integer> nodesWith(NodeRole role) {
+        return IntStream.range(0, nodes.size()).filter(node -> roles.get(node) == role).boxed().toList();
+    }
+
+    /** Whether any node is a non-voter or a witness. */
+    public boolean hasRoles() {
+        return !roles.stream().allMatch(NodeRole.VOTER::equals);
+    }
+
     /** The share of the packets that a directed link loses, from 0 to below 1. */
     public double loss(LinkId link) {
         return loss.getOrDefault(new RegionPair(region(link.from()), region(link.to())), 0.0);
@@ -244,7 +254,7 @@ public record World(String name, String title, List<String> nodes, List<String> 
     public String toString() {
         return "World[name=" + name + ", title=" + title + ", nodes=" + nodes + ", clients=" + clients + ", oneWay="
                 + oneWay + ", jitterShare=" + jitterShare + ", drift=" + drift + ", episodes=" + episodes
-                + ", sources=" + sources + (roles.stream().allMatch(NodeRole.VOTER::equals) ? "" : ", roles=" + roles)
+                + ", sources=" + sources + (hasRoles() ? ", roles=" + roles : "")
                 + (loss.isEmpty() ? "" : ", loss=" + loss) + "]";
     }
 

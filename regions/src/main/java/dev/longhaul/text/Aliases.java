@@ -50,6 +50,8 @@ public enum Aliases {
             split-brain two_active
             revoked withdrawn
             simulation simulated
+            non-voters nonVoters
+            learners nonVoters
             far-replica far-copy
             openbao-far-replica openbao-far-copy
             """);
@@ -73,11 +75,10 @@ public enum Aliases {
 
     /** The member of {@code valid} that {@code word} is an alias of; otherwise {@code word} itself. */
     public String resolve(String word, Collection<String> valid) {
-        if (spelled(word, valid).isPresent()) {
-            return word;
-        }
+        Optional<String> own = spelled(word, valid);
         return spelled(word, table.keySet()).stream().flatMap(alias -> table.get(alias).stream())
-                .flatMap(name -> spelled(name, valid).stream()).findFirst().orElse(word);
+                .flatMap(name -> spelled(name, valid).stream()).filter(name -> own.orElse(name).equals(name))
+                .findFirst().orElse(word);
     }
 
     /** The aliases of {@code name}, which is one of {@code valid}; the preferred one first. */

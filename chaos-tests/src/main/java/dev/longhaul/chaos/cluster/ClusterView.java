@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunEvent.Down;
@@ -10,6 +11,7 @@ import dev.longhaul.results.record.RunEvent.RoleChanged;
 import dev.longhaul.results.record.RunEvent.TermChanged;
 import dev.longhaul.results.record.RunEvent.Up;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -17,9 +19,10 @@ import java.util.OptionalInt;
  * The nodes as their run events up to now show them; nothing is polled. Immutable.
  *
  * @param nodes by id
- * @param enough how many nodes, itself included, have to recognise a leader; 0: nobody ever leads
+ * @param enough how many voting nodes, itself included, have to recognise a leader; 0: nobody ever leads
+ * @param roles of each node in the topology. A witness serves no clients, so it never counts as the leader.
  */
-public record ClusterView(List<NodeView> nodes, int enough) {
+public record ClusterView(List<NodeView> nodes, int enough, List<NodeRole> roles) {
     /**
      * One node.
      *
@@ -52,6 +55,12 @@ public record ClusterView(List<NodeView> nodes, int enough) {
 
     public ClusterView {
         nodes = List.copyOf(nodes);
+        roles = List.copyOf(roles);
+    }
+
+    /** A cluster in which every node is a voter. */
+    public ClusterView(List<NodeView> nodes, int enough) {
+        this(nodes, enough, Collections.nCopies(nodes.size(), NodeRole.VOTER));
     }
 
     /** A leader is one that a majority recognises. */
@@ -66,11 +75,16 @@ public record ClusterView(List<NodeView> nodes, int enough) {
 
     /** The same, where a leader needs so many that recognise it. */
     public static ClusterView allDown(int size, int enough) {
+        return allDown(Collections.nCopies(size, NodeRole.VOTER), enough);
+    }
+
+    /** The same, for nodes with these roles. */
+    public static ClusterView allDown(List<NodeRole> roles, int enough) {
         List<NodeView> nodes = new ArrayList<>();
-        for (int id = 0; id < size; id++) {
+        for (int id = 0; id < roles.size(); id++) {
             nodes.add(new NodeView(id, false, false, Role.Follower, 0, RunEvent.NO_LEADER, 0));
         }
-        return new ClusterView(nodes, enough);
+        return new ClusterView(nodes, enough, roles);
     }
 
     /** The view after one more event; events of one node come in their order. */
@@ -87,7 +101,7 @@ public record ClusterView(List<NodeView> nodes, int enough) {
         for (int id = 0; id < changed.length; id++) {
             changed[id] = id == after.id() ? after : nodes.get(id);
         }
-        return new ClusterView(List.of(changed), enough);
+        return new ClusterView(List.of(changed), enough, roles);
     }
 
     private static NodeView after(NodeView node, RunEvent event) {
@@ -184,7 +198,8 @@ public record ClusterView(List<NodeView> nodes, int enough) {
     private NodeView recognised() {
         NodeView latest = null;
         for (NodeView candidate : nodes) {
-            if (candidate.leader() == candidate.id() && enoughFollow(candidate)
+            if (candidate.leader() == candidate.id() && roles.get(candidate.id()) != NodeRole.WITNESS
+                    && enoughFollow(candidate)
                     && (latest == null || candidate.leaderTerm() > latest.leaderTerm())) {
                 latest = candidate;
             }
@@ -195,7 +210,8 @@ public record ClusterView(List<NodeView> nodes, int enough) {
     private boolean enoughFollow(NodeView leader) {
         int followers = 0;
         for (NodeView node : nodes) {
-            followers += follows(node, leader) ? 1 : 0;
+            // An operator can promote a non-voter, which then leads by its own word.
+            followers += follows(node, leader) && (node == leader || roles.get(node.id()).votes()) ? 1 : 0;
         }
         return followers >= enough;
     }

@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.cluster.ClusterView.NodeView;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.regions.World;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,7 +23,8 @@ final class ServedRegions implements Service {
     }
 
     private static boolean isMajorityUp(ClusterView view) {
-        return 2 * view.nodes().stream().filter(node -> node.up() && !node.paused()).count() > view.nodes().size();
+        List<NodeView> voting = view.nodes().stream().filter(node -> view.roles().get(node.id()).votes()).toList();
+        return 2 * voting.stream().filter(node -> node.up() && !node.paused()).count() > voting.size();
     }
 
     /** Clients may be cut off together with the nodes of their region: they cannot be waited for. */

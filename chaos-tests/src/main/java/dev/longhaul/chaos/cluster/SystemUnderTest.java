@@ -61,7 +61,7 @@ public interface SystemUnderTest {
      * ever leads.
      */
     default int enough(World world) {
-        return world.nodes().size() / 2 + 1;
+        return world.votingNodes().size() / 2 + 1;
     }
 
     /** The faults that it lets be carried out, as far as the place can. */

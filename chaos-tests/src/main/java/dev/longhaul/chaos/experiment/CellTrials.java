@@ -13,6 +13,7 @@ import dev.longhaul.chaos.scenario.Trial;
 import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -320,8 +321,8 @@ final class CellTrials {
     }
 
     private void writeUnderTheOthers() {
-        for (int node = 0; node < cluster.world().nodes().size() && canPlaceLeaders(); node++) {
-            while (plan.count(TrialKind.WRITES) > 0 && !isOver()
+        for (int node : cluster.world().nodesWith(NodeRole.VOTER)) {
+            while (canPlaceLeaders() && plan.count(TrialKind.WRITES) > 0 && !isOver()
                     && ends(TrialKind.WRITES) && time.fits(cluster.now(), pace.of(TrialKind.WRITES))
                     && sparesWindow(0) && written.add(node)) {
                 write(node);

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
@@ -219,7 +220,8 @@ final class WaitingCells {
         trials.putAll(left);
         trials.remove(TrialKind.COLD_START);
         // each further window is one with another leader, and those are not known there
-        trials.computeIfPresent(TrialKind.WRITES, (kind, count) -> count < due.world().nodes().size() ? null : count);
+        trials.computeIfPresent(TrialKind.WRITES,
+                (kind, count) -> count < due.world().nodesWith(NodeRole.VOTER).size() ? null : count);
         if (due.again() || trials.isEmpty() || !cell.cell().own() || !cell.rounds().none()) {
             return false;
         }

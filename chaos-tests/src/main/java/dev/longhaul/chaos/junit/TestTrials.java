@@ -98,7 +98,7 @@ final class TestTrials {
     /** Whether the next leader has to be another one than that with which the trial began. */
     boolean tookTheLeader(Effect effect) {
         return effect.nodes().contains(open.leader()) && effect.fault().kind().nature()
-                .takesTheLeader(effect.nodes().size(), cluster.world().nodes().size());
+                .takesTheLeader(effect.nodes(), cluster.world().votingNodes());
     }
 
     /** The faults in effect, the latest first. */

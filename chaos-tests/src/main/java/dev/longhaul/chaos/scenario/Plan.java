@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader.LeftOut;
@@ -265,7 +266,7 @@ public record Plan(List<WorldPlan> worlds) {
         boolean quietOnly = selection.suites().equals(Set.of(Suite.ELECTION_FREQUENCY));
         counts.put(TrialKind.QUIET, quietOnly ? selection.trials().orElse(1) : 1);
         boolean installed = selection.installation().isPresent();
-        counts.put(TrialKind.WRITES, installed ? 1 : world.nodes().size());
+        counts.put(TrialKind.WRITES, installed ? 1 : world.nodesWith(NodeRole.VOTER).size());
         counts.put(TrialKind.WITHDRAWAL,
                 installed && !selection.faults().contains(TrialKind.CUT_OFF) ? 1 : WITHDRAWALS);
         counts.put(TrialKind.KILL, trials);

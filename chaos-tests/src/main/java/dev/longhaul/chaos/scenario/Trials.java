@@ -4,6 +4,8 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.ElectionTimer;
+import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
 import dev.longhaul.results.measure.RaftTheory;
@@ -12,6 +14,7 @@ import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes the trials of one cell, and knows how long they take: the lengths are orientation for the default run on two cores.
@@ -175,8 +178,13 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         // what is set up has been at work already, and may take minutes for what it cannot stand in a second
         double warming = traits.isSetUp() ? workload.rate() : WARM_UP_RATE / world.clients().size();
         Workload warmUp = writes(warming, name + (workload.distribution().isOwn() ? "-" : "-warm-"));
-        return new WritesTrial(TrialLimits.of(timeouts), warmUp, WARM_UP, counted, WRITES_LENGTH / world.nodes().size(),
+        return new WritesTrial(TrialLimits.of(timeouts), warmUp, WARM_UP, counted, writesLength(),
                 leader, until);
+    }
+
+    /** The voters share the time for writes: each is leader once. */
+    private long writesLength() {
+        return WRITES_LENGTH / world.nodesWith(NodeRole.VOTER).size();
     }
 
     /** Keys that a region has for itself are those that it has written before: where nobody leads the first write of a key takes longer. */
@@ -207,7 +215,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return switch (kind) {
             case COLD_START -> 3 * SECOND + timeouts.max();
             case QUIET -> QUIET_LENGTH + SECOND;
-            case WRITES -> WRITES_LENGTH / world.nodes().size() + WARM_UP + SECOND;
+            case WRITES -> writesLength() + WARM_UP + SECOND;
             case SCHEDULE -> FRAME + SCHEDULE_LENGTH;
             case WITHDRAWAL -> FRAME + WITHDRAWAL_LENGTH;
             case KILL, CUT_OFF, DEAF, MUTE, PAUSE, POWER_CUT, REGION_LOSS, REFUSE, BRIDGE ->
@@ -239,7 +247,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Whether the two nodes furthest apart cannot keep a leader between them: after a kill their clients are waited for in vain. */
     private boolean losesQuorum() {
-        return traits.equals(Traits.OWN) && clients == Clients.WORKING && world.nodes().size() == 3
+        return traits.equals(Traits.OWN) && clients == Clients.WORKING && world.votingNodes().size() == 3
                 && furthest() > timeouts.min();
     }
 
@@ -249,16 +257,21 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     }
 
     private long furthest() {
-        return world.nodeLinks().stream().mapToLong(world::roundTrip).max().orElse(0);
+        return votingLinks().mapToLong(world::roundTrip).max().orElse(0);
+    }
+
+    private Stream<LinkId> votingLinks() {
+        return world.nodeLinks().stream().filter(
+                link -> world.roles().get(link.from().index()).votes() && world.roles().get(link.to().index()).votes());
     }
 
     /** By the closed formula, as if all links were like the mean one; at most the cap, which one of two nodes reaches: it is no majority. */
     private long election() {
-        if (world.nodes().size() == 2) {
+        int n = world.votingNodes().size();
+        if (n == 2) {
             return TrialLimits.of(timeouts).cap();
         }
-        double oneWay = world.nodeLinks().stream().mapToLong(world::delay).average().orElse(0);
-        int n = world.nodes().size();
+        double oneWay = votingLinks().mapToLong(world::delay).average().orElse(0);
         return (long) Math.min(TrialLimits.of(timeouts).cap(),
                 RaftTheory.timeToLeader(n, Math.max(1, n - 1), timeouts, oneWay, true));
     }

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.RunEvent;
 
 /** Open-loop writes from a client in each region while one node leads; the leader is placed before. */
@@ -81,7 +82,7 @@ final class WritesTrial implements Trial {
         if (!leads(cluster) && cluster.handOver(leader)) {
             cluster.await(Math.min(until, cluster.now() + limits.cap()), view -> leads(cluster));
         }
-        int most = PLACEMENTS * (cluster.world().nodes().size() - 1);
+        int most = PLACEMENTS * (cluster.world().nodesWith(NodeRole.VOTER).size() - 1);
         int attempts = 0;
         while (attempts < most && cluster.now() < until && !leads(cluster)) {
             attempts++;

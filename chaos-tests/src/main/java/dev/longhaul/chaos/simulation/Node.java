@@ -95,6 +95,11 @@ public final class Node extends Host {
         options = own;
     }
 
+    /** Sets the initial members, with their roles. Call it before the first start. */
+    public void belongTo(Configuration configuration) {
+        initial = configuration;
+    }
+
     /** Whether it is up and in the role of leader. */
     public boolean leads() {
         return core != null && requests.leads();
@@ -180,7 +185,7 @@ public final class Node extends Host {
         Recovered found = simulation.setup().behaviour().losesDisks() && disk.recovered().isEmpty()
                 ? Recovered.unsure()
                 : disk.recovered();
-        core = simulation.setup().behaviour().changes()
+        core = simulation.setup().behaviour().changes() || !initial.equals(Configuration.of(members))
                 ? new RaftServer(serverId, initial, options(), found, timeouts::nextLong)
                 : new RaftServer(serverId, members, options(), found, timeouts::nextLong);
         requests = new SimulatedRest(simulation);

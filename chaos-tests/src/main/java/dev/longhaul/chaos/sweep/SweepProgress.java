@@ -2,6 +2,7 @@ package dev.longhaul.chaos.sweep;
 
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.twin.Extent;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Disturbance;
@@ -57,7 +58,7 @@ final class SweepProgress {
         double losses = extent.kinds().size() * (START + 5.0 * timeouts.max());
         double disturbances = extent.disturbances().stream().mapToDouble(one -> one.schedule()
                 .schedule(plan.world(cell), timeouts, NO_DRAWS, "simulated").length()).sum();
-        double writes = extent.writes() * plan.world(cell).nodes().size() * (TRIAL + rate * WINDOW);
+        double writes = extent.writes() * plan.world(cell).nodesWith(NodeRole.VOTER).size() * (TRIAL + rate * WINDOW);
         return writes + extent.quiet() * rate + extent.most() * (TRIAL * extent.faults().size()
                 + rate * (losses + disturbances));
     }

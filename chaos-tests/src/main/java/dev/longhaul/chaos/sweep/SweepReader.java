@@ -50,9 +50,10 @@ final class SweepReader {
         List<String> protections = protections();
         Extent extent = extent(worlds);
         boolean faults = !extent.kinds().isEmpty() || !extent.disturbances().isEmpty();
-        worlds.stream().filter(world -> world.nodes().size() < LEAST_NODES && faults).findFirst()
+        worlds.stream().filter(world -> world.votingNodes().size() < LEAST_NODES && faults).findFirst()
                 .ifPresent(small -> {
-                    throw fields.error("worlds", "'" + small.name() + "' has " + small.nodes().size()
+                    throw fields.error("worlds", "'" + small.name() + "' has " + small.votingNodes().size()
+                            + (small.hasRoles() ? " voting" : "")
                             + " nodes, too few to keep a quorum after a leader failure. Failover trials need at "
                             + "least " + LEAST_NODES + " nodes.");
                 });

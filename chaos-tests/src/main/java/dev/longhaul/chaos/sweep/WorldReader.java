@@ -3,6 +3,8 @@ package dev.longhaul.chaos.sweep;
 import dev.longhaul.regions.Drift;
 import dev.longhaul.regions.Episodes;
 import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.NodeRoles;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
@@ -23,7 +25,8 @@ import java.util.stream.Stream;
 /** The worlds of a sweep's file: named ones, placements in a named one, and made ones whose pairs are all equally far apart. */
 final class WorldReader {
     private static final String KEY = "worlds";
-    private static final List<String> PLACED = List.of("world", "name", "nodes", "clients");
+    private static final List<String> PLACED = List.of("world", "name", "nodes", NodeRoles.NON_VOTERS,
+            NodeRoles.WITNESSES, "clients");
     private static final List<String> MADE = List.of("roundTrip", "nodes", "like");
     private static final List<String> EITHER = Stream.concat(PLACED.stream(), MADE.stream()).distinct().toList();
     private static final long MOST_ROUND_TRIP = 10_000_000_000L;
@@ -73,13 +76,19 @@ final class WorldReader {
     private World placed(Fields placement) {
         World base = named(placement, "world", placement.value("world"));
         List<String> nodes = regions(placement, "nodes", base);
+        if (base.hasRoles() && !placement.has(NodeRoles.NON_VOTERS) && !placement.has(NodeRoles.WITNESSES)) {
+            throw placement.error("nodes", "the topology " + base.name() + " has non-voters or witnesses, but this"
+                    + " entry replaces its nodes. Give the new nodes' roles with 'nonVoters' or 'witnesses'. To make"
+                    + " every node a voter, write 'nonVoters: []'.");
+        }
+        List<NodeRole> roles = NodeRoles.read(placement, nodes);
         List<String> clients = placement.has("clients")
                 ? regions(placement, "clients", base)
-                : List.copyOf(new LinkedHashSet<>(nodes));
-        String name = placement.has("name") ? placement.text("name") : base.name() + "[" + counted(nodes) + "]";
+                : NodeRoles.defaultClients(nodes, roles);
+        String name = placement.has("name") ? placement.text("name") : base.name() + "[" + counted(nodes, roles) + "]";
         try {
             return new World(name, base.title(), nodes, clients, base.oneWay(), base.jitterShare(), base.drift(),
-                    base.episodes(), base.sources()).withLoss(base.loss());
+                    base.episodes(), base.sources(), roles, base.loss());
         } catch (IllegalArgumentException lacking) {
             throw placement.error("nodes", lacking.getMessage() + " in the topology " + base.name()
                     + ". Add 'local:' to the topology file to set the RTT within a region.");
@@ -105,10 +114,13 @@ final class WorldReader {
         return regions;
     }
 
-    /** "us-east-1 x2, eu-west-1". */
-    private static String counted(List<String> nodes) {
+    /** "us-east-1 x2, eu-west-1 witness". */
+    private static String counted(List<String> nodes, List<NodeRole> roles) {
         Map<String, Integer> counts = new LinkedHashMap<>();
-        nodes.forEach(node -> counts.merge(node, 1, Integer::sum));
+        for (int node = 0; node < nodes.size(); node++) {
+            NodeRole role = roles.get(node);
+            counts.merge(nodes.get(node) + (role == NodeRole.VOTER ? "" : " " + role.text()), 1, Integer::sum);
+        }
         return counts.entrySet().stream()
                 .map(entry -> entry.getKey() + (entry.getValue() == 1 ? "" : " x" + entry.getValue()))
                 .collect(Collectors.joining(", "));

@@ -10,6 +10,7 @@ import dev.longhaul.chaos.scenario.WorldRecords;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.simulation.invariant.Invariants;
 import dev.longhaul.chaos.simulation.invariant.Violation;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.CellAnalysis;
 import dev.longhaul.results.measure.Disturbance;
@@ -156,7 +157,7 @@ public final class Twin {
             planned.put(TrialKind.SCHEDULE, extent.most() * extent.disturbances().size());
         }
         if (extent.writes() > 0) {
-            planned.put(TrialKind.WRITES, extent.writes() * world.nodes().size());
+            planned.put(TrialKind.WRITES, extent.writes() * world.nodesWith(NodeRole.VOTER).size());
         }
         return planned;
     }
@@ -323,7 +324,7 @@ public final class Twin {
     private void write() {
         Streams streams = random.named(TrialKind.WRITES.name());
         try (TwinCluster cluster = open(streams.named("cluster"))) {
-            for (int leader = 0; leader < world.nodes().size(); leader++) {
+            for (int leader : world.nodesWith(NodeRole.VOTER)) {
                 int valid = 0;
                 for (int i = 0; i < ATTEMPTS * extent.writes() && valid < extent.writes(); i++) {
                     String name = name();

@@ -1,13 +1,14 @@
 package dev.longhaul.chaos.workload;
 
 import dev.longhaul.chaos.workload.LoadSite.ClientSite;
+import java.util.List;
 
 /** Straight to the leader that the client believes in. */
 final class LeaderAim implements NodeChooser {
     private static final long AVOID = 500_000_000;
 
     private final Transport transport;
-    private final int nodes;
+    private final List<Integer> serving;
     private final Belief belief = new Belief(AVOID);
     private final Scouts scouts;
     private final Runnable found;
@@ -17,7 +18,7 @@ final class LeaderAim implements NodeChooser {
     LeaderAim(Transport transport, ClientSite site, Runnable found) {
         this.transport = transport;
         this.found = found;
-        nodes = site.distances().size();
+        serving = site.nearest();
         scouts = new Scouts(transport, site, this::learn);
     }
 
@@ -38,7 +39,7 @@ final class LeaderAim implements NodeChooser {
 
     @Override
     public boolean learn(int teller, int leader, long term) {
-        boolean news = leader < nodes && belief.learn(teller, leader, term, transport.now());
+        boolean news = serving.contains(leader) && belief.learn(teller, leader, term, transport.now());
         if (news) {
             scouts.stop();
             found.run();

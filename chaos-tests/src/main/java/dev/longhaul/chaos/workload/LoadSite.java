@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.workload;
 
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.HistoryLine;
 import java.util.ArrayList;
@@ -53,8 +54,8 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
      * Where one client sits.
      *
      * @param region its region
-     * @param distances nanoseconds of a round trip to each node and on to its farthest peer, by node id; what the client's patience goes by
-     * @param nearest the nodes, that with the shortest way to the client first
+     * @param distances nanoseconds of a round trip to each node and on to its farthest voting peer, by node id; what the client's patience goes by
+     * @param nearest the nodes that serve clients, that with the shortest way to the client first
      */
     public record ClientSite(String region, List<Long> distances, List<Integer> nearest) {
         private static final long LEAST_PATIENCE = 400_000_000;
@@ -82,12 +83,13 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
                 ways.add(way);
                 distances.add(way + toFarthestPeer(world, node));
             }
-            return new ClientSite(world.clients().get(client), distances, sorted(ways));
+            return new ClientSite(world.clients().get(client), distances,
+                    sorted(ways).stream().filter(node -> world.roles().get(node) != NodeRole.WITNESS).toList());
         }
 
         private static long toFarthestPeer(World world, int node) {
             long farthest = 0;
-            for (int peer = 0; peer < world.nodes().size(); peer++) {
+            for (int peer : world.votingNodes()) {
                 farthest = peer == node ? farthest : Math.max(farthest, world.roundTrip(LinkId.nodes(node, peer)));
             }
             return farthest;

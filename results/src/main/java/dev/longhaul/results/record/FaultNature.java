@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -145,8 +146,17 @@ public enum FaultNature {
      * @param hit how many nodes, of so many {@code members}
      */
     public boolean takesTheLeader(int hit, int members) {
+        return takesTheLeader(hit, hit, members);
+    }
+
+    /** The same in a cluster where only the nodes in {@code voting} count toward a quorum. */
+    public boolean takesTheLeader(List<Integer> hit, List<Integer> voting) {
+        return takesTheLeader(hit.size(), hit.stream().filter(voting::contains).count(), voting.size());
+    }
+
+    private boolean takesTheLeader(int hit, long votesHit, int votes) {
         boolean runs = leader == Leader.CUT_OFF || leader == Leader.CUT_OFF_ONE_WAY;
-        return takesTheLeader() && (!runs || 2 * hit <= members && !isBetween(hit));
+        return takesTheLeader() && (!runs || 2 * votesHit <= votes && !isBetween(hit));
     }
 
     /** Whether clients that have no other node near them are cut off with so many nodes. */

@@ -51,7 +51,7 @@ public abstract class RealTimeCluster implements Cluster {
         this.id = id;
         this.world = world;
         this.streams = streams;
-        journal = new Journal(ClusterView.allDown(world.nodes().size(), system.enough(world)), sink, backend::now,
+        journal = new Journal(ClusterView.allDown(world.roles(), system.enough(world)), sink, backend::now,
                 seen);
         Journal lines = journal;
         long threshold = lateness(options);

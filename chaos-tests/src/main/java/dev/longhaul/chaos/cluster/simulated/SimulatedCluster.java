@@ -85,11 +85,11 @@ final class SimulatedCluster implements Cluster {
         this.sink = sink;
         this.nodes = nodes;
         int size = world.nodes().size();
-        view = nodes.isLeaderless() ? ClusterView.allDown(size, 0) : ClusterView.allDown(size);
+        view = ClusterView.allDown(world.roles(), nodes.isLeaderless() ? 0 : world.votingNodes().size() / 2 + 1);
         simulation = new Simulation(nodes.setup(size, world.clients().size(), disk(backend.measured(world)), START),
                 purpose -> streams.named("simulation").named(purpose).generator(), new Events());
         nodes.tellApart(simulation);
-        nodes.check(simulation, backend.invariants(size));
+        nodes.check(simulation, SimulatedRoles.assign(world, simulation, backend.invariants(size)));
         links = new SimulatedWorld(world, backend.measured(world).links(), simulation, streams.named("delays").seed(),
                 this::changed);
         faults = new SimulatedFaults(this, simulation, new Roles(world, streams.named("faults").generator()),

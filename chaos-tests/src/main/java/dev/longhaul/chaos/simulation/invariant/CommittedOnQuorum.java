@@ -1,9 +1,11 @@
 package dev.longhaul.chaos.simulation.invariant;
 
 import dev.longhaul.chaos.simulation.Node;
+import dev.longhaul.raft.Configuration;
 import dev.longhaul.raft.Entry;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
+import dev.longhaul.raft.ServerId;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -34,16 +36,18 @@ final class CommittedOnQuorum extends Invariant {
     }
 
     private void durable(Node node, Entry entry) {
+        Configuration members = node.initialConfiguration();
         int holders = 0;
         for (Node one : node.all()) {
             List<Entry> log = one.disk().durableLog();
-            if (log.size() >= entry.index() && log.get((int) entry.index() - 1).equals(entry)) {
+            if (members.votes(new ServerId(one.id())) && log.size() >= entry.index()
+                    && log.get((int) entry.index() - 1).equals(entry)) {
                 holders++;
             }
         }
-        if (holders <= node.members() / 2) {
+        if (holders <= members.voters() / 2) {
             throw violated(node, "the node applied " + entry + ", which is durable on only " + holders + " of "
-                    + node.members() + " nodes");
+                    + members.voters() + " nodes");
         }
     }
 }

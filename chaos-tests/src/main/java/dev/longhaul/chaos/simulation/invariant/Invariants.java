@@ -50,6 +50,15 @@ public final class Invariants {
         return all;
     }
 
+    /** Adapts invariants to a cluster with non-voters or witnesses: replaces those that count every node as a voter. */
+    public static List<Invariant> withRoles(List<Invariant> invariants, int nodes) {
+        List<Invariant> adapted = new ArrayList<>(invariants);
+        if (adapted.removeIf(one -> FIXED.contains(one.getClass()))) {
+            adapted.addAll(List.of(new CommittedOnQuorum(), new VotersDecide(nodes), new MembersLead()));
+        }
+        return adapted;
+    }
+
     /** All of them for clusters that keep the whole log. */
     public static List<Invariant> all(int nodes) {
         Commits commits = new Commits(nodes);
