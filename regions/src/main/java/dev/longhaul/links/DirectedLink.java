@@ -39,6 +39,10 @@ final class DirectedLink {
         streams.add(stream);
     }
 
+    List<Stream> streams() {
+        return List.copyOf(streams);
+    }
+
     boolean isCut() {
         return cut;
     }

@@ -335,6 +335,10 @@ public final class Links implements AutoCloseable {
         return Map.copyOf(betweenNodes);
     }
 
+    List<Stream> streams(LinkId link) {
+        return at(link).streams();
+    }
+
     /** Whether the link is cut. */
     public boolean isCut(LinkId link) {
         return at(link).isCut();

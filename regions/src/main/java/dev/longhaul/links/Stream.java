@@ -25,6 +25,14 @@ final class Stream {
         this.latency = proxy.toxics().latency("latency_" + carried, direction, 0);
     }
 
+    String proxyName() {
+        return proxy.getName();
+    }
+
+    ToxicDirection direction() {
+        return direction;
+    }
+
     /** @return whether the server was told: false when it is set already */
     boolean delay(long millis) throws IOException {
         boolean send = setMillis != millis;

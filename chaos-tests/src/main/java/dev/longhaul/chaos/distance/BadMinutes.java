@@ -66,9 +66,8 @@ final class BadMinutes {
     }
 
     /** Heartbeats have no other way than the leader's links, and a cluster at rest sends nothing else. */
-    private Fault lossy(int percent) {
-        return new Fault.OnLinks(Which.AROUND, Target.LEADER,
-                new Trouble.Loss(Math.round(cell.timeouts().heartbeat() * WHOLE / percent), percent / WHOLE));
+    private static Fault lossy(int percent) {
+        return new Fault.OnLinks(Which.AROUND, Target.LEADER, new Trouble.PacketLoss(percent / WHOLE));
     }
 
     /** The same world with its slow episodes more often; those that overlap count once. */

@@ -8,14 +8,20 @@ package dev.longhaul.chaos.fault;
  * @param delay what each byte takes longer, nanoseconds
  * @param jitter half-width of the uniform jitter that comes on top of the link's own, nanoseconds
  * @param kilobytes rate of each of its connections, 1000 bytes a second; 0: no limit
+ * @param loss share of the packets that are lost, 0 to below 1
  */
-public record Strain(Flow flow, long delay, long jitter, long kilobytes) {
+public record Strain(Flow flow, long delay, long jitter, long kilobytes, double loss) {
     /** Nothing. */
     public static final Strain NONE = new Strain(Flow.PASSES, 0, 0, 0);
     /** Bytes stop, sockets stay. */
     public static final Strain HELD = new Strain(Flow.HELD, 0, 0, 0);
     /** Connections are closed and refused. */
     public static final Strain REFUSED = new Strain(Flow.REFUSED, 0, 0, 0);
+
+    /** Without packet loss. */
+    public Strain(Flow flow, long delay, long jitter, long kilobytes) {
+        this(flow, delay, jitter, kilobytes, 0);
+    }
 
     /** Whether bytes pass a link. */
     public enum Flow {
@@ -42,12 +48,22 @@ public record Strain(Flow flow, long delay, long jitter, long kilobytes) {
         return new Strain(Flow.PASSES, 0, 0, kilobytes);
     }
 
+    /** This share of the packets is lost. */
+    public static Strain lossy(double share) {
+        return new Strain(Flow.PASSES, 0, 0, 0, share);
+    }
+
+    /** The share of packets lost on a link that also loses {@code other} of them, independently. */
+    public double lossWith(double other) {
+        return Math.min(loss + other - loss * other, Math.nextDown(1.0));
+    }
+
     /** Both at once: delays and jitters add up, the worse flow and the lower rate hold. */
     public Strain and(Strain other) {
         Flow worse = flow.compareTo(other.flow) > 0 ? flow : other.flow;
         long lower = kilobytes == 0 || other.kilobytes == 0
                 ? kilobytes + other.kilobytes
                 : Math.min(kilobytes, other.kilobytes);
-        return new Strain(worse, delay + other.delay, jitter + other.jitter, lower);
+        return new Strain(worse, delay + other.delay, jitter + other.jitter, lower, lossWith(other.loss));
     }
 }

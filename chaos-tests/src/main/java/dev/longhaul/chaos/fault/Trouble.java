@@ -69,11 +69,34 @@ public sealed interface Trouble {
      * on a steady link.
      *
      * @param every mean time between two losses of a link
-     * @param again share of the retransmissions that are lost, too: each doubles the wait for the next one. 0 in all schedules that people write
+     * @param again share of the retransmissions that are lost, too: each doubles the wait for the next one. Longhaul itself always passes 0;
+     *            for a percentage of packets, use {@link PacketLoss}
      */
     record Loss(long every, double again) implements Trouble {
         public Loss(long every) {
             this(every, 0);
+        }
+
+        @Override
+        public FaultKind kind() {
+            return FaultKind.LOSS;
+        }
+    }
+
+    /**
+     * The links lose this share of their packets in each direction. TCP retransmits a lost packet, and the connection stalls until then. In
+     * containers, this fault needs the embedded proxy.
+     *
+     * @param share from 0 to below 1; 0.1 means 10%
+     */
+    record PacketLoss(double share) implements Trouble {
+        /** @throws IllegalArgumentException if the share is out of range */
+        public PacketLoss {
+            if (!(share >= 0 && share < 1)) {
+                throw new IllegalArgumentException(
+                        "the share of lost packets must be at least 0 and below 1, but is " + share
+                                + ". Use 0.1 for 10%.");
+            }
         }
 
         @Override

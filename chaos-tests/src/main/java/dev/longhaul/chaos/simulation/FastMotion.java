@@ -45,7 +45,7 @@ final class FastMotion {
         if (begin - restless < WHOLE * interval || plans || !leader.leads() || !isSteady(leader, interval)) {
             return 0;
         }
-        long rounds = (Math.min(end, heap.nextBesideWakes()) - begin) / interval - WHOLE;
+        long rounds = Math.min((Math.min(end, heap.nextBesideWakes()) - begin) / interval, lossless(leader)) - WHOLE;
         if (rounds <= 0) {
             return 0;
         }
@@ -77,6 +77,18 @@ final class FastMotion {
         return 2 * interval <= timeout && !simulation.network().loses();
     }
 
+    /** The number of rounds before a packet is lost. A heartbeat and its answer are one packet each. */
+    private long lossless(Node leader) {
+        long rounds = Long.MAX_VALUE;
+        for (Node node : simulation.nodes()) {
+            if (node != leader) {
+                rounds = Math.min(rounds, simulation.network().direct(leader.id(), node.id()).passing());
+                rounds = Math.min(rounds, simulation.network().direct(node.id(), leader.id()).passing());
+            }
+        }
+        return rounds;
+    }
+
     private long follow(Node leader, Node node, long begin, long interval, long rounds) {
         SimLink there = simulation.network().direct(leader.id(), node.id());
         SimLink back = simulation.network().direct(node.id(), leader.id());
@@ -94,6 +106,8 @@ final class FastMotion {
             wake = Math.min(wake, deadline);
             back.draw();
         }
+        there.skip(rounds);
+        back.skip(rounds);
         node.sleep(rounds * interval);
         node.wakeFor(deadline, wake);
         simulation.network().repeated(leader.id(), node.id(), rounds, HEARTBEAT);

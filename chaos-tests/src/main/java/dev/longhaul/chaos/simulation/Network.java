@@ -159,6 +159,16 @@ final class Network {
         }
     }
 
+    void loss(LinkId link, double share, long roundTrip) {
+        if (link.betweenNodes()) {
+            int at = link.from().index() * nodes + link.to().index();
+            now[at].loss(share, roundTrip);
+            bulk[at].loss(share, roundTrip);
+        } else {
+            ofClient(link).loss(share, roundTrip);
+        }
+    }
+
     boolean isCut(LinkId link) {
         return link.betweenNodes()
                 ? now[link.from().index() * nodes + link.to().index()].isCut()

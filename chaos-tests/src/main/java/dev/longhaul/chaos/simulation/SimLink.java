@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.simulation;
 
 import dev.longhaul.raft.Envelope;
+import dev.longhaul.regions.LossyStream;
 import java.util.random.RandomGenerator;
 
 /**
@@ -38,6 +39,8 @@ final class SimLink extends Timer {
     private Object[] messages = new Object[16];
     private int first;
     private int count;
+    /** Null until the link first loses packets. */
+    private Losses losses;
 
     /** Who gets what arrives. */
     interface Receiver {
@@ -85,6 +88,10 @@ final class SimLink extends Timer {
             while (count > 0) {
                 takeFirst();
             }
+            if (losses != null) {
+                heap.cancel(losses);
+                losses.stream.drain();
+            }
         }
         if (refused && !now) {
             closedUntil = simulation.now() + REDIAL;
@@ -127,16 +134,49 @@ final class SimLink extends Timer {
         }
     }
 
+    /** Sets the share of packets that are lost. The RTT, in nanoseconds, sets the retransmission timeout. */
+    void loss(double share, long roundTrip) {
+        if (losses == null) {
+            losses = new Losses();
+        }
+        losses.stream.set(share, roundTrip);
+        losses.awaitFirst();
+    }
+
+    /** How many of the next packets are not lost. */
+    long passing() {
+        return losses == null ? Long.MAX_VALUE : losses.stream.passing();
+    }
+
+    /** Counts packets as sent; at most {@link #passing()}. */
+    void skip(long packets) {
+        if (losses != null) {
+            losses.stream.skip(packets);
+        }
+    }
+
+    private int held() {
+        return losses == null ? 0 : losses.stream.size();
+    }
+
     void send(Object message) {
-        if (count == MOST || refused || simulation.now() < closedUntil) {
+        if (count + held() == MOST || refused || simulation.now() < closedUntil) {
             return;
         }
+        if (losses != null && losses.stream.hold(new Sent(message, receiver.life()), size(message), simulation.now())) {
+            losses.awaitFirst();
+        } else {
+            transmit(message, receiver.life());
+        }
+    }
+
+    private void transmit(Object message, int life) {
         if (count == messages.length) {
             grow();
         }
         int at = first + count++ & messages.length - 1;
         sentAt[at] = rate == 0 ? simulation.now() : left(message);
-        lives[at] = receiver.life();
+        lives[at] = life;
         messages[at] = message;
         if (count == 1) {
             timeFirst();
@@ -176,9 +216,9 @@ final class SimLink extends Timer {
         return delay + jitter;
     }
 
-    /** Whether nothing is under way, and nothing but delay and jitter will hold up what is sent. */
+    /** Whether nothing is under way, and nothing but delay and jitter will hold up the next {@link #passing()} packets. */
     boolean isClear() {
-        return count == 0 && !cut && !refused && rate == 0 && simulation.now() >= closedUntil;
+        return count + held() == 0 && !cut && !refused && rate == 0 && simulation.now() >= closedUntil;
     }
 
     @Override
@@ -216,5 +256,27 @@ final class SimLink extends Timer {
         lives = receivers;
         messages = all;
         first = 0;
+    }
+
+    private record Sent(Object message, int life) {}
+
+    /** Holds messages that wait for a retransmission. It comes before the delay, so a cut stops retransmissions too. */
+    private final class Losses extends Timer {
+        private final LossyStream<Sent> stream = new LossyStream<>(random::nextDouble);
+
+        void awaitFirst() {
+            if (stream.size() > 0) {
+                heap.set(this, Math.max(stream.due(), simulation.now()));
+            }
+        }
+
+        @Override
+        void fire() {
+            simulation.disturbed();
+            for (Sent sent = stream.poll(simulation.now()); sent != null; sent = stream.poll(simulation.now())) {
+                transmit(sent.message(), sent.life());
+            }
+            awaitFirst();
+        }
     }
 }

@@ -247,6 +247,12 @@ public final class Simulation {
         network.rate(link, bytes);
     }
 
+    /** Makes a link lose this share of its packets. The RTT sets the retransmission timeout. */
+    public void loss(LinkId link, double share, long roundTrip) {
+        disturbed();
+        network.loss(link, share, roundTrip);
+    }
+
     /** From now on links between nodes behave so; for datagrams alone. */
     public void links(LinkMode mode) {
         disturbed();

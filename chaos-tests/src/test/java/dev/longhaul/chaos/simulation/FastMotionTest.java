@@ -89,13 +89,15 @@ class FastMotionTest {
         return told;
     }
 
-    /** Some links take longer than a round of heartbeats, some next to nothing, some not always the same. */
+    /** Some links take longer than a round of heartbeats, some next to nothing, some not always the same. Some lose packets. */
     private static void delay(Simulation simulation, int nodes, long heartbeat, RandomGenerator draws) {
         long most = draws.nextInt(4) == 0 ? heartbeat : heartbeat / 3;
+        double loss = draws.nextBoolean() ? 0 : Math.pow(0.1, 1 + draws.nextInt(3));
         for (int link = 0; link < nodes * nodes; link++) {
             if (link / nodes != link % nodes) {
                 simulation.delay(LinkId.nodes(link / nodes, link % nodes), draws.nextLong(most),
                         draws.nextBoolean() ? 0 : draws.nextLong(5 * MILLI));
+                simulation.loss(LinkId.nodes(link / nodes, link % nodes), loss, most);
             }
         }
     }

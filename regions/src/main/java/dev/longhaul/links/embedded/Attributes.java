@@ -3,7 +3,8 @@ package dev.longhaul.links.embedded;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** The attributes of a toxic: immutable, validated, and able to set a stage to work. One record per type of toxic. */
-sealed interface Attributes permits Latency, Bandwidth, SlowClose, Timeout, ResetPeer, Slicer, LimitData, Noop {
+sealed interface Attributes
+        permits Latency, Bandwidth, SlowClose, Timeout, ResetPeer, Slicer, LimitData, Noop, TcpLoss {
 
     /** The longest time that an attribute may ask for, in milliseconds: a little over eleven days. */
     long LONGEST = 1_000_000_000L;
@@ -28,6 +29,7 @@ sealed interface Attributes permits Latency, Bandwidth, SlowClose, Timeout, Rese
             case "slicer" -> new Slicer(0, 0, 0);
             case "limit_data" -> new LimitData(0);
             case "noop" -> new Noop();
+            case "tcp_loss" -> new TcpLoss(0, 0);
             default -> null;
         };
     }

@@ -49,9 +49,7 @@ final class Link {
     void open(Channel to, List<Toxic> toxics, LogNormal delay) {
         sinkChannel = to;
         sink = new Sink(this, to);
-        for (Toxic toxic : toxics) {
-            slots.add(new Slot(this, toxic));
-        }
+        toxics.forEach(this::addSlot);
         ownDelay = delay == null ? null : new DelayLine(this, delay, random("/longhaul/delay"));
         relink();
         open = true;
@@ -194,9 +192,14 @@ final class Link {
 
     void add(Toxic toxic) {
         if (open && !dead) {
-            slots.add(new Slot(this, toxic));
+            addSlot(toxic);
             relink();
         }
+    }
+
+    /** Packet loss comes before the other toxics, so that a partition stops retransmissions too. */
+    private void addSlot(Toxic toxic) {
+        slots.add(toxic.attributes() instanceof TcpLoss ? 0 : slots.size(), new Slot(this, toxic));
     }
 
     void update(Toxic toxic) {

@@ -84,6 +84,9 @@ public final class LinkMoves {
         if (trouble instanceof Trouble.Jitter jitter) {
             return Strain.shaking(jitter.spread());
         }
+        if (trouble instanceof Trouble.PacketLoss loss) {
+            return Strain.lossy(loss.share());
+        }
         if (trouble instanceof Trouble.Bandwidth bandwidth) {
             return Strain.narrow(bandwidth.kilobytes());
         }

@@ -44,6 +44,10 @@ final class Calibrator {
         if (rest.isEmpty()) {
             return new Calibration(List.of(), true, "not measured: this system's nodes cannot measure RTT");
         }
+        return links.withoutLoss(() -> measureAll(view));
+    }
+
+    private Calibration measureAll(ClusterView view) {
         List<Pair> pairs = new ArrayList<>();
         for (int a = 0; a < nodes.size(); a++) {
             for (int b = a + 1; b < nodes.size(); b++) {

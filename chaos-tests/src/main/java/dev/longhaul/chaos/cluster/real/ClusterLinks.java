@@ -13,6 +13,7 @@ import dev.longhaul.links.AppliedChange;
 import dev.longhaul.links.DelayDriver;
 import dev.longhaul.links.LinkCounts;
 import dev.longhaul.links.LinkException;
+import dev.longhaul.links.LinkLoss;
 import dev.longhaul.links.Links;
 import dev.longhaul.regions.DelaySchedule;
 import dev.longhaul.regions.LinkId;
@@ -118,7 +119,7 @@ public final class ClusterLinks implements AutoCloseable {
     private void openAll() {
         links = new Links(place.linkServer(), cluster + "-", system.answersRideBack());
         counts = new LinkCounts(place.control());
-        strainer = new LinkStrainer(links, layout.whole(),
+        strainer = new LinkStrainer(links, new LinkLoss(links, place.control()), layout.whole(),
                 (link, cause) -> changed(link, System.nanoTime(), links.configured(link), cause));
         for (LinkId link : layout.whole().nodeLinks()) {
             List<Port> dialled = layout.dialled(link);
@@ -146,6 +147,7 @@ public final class ClusterLinks implements AutoCloseable {
         if (model.jitterMillis() > 0) {
             links.jitter(link, model.jitterNanos());
         }
+        strainer.setLoss(link);
         changed(link, System.nanoTime(), delay, "base");
     }
 
@@ -220,6 +222,24 @@ public final class ClusterLinks implements AutoCloseable {
     /** A fault does nothing to links any more. */
     void relieve(Object fault, boolean recorded) {
         strainer.relieve(fault, recorded);
+    }
+
+    /** Measures while no packet is lost between nodes. A retransmission would look like a link with the wrong delay. */
+    <T> T withoutLoss(Supplier<T> measurement) {
+        suspendLoss(true);
+        try {
+            return measurement.get();
+        } finally {
+            suspendLoss(false);
+        }
+    }
+
+    private void suspendLoss(boolean suspended) {
+        try {
+            strainer.suspendLoss(suspended);
+        } catch (LinkException e) {
+            throw new ClusterFailure("cannot calibrate the links of cluster " + cluster + ": " + e.getMessage(), e);
+        }
     }
 
     /** Reads back what was set on these links. */

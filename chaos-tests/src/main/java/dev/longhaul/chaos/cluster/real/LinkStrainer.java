@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.aim.Strains.Changed;
 import dev.longhaul.chaos.fault.Strain;
 import dev.longhaul.chaos.fault.Strain.Flow;
 import dev.longhaul.links.Cut;
+import dev.longhaul.links.LinkLoss;
 import dev.longhaul.links.Links;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
@@ -21,13 +22,16 @@ final class LinkStrainer {
     private static final long MILLI = 1_000_000;
 
     private final Links links;
+    private final LinkLoss loss;
     private final World world;
     private final BiConsumer<LinkId, String> told;
     private final Strains strains = new Strains();
+    private boolean lossSuspended;
 
     /** @param told of each link that was changed, and how {@code links.ndjson} calls it */
-    LinkStrainer(Links links, World world, BiConsumer<LinkId, String> told) {
+    LinkStrainer(Links links, LinkLoss loss, World world, BiConsumer<LinkId, String> told) {
         this.links = links;
+        this.loss = loss;
         this.world = world;
         this.told = told;
     }
@@ -39,6 +43,18 @@ final class LinkStrainer {
 
     synchronized void relieve(Object fault, boolean recorded) {
         carryOut(strains.remove(fault), recorded);
+    }
+
+    /** Sets the packet loss of an open link: the topology's loss, and that of any fault. */
+    synchronized void setLoss(LinkId way) {
+        double share = strains.of(way.to().isNode() ? way : way.reversed()).lossWith(world.loss(way));
+        loss.set(way, lossSuspended && way.betweenNodes() ? 0 : share, world.roundTrip(way));
+    }
+
+    /** Switches the packet loss between nodes off, or on again. */
+    synchronized void suspendLoss(boolean suspended) {
+        lossSuspended = suspended;
+        world.nodeLinks().stream().filter(links::isOpen).forEach(this::setLoss);
     }
 
     /** Holds first, close together; delays before a release, which sets them all. */
@@ -95,6 +111,9 @@ final class LinkStrainer {
             }
             if (before.kilobytes() != now.kilobytes()) {
                 links.rate(way, now.kilobytes());
+            }
+            if (before.loss() != now.loss()) {
+                setLoss(way);
             }
         }
     }

@@ -50,6 +50,9 @@ final class SimulatedWorld {
         schedule.initial().forEach((link, whole) -> {
             scheduled.put(link, whole);
             set(link, base(link), "base");
+            if (world.loss(link) > 0) {
+                applyLoss(link);
+            }
         });
         changes = schedule.changes();
         awaitNext();
@@ -86,6 +89,10 @@ final class SimulatedWorld {
         long jitter = world.model(link).jitterMillis() * MILLI + strains.of(there(link)).jitter();
         simulation.delay(link, delay(link), jitter);
         delaysSet++;
+    }
+
+    private void applyLoss(LinkId link) {
+        simulation.loss(link, strains.of(there(link)).lossWith(world.loss(link)), world.roundTrip(link));
     }
 
     /** How often a delay was set so far. */
@@ -137,6 +144,9 @@ final class SimulatedWorld {
         }
         if (before.kilobytes() != now.kilobytes()) {
             simulation.rate(link, now.kilobytes() * 1000);
+        }
+        if (before.loss() != now.loss()) {
+            applyLoss(link);
         }
         if (before.delay() != now.delay() || before.jitter() != now.jitter()) {
             apply(link);
