@@ -6,7 +6,8 @@ import java.util.List;
  * What came of a fault. Times are ns since the run's origin, 0 where it did not get there.
  *
  * @param nodes whom its target was at injection, none for one of clients; where links to one other are meant, the target first and then the
- *            other; for a ring all in its order; for bridged halves the target and then the others, first half first
+ *            other; for a ring all in its order; for bridged halves the target and then the others, first half first;
+ *            for a fault between two sites, the nodes of a site that it cuts off from a quorum, if any
  * @param planned when it was asked for
  * @param firstCall the first call that began it
  * @param inEffect when it had taken effect; a kill: the stamp just before kill(2), or the first proof of the

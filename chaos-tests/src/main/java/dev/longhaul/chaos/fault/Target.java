@@ -17,6 +17,19 @@ public sealed interface Target {
     }
 
     /**
+     * Every link between two sites, in both directions, including the links of their clients. A site may have only
+     * clients. Partitions and link faults accept this target.
+     */
+    static Target between(String first, String second) {
+        return new Between(first, second, false);
+    }
+
+    /** Like {@link #between}, but only the traffic from one site to the other. */
+    static Target oneWay(String from, String to) {
+        return new Between(from, to, true);
+    }
+
+    /**
      * The target of a text, as {@link #text()} writes it; {@code follower} as well.
      *
      * @return empty if there is no such target
@@ -39,11 +52,17 @@ public sealed interface Target {
         return switch (words[0]) {
             case "region" -> Optional.of(new Region(words[1]));
             case "client" -> Optional.of(new Client(words[1]));
+            case "between" -> sites(words[1].split(" +and +", 2), false);
+            case "from" -> sites(words[1].split(" +to +", 2), true);
             case "node" -> words[1].matches("\\d{1,3}")
                     ? Optional.of(node(Integer.parseInt(words[1])))
                     : Optional.empty();
             default -> Optional.empty();
         };
+    }
+
+    private static Optional<Target> sites(String[] names, boolean oneWay) {
+        return names.length == 2 ? Optional.of(new Between(names[0], names[1], oneWay)) : Optional.empty();
     }
 
     /** For people and files: {@code leader}, {@code a follower}, {@code all}, {@code node 2}, {@code region us-east-1}. */
@@ -102,6 +121,14 @@ public sealed interface Target {
         @Override
         public String text() {
             return "region " + name;
+        }
+    }
+
+    /** See {@link Target#between} and {@link Target#oneWay(String, String)}. */
+    record Between(String first, String second, boolean oneWay) implements Target {
+        @Override
+        public String text() {
+            return oneWay ? "from " + first + " to " + second : "between " + first + " and " + second;
         }
     }
 

@@ -36,7 +36,7 @@ public final class SchedulePlayer {
     private record Open(long end, int number) {}
 
     /**
-     * Plays all of it, up to its length; faults that outlast it are left in effect.
+     * Plays all of it, up to its length; faults that last to the end are left in effect.
      *
      * @param heartbeat interval of the cluster, ns
      * @param random what is left to chance in it
@@ -51,7 +51,10 @@ public final class SchedulePlayer {
             cluster.advanceTo(begun + (begins ? due.peek().at() : open.peek().end()));
             if (begins) {
                 Due next = due.remove();
-                open.add(new Open(next.end(), hands.apply(next.fault(), begun + next.at())));
+                int number = hands.apply(next.fault(), begun + next.at());
+                if (next.lasts() != Schedule.TO_THE_END) {
+                    open.add(new Open(next.end(), number));
+                }
             } else {
                 hands.heal(open.remove().number());
             }

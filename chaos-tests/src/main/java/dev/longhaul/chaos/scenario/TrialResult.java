@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.aim.SiteLinks;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.results.measure.TrialError;
 import dev.longhaul.results.record.Cell;
@@ -14,6 +15,7 @@ import dev.longhaul.results.record.TrialRecord.Phases;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a trial brings home; the fields are those of {@link dev.longhaul.results.record.TrialRecord}.
@@ -57,8 +59,10 @@ public record TrialResult(long begun, Phases phases, Outcome outcome, boolean va
 
     /** A fault that took effect as the run directory keeps it. */
     public static FaultRecord fault(Effect done, Cluster cluster, String trial) {
+        Optional<SiteLinks> sites = SiteLinks.of(done.fault(), done.nodes(), cluster.world());
         return new FaultRecord(done.firstCall(), cluster.id(), trial, done.fault().kind().text(),
                 done.fault().target().text(), done.nodes(), done.planned(), done.inEffect(), done.healBegun(),
-                done.healed(), done.proof());
+                done.healed(), done.proof(), sites.map(links -> List.of(links.from(), links.to())).orElse(List.of()),
+                sites.filter(SiteLinks::oneWay).isPresent());
     }
 }

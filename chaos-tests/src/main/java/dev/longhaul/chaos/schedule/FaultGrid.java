@@ -62,8 +62,10 @@ public final class FaultGrid {
     }
 
     private static List<Yaml> items(Map.Entry<String, Yaml> field) {
+        // One pair of sites is a single value. Only a list of pairs expands.
         return field.getValue() instanceof Yaml.Sequence list && !field.getKey().equals(FAULT)
                 && !list.items().isEmpty()
+                && (!field.getKey().equals(StepSites.BETWEEN) || list.items().get(0) instanceof Yaml.Sequence)
                         ? list.items()
                         : List.of(field.getValue());
     }
@@ -83,8 +85,14 @@ public final class FaultGrid {
     /** "slow, delay 50 ms, for 10 s". */
     private static String name(Map<String, Yaml> fields) {
         return fields.entrySet().stream().map(field -> (field.getKey().equals(FAULT) ? "" : field.getKey() + " ")
-                + (field.getValue() instanceof Yaml.Scalar scalar ? released(field.getKey(), scalar) : ""))
-                .collect(Collectors.joining(", "));
+                + text(field.getKey(), field.getValue())).collect(Collectors.joining(", "));
+    }
+
+    private static String text(String key, Yaml value) {
+        if (value instanceof Yaml.Sequence list) {
+            return list.items().stream().map(item -> text(key, item)).collect(Collectors.joining(" and "));
+        }
+        return value instanceof Yaml.Scalar scalar ? released(key, scalar) : "";
     }
 
     /** The name is recorded, so an alias gives way to the released word. */
@@ -99,7 +107,8 @@ public final class FaultGrid {
         Map<String, Yaml.Place> places = new LinkedHashMap<>(entry.keyPlaces());
         all.put(AT, new Yaml.Scalar(BEGIN, entry.place()));
         places.put(AT, entry.place());
-        if (aimed && !fields.containsKey(ScheduleReader.TARGET)) {
+        if (aimed && !fields.containsKey(ScheduleReader.TARGET)
+                && StepSites.KEYS.stream().noneMatch(fields::containsKey)) {
             all.put(ScheduleReader.TARGET, new Yaml.Scalar(LEADER, entry.place()));
             places.put(ScheduleReader.TARGET, entry.place());
         }

@@ -21,13 +21,16 @@ import java.util.random.RandomGenerator;
  * @param workload what clients do meanwhile; empty: what a trial with a fault does
  */
 public record Schedule(String name, String title, long length, List<Step> steps, Optional<Workload> workload) {
+    /** The duration of a fault that is still active when the schedule ends. */
+    public static final long TO_THE_END = -1;
+
     /**
      * One fault.
      *
      * @param earliest begin
      * @param latest begin; where it is the earliest, that moment and a phase of the heartbeat interval drawn from the seed, the same for all
      *            steps of one moment
-     * @param lasts until it is healed; 0: as soon as it is in effect
+     * @param lasts until it is healed; 0: as soon as it is in effect; or {@link Schedule#TO_THE_END}
      * @param each 0, or for a kill of all nodes in turn the time between two of them
      */
     public record Step(long earliest, long latest, Fault fault, long lasts, long each) {
@@ -39,9 +42,9 @@ public record Schedule(String name, String title, long length, List<Step> steps,
 
     /** A step whose moment is drawn. */
     public record Due(long at, Fault fault, long lasts) {
-        /** When it is healed. */
+        /** When it is healed; {@link Long#MAX_VALUE} if the schedule never heals it. */
         public long end() {
-            return at + lasts;
+            return lasts == TO_THE_END ? Long.MAX_VALUE : at + lasts;
         }
     }
 

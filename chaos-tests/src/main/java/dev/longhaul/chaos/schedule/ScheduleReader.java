@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 public final class ScheduleReader {
     static final String TARGET = "target";
     static final String LINKS = "links";
+    static final String END = "end";
     static final int MOST_STEPS = 1000;
     static final long LONGEST = 24 * 3600_000_000_000L;
     private static final String SYSTEM = "system";
@@ -43,7 +44,8 @@ public final class ScheduleReader {
                     PROPERTIES.keySet().stream().sorted())
             .toList();
     static final List<String> STEP = Stream
-            .concat(Stream.of("at", "fault", "for", TARGET, LINKS), Parameter.keys().stream()).toList();
+            .of(List.of("at", "fault", "for", TARGET, LINKS), StepSites.KEYS, Parameter.keys()).flatMap(List::stream)
+            .toList();
     private static final Pattern TARGET_WORDS = Pattern.compile("(?:[Tt]he )?(\\p{L}+)[ :]*(.*)");
     static final List<String> TARGETS = List.of("leader", "follower", "minority", "majority", "all");
     /** How long a schedule goes on after its last step, unless it says so: there is something to see after a fault, too. */
@@ -88,6 +90,9 @@ public final class ScheduleReader {
     static Step step(Fields fields, List<World> worlds, String backend) {
         ScheduleReader reader = new ScheduleReader(Path.of(""), fields, backend, null);
         reader.worlds.addAll(worlds);
+        if (lastsToTheEnd(fields)) {
+            throw fields.error("for", "a sweep has no length, so a fault cannot last to its end. Give a duration.");
+        }
         return reader.step(fields);
     }
 
@@ -112,6 +117,10 @@ public final class ScheduleReader {
         List<Step> steps = new ArrayList<>();
         for (Fields step : fields.list("schedule", 1, MOST_STEPS, STEP)) {
             steps.add(step(step));
+            if (lastsToTheEnd(step) && !fields.has("length")) {
+                throw step.error("for", "the fault lasts to the end, but the file does not say when that is. Add"
+                        + " 'length' at the top level, such as 'length: 60s'.");
+            }
         }
         OptionalLong seed = fields.has("seed")
                 ? OptionalLong.of(fields.whole("seed", Long.MIN_VALUE, Long.MAX_VALUE))
@@ -163,12 +172,15 @@ public final class ScheduleReader {
     private long length(List<Step> steps) {
         int nodes = worlds.stream().mapToInt(world -> world.nodes().size()).max().orElse(1);
         long end = steps.stream()
-                .mapToLong(step -> step.latest() + step.lasts() + (step.each() == 0 ? 0 : (nodes - 1) * step.each()))
+                .mapToLong(step -> step.latest() + Math.max(0, step.lasts()) + (nodes - 1) * step.each())
                 .max().orElse(0);
         if (!fields.has("length")) {
             return end + AFTERMATH;
         }
         long length = fields.duration("length", 1_000_000, LONGEST);
+        if (steps.stream().anyMatch(step -> step.lasts() == Schedule.TO_THE_END && step.latest() >= length)) {
+            throw fields.error("length", "the schedule ends before a fault with 'for: end' starts. Increase 'length'.");
+        }
         if (length < end) {
             throw fields.error("length", "the schedule is too short, because its last step ends at " + Times.text(end)
                     + ". Increase 'length' or remove it.");
@@ -184,21 +196,32 @@ public final class ScheduleReader {
                     + "' (backends that support it: " + String.join(", ", having(form)) + ")");
         }
         for (String key : step.keys()) {
-            if (!List.of("at", "fault", "for").contains(key) && !form.keys().contains(key)) {
+            if (!List.of("at", "fault", "for").contains(key) && !form.keys().contains(key)
+                    && !(form.aimed() && StepSites.KEYS.contains(key))) {
                 throw step.error(key, "the fault '" + form.word() + "' does not take this key"
                         + (form.keys().isEmpty()
                                 ? ". It takes only 'at' and 'for'."
                                 : ". It takes at, for, " + String.join(", ", form.keys()) + "."));
             }
         }
-        long lasts = form.restarts() && !step.has("for") ? 0 : step.duration("for", 1_000_000, LONGEST);
-        Fault fault = form.make().make(form.aimed() ? target(step, form) : Target.ALL, links(step, form),
-                values(step, form));
+        long lasts = form.restarts() && !step.has("for") ? 0 : lasts(step);
+        Target target = form.aimed() ? StepSites.read(step).orElseGet(() -> target(step, form)) : Target.ALL;
+        Fault fault = form.make().make(target, links(step, form), values(step, form));
+        StepSites.check(step, fault, worlds);
         refuseTooFew(step, fault);
         long each = form.word().equals(FaultForm.ROLLING)
                 ? step.duration(Parameter.EVERY.key(), 50_000_000, LONGEST)
                 : 0;
         return new Step(at.get(0), at.get(1), fault, lasts, each);
+    }
+
+    private static long lasts(Fields step) {
+        return lastsToTheEnd(step) ? Schedule.TO_THE_END : step.duration("for", 1_000_000, LONGEST);
+    }
+
+    private static boolean lastsToTheEnd(Fields step) {
+        return step.has("for") && step.value("for") instanceof Yaml.Scalar value
+                && value.text().strip().equalsIgnoreCase(END);
     }
 
     private static List<String> having(FaultForm form) {

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.schedule;
 
 import dev.longhaul.chaos.fault.DiskTrouble;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.schedule.Schedule.Step;
@@ -43,7 +44,9 @@ public final class ScheduleWriter {
         fields.put("at", step.earliest() == step.latest() ? at : at + ".." + Times.text(step.latest()));
         FaultForm form = FaultForm.ALL.get(word(step));
         fields.put("fault", form.word());
-        if (form.aimed()) {
+        if (step.fault().target() instanceof Target.Between sites) {
+            StepSites.write(sites, fields);
+        } else if (form.aimed()) {
             fields.put(ScheduleReader.TARGET, "\"" + step.fault().target().text() + "\"");
         }
         if (form.links() && step.fault() instanceof Fault.OnLinks on && on.which() != Which.AROUND) {
@@ -54,7 +57,9 @@ public final class ScheduleWriter {
         if (step.each() > 0) {
             fields.put(Parameter.EVERY.key(), Times.text(step.each()));
         }
-        if (step.lasts() > 0) {
+        if (step.lasts() == Schedule.TO_THE_END) {
+            fields.put("for", ScheduleReader.END);
+        } else if (step.lasts() > 0) {
             fields.put("for", Times.text(step.lasts()));
         }
         return fields.entrySet().stream().map(field -> field.getKey() + ": " + field.getValue())

@@ -16,10 +16,27 @@ import java.util.stream.IntStream;
  * @param healBegun first call of healing, 0 if it never was
  * @param healed when healing was verified, 0 if it never was
  * @param proof what showed that it took effect
+ * @param between the two groups of sites whose links the fault hit; empty unless the fault acted on whole sites
+ * @param oneWay whether the fault hit only the traffic from the first group to the second
  */
 public record FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
         long planned,
-        long inEffect, long healBegun, long healed, String proof) implements RunLine {
+        long inEffect, long healBegun, long healed, String proof, List<List<String>> between, boolean oneWay)
+        implements
+            RunLine {
+    /** @throws IllegalArgumentException unless {@code between} is empty or has two groups */
+    public FaultRecord {
+        if (!between.isEmpty() && between.size() != 2) {
+            throw new IllegalArgumentException("'between' must have two lists of sites, but has " + between.size());
+        }
+    }
+
+    /** A fault that did not act on whole sites. */
+    public FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
+            long planned, long inEffect, long healBegun, long healed, String proof) {
+        this(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof, List.of(), false);
+    }
+
     /**
      * Whether it cuts the clients of a region off together with its nodes. A client sits where its region's nodes sit: one whose region has
      * nodes on both sides of a cut reaches both, one whose region has none sits outside.
@@ -30,7 +47,15 @@ public record FaultRecord(long t, String cluster, String trial, String kind, Str
         boolean inside = nodes.stream().anyMatch(node -> regions.get(node).equals(client));
         boolean outside = IntStream.range(0, regions.size())
                 .anyMatch(node -> !nodes.contains(node) && regions.get(node).equals(client));
-        return nature().cutsOffClients(nodes.size()) && inside && !outside;
+        boolean withClients = between.isEmpty()
+                ? nature().cutsOffClients(nodes.size())
+                : nature().cuts() && !splitsItsNodes(regions);
+        return withClients && inside && !outside;
+    }
+
+    /** Whether the fault runs between sites of its own {@link #nodes}, instead of isolating them as one group. */
+    public boolean splitsItsNodes(List<String> regions) {
+        return !between.isEmpty() && nodes.stream().map(regions::get).distinct().count() > 1;
     }
 
     /** What a fault of its kind does. */

@@ -23,7 +23,8 @@ final class OlderLines {
 
     /** Whether lines of this type have had fields added. */
     static boolean concern(Class<?> type) {
-        return type == TrialRecord.class || type == TwinRecord.class || type == SimulatedCell.class;
+        return type == TrialRecord.class || type == TwinRecord.class || type == SimulatedCell.class
+                || type == FaultRecord.class;
     }
 
     /** Brings a line up to date; one that is already stays as it is. */
@@ -32,6 +33,9 @@ final class OlderLines {
             cell(older.path(CELL));
             if (type == TrialRecord.class) {
                 OlderReasons.retire(older);
+            } else if (type == FaultRecord.class) {
+                older.putIfAbsent("between", older.arrayNode());
+                older.putIfAbsent("one_way", older.booleanNode(false));
             } else if (!older.has(LostRegion.FIELD)) {
                 older.putArray(LostRegion.FIELD);
             }

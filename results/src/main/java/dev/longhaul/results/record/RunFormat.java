@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import java.util.List;
 import java.util.Locale;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -27,7 +28,7 @@ final class RunFormat {
             .addMixIn(HistoryLine.class, TypedHistory.class)
             .addMixIn(TrialRecord.class, TextSeed.class).addMixIn(RunHeader.class, TextSeed.class)
             .addMixIn(RunHeader.EarlierRun.class, TextSeed.class).addMixIn(Timeouts.class, FixedUnlessSaid.class)
-            .addMixIn(TwinRecord.class, TextSeed.class)
+            .addMixIn(TwinRecord.class, TextSeed.class).addMixIn(FaultRecord.class, OptionalFaultKeys.class)
             .addMixIn(SimulatedCell.class, TextSeed.class).addMixIn(SweepHeader.class, TextSeed.class)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
@@ -105,6 +106,14 @@ final class RunFormat {
     private abstract static class FixedUnlessSaid {
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         boolean adaptive;
+    }
+
+    /** Only a fault on whole sites has these keys. */
+    private abstract static class OptionalFaultKeys {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<List<String>> between;
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean oneWay;
     }
 
     private static final class Spelling extends JacksonAnnotationIntrospector {

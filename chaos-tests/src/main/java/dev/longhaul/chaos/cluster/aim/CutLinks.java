@@ -7,8 +7,10 @@ import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
@@ -31,6 +33,10 @@ public final class CutLinks {
             return world.clientLinks().stream().filter(link -> aim.clients().contains(link.from().index())).toList();
         }
         List<Integer> nodes = aim.nodes();
+        Optional<SiteLinks> sites = SiteLinks.of(fault, nodes, world);
+        if (sites.isPresent()) {
+            return sites.get().in(world);
+        }
         Set<Integer> inside = new HashSet<>(nodes);
         if (fault instanceof Fault.OnLinks on && on.trouble() instanceof Trouble.Swizzle) {
             return nodeLinks(world, (from, to) -> inside.contains(from) || inside.contains(to));
@@ -45,15 +51,23 @@ public final class CutLinks {
             case OUT_OF -> nodeLinks(world, (from, to) -> inside.contains(from) && !inside.contains(to));
             case PAIR -> nodeLinks(world, (from, to) -> inside.contains(from) && inside.contains(to));
             case ONE_LINK -> List.of(LinkId.nodes(nodes.get(0), nodes.get(1)));
-            case BRIDGED_HALVES -> halves(nodes, world);
+            case BRIDGED_HALVES -> halves(nodes, bridging(fault, world), world);
             case RING -> ring(nodes, world);
         };
     }
 
-    /** The first node is the bridge; the others' first half and the rest do not see each other. */
-    private static List<LinkId> halves(List<Integer> nodes, World world) {
-        int middle = 1 + (nodes.size() - 1) / 2;
-        Set<Integer> one = new HashSet<>(nodes.subList(1, middle));
+    /** How many nodes form the bridge: a whole region, if that leaves a node for each half. */
+    static int bridging(Fault fault, World world) {
+        int own = fault.target() instanceof Target.Region region
+                ? Collections.frequency(world.nodes(), region.name())
+                : 1;
+        return own <= world.nodes().size() - 2 ? own : 1;
+    }
+
+    /** The first nodes are the bridge; the others' first half and the rest do not see each other. */
+    private static List<LinkId> halves(List<Integer> nodes, int bridging, World world) {
+        int middle = bridging + (nodes.size() - bridging) / 2;
+        Set<Integer> one = new HashSet<>(nodes.subList(bridging, middle));
         Set<Integer> other = new HashSet<>(nodes.subList(middle, nodes.size()));
         return nodeLinks(world, (from, to) -> one.contains(from) && other.contains(to)
                 || other.contains(from) && one.contains(to));

@@ -43,7 +43,7 @@ public final class Roles {
         if (target instanceof Target.Region region) {
             return inRegion(region.name());
         }
-        if (target instanceof Target.Client) {
+        if (target instanceof Target.Client || target instanceof Target.Between) {
             return List.of();
         }
         if (target instanceof Target.Leader && view.isLeaderless()) {
@@ -80,6 +80,9 @@ public final class Roles {
             return Aim.nobody("the fault '" + fault.kind().text() + "' needs at least " + least
                     + " nodes, but the cluster has " + size);
         }
+        if (fault.target() instanceof Target.Between sites) {
+            return new SiteAim(world, view).between(fault, sites);
+        }
         if (fault.target() instanceof Target.Client client) {
             List<Integer> clients = IntStream.range(0, world.clients().size())
                     .filter(id -> world.clients().get(id).equals(client.region())).boxed().toList();
@@ -101,18 +104,26 @@ public final class Roles {
                     .toList());
         }
         if (which == Which.PAIR || which == Which.ONE_LINK) {
-            List<Integer> other = oneOf(view, targets.get(0));
-            return other.isEmpty()
-                    ? Aim.nobody("no other node is running")
-                    : Aim.at(List.of(targets.get(0), other.get(0)));
+            return fault.target() instanceof Target.Region region
+                    ? new SiteAim(world, view).withOtherSite(region.name(), random)
+                            .orElseGet(() -> pair(targets.get(0), view))
+                    : pair(targets.get(0), view);
         }
-        return Aim.at(which == Which.BRIDGED_HALVES ? first(targets.get(0), size) : targets);
+        if (which == Which.BRIDGED_HALVES) {
+            return Aim.at(first(targets.subList(0, CutLinks.bridging(fault, world)), size));
+        }
+        return Aim.at(targets);
     }
 
-    private List<Integer> first(int node, int size) {
+    private Aim pair(int node, ClusterView view) {
+        List<Integer> other = oneOf(view, node);
+        return other.isEmpty() ? Aim.nobody("no other node is running") : Aim.at(List.of(node, other.get(0)));
+    }
+
+    private List<Integer> first(List<Integer> nodes, int size) {
         List<Integer> order = new ArrayList<>(shuffled(size));
-        order.remove(Integer.valueOf(node));
-        order.add(0, node);
+        order.removeAll(nodes);
+        order.addAll(0, nodes);
         return order;
     }
 

@@ -13,6 +13,7 @@ import dev.longhaul.chaos.cluster.real.Steps;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import java.util.LinkedHashMap;
@@ -66,6 +67,10 @@ final class RunbookFaults {
     Effect begin(Fault fault) {
         long planned = now.getAsLong();
         aimedAt = journal.view();
+        if (fault.target() instanceof Target.Between) {
+            return Effect.none(fault, List.of(), planned, "the runbooks of an existing cluster act on nodes, not on"
+                    + " the links between two sites");
+        }
         Aim aim = roles.aim(fault, aimedAt);
         FaultKind kind = fault.kind();
         if (aim.hitsNobody() || !installation.runbooks().containsKey(kind)) {

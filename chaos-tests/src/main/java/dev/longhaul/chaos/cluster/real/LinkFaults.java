@@ -5,6 +5,8 @@ import dev.longhaul.chaos.cluster.Journal;
 import dev.longhaul.chaos.cluster.aim.Aim;
 import dev.longhaul.chaos.cluster.aim.CutLinks;
 import dev.longhaul.chaos.cluster.aim.LinkMoves;
+import dev.longhaul.chaos.cluster.aim.OneWayMoves;
+import dev.longhaul.chaos.cluster.aim.SiteLinks;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
@@ -65,7 +67,7 @@ final class LinkFaults {
         boolean plain = trouble instanceof Trouble.Cut;
         Iterator<LinkMoves.Move> moves = LinkMoves.of(trouble, aim.nodes(), which, layout.whole(),
                 streams.named("fault " + ++begun).generator());
-        LinkPlay play = new LinkPlay(links, moves, !plain,
+        LinkPlay play = new LinkPlay(links, OneWayMoves.of(fault, aim, layout.world(), moves), !plain,
                 e -> journal.fail(new ClusterFailure("the fault '" + fault.kind().text()
                         + "' failed while it was active: " + e.getMessage(), e)));
         try {
@@ -87,7 +89,8 @@ final class LinkFaults {
      * from when the clients' links are cut, too, every election would seem shorter by that.
      */
     static long inEffect(Fault fault, boolean minority, ClusterLinks.Moment moment) {
-        return minority && fault instanceof Fault.CutOff && moment.betweenNodes() > moment.firstCall()
+        boolean isolates = fault instanceof Fault.CutOff && !(fault.target() instanceof Target.Between);
+        return minority && isolates && moment.betweenNodes() > moment.firstCall()
                 ? moment.betweenNodes()
                 : moment.lastReturn();
     }
@@ -99,6 +102,9 @@ final class LinkFaults {
 
     /** Where one side of a cut is a part of the world, those to what stands beside its nodes are among them. */
     private List<LinkId> concerned(Fault fault, Aim aim) {
+        if (SiteLinks.of(fault, aim.nodes(), layout.world()).isPresent()) {
+            return CutLinks.of(fault, aim, layout.whole()).stream().filter(links::isOpen).toList();
+        }
         Which which = CutLinks.which(fault);
         if (which == null || !which.leadsOut() || layout.companions().isEmpty()
                 || fault.target() instanceof Target.Client) {

@@ -3,6 +3,8 @@ package dev.longhaul.chaos.cluster.simulated;
 import dev.longhaul.chaos.cluster.aim.Aim;
 import dev.longhaul.chaos.cluster.aim.CutLinks;
 import dev.longhaul.chaos.cluster.aim.LinkMoves;
+import dev.longhaul.chaos.cluster.aim.OneWayMoves;
+import dev.longhaul.chaos.cluster.aim.SiteLinks;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Trouble;
@@ -44,12 +46,15 @@ final class SimulatedLinkFaults {
     String begin(Fault fault, Aim aim) {
         List<LinkId> links = CutLinks.of(fault, aim, cluster.world());
         Trouble trouble = fault instanceof Fault.OnLinks on ? on.trouble() : new Trouble.Cut();
-        Playing play = new Playing(LinkMoves.of(trouble, aim.nodes(), links, cluster.world(),
-                streams.named("fault " + ++begun).generator()), !(trouble instanceof Trouble.Cut));
+        Iterator<LinkMoves.Move> moves = LinkMoves.of(trouble, aim.nodes(), links, cluster.world(),
+                streams.named("fault " + ++begun).generator());
+        Playing play = new Playing(OneWayMoves.of(fault, aim, cluster.world(), moves),
+                !(trouble instanceof Trouble.Cut));
         playing.computeIfAbsent(new Key(fault, cluster.now()), first -> new ArrayDeque<>()).add(play);
         play.move();
+        boolean ofSites = SiteLinks.of(fault, aim.nodes(), cluster.world()).isPresent();
         return (trouble instanceof Trouble.Cut ? "cut " : "degraded ")
-                + links.stream().filter(LinkId::betweenNodes).toList();
+                + links.stream().filter(link -> ofSites || link.betweenNodes()).toList();
     }
 
     /** Undoes what a fault does to links; nothing if it is about none. */
