@@ -22,7 +22,9 @@ final class ServedTable {
             return List.of();
         }
         TrialRecord trial = run.trials().get(0);
-        List<Served> parts = Served.of(run, trial);
+        // Writes after the end succeed only because of the final healing.
+        List<Served> parts = Served.of(run.withOperations(
+                run.operations().stream().filter(operation -> operation.end() <= trial.phases().to()).toList()), trial);
         if (parts.isEmpty()) {
             return List.of();
         }

@@ -12,7 +12,6 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.TerminalText;
-import dev.longhaul.results.report.page.Words;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,8 +32,10 @@ public final class Summary {
         FigureTables figures = new FigureTables(analysis);
         // Schedules measure no setting, so its verdict would always be "Not enough data".
         String main = ScenarioFigures.onlySchedules(analysis) ? "" : figures.main() + missingLeaders(analysis);
+        List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
         return Stream.of(main, figures.downtime(), schedules(Schedules.of(analysis)),
-                table(ServedTable.of(analysis.run())), clientRegions(ScenarioFigures.of(analysis)))
+                table(ScenarioTables.faults(analysis.run(), scenarios)), table(ServedTable.of(analysis.run())),
+                table(ScenarioTables.clientRegions(scenarios)))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE));
     }
@@ -91,18 +92,6 @@ public final class Summary {
                     hits(played.invalid()), hits(played.unready()), hits(played.unrecovered()),
                     Numbers.percent(played.leaderless())));
         }
-        return table(rows);
-    }
-
-    private static String clientRegions(List<ScenarioFigures> schedules) {
-        if (schedules.size() != 1 || schedules.get(0).regions().isEmpty()) {
-            return "";
-        }
-        List<List<String>> rows = new ArrayList<>(
-                List.of(List.of("Client region", "Longest write downtime", "Median write latency", "Failed writes")));
-        schedules.get(0).regions().forEach(region -> rows.add(List.of(region.name(),
-                region.downtime().isEmpty() ? "-" : Words.longest(region.downtime()),
-                FigureTables.median(region.latency()), Numbers.count(region.failed()))));
         return table(rows);
     }
 

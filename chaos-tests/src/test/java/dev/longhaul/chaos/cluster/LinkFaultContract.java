@@ -195,6 +195,17 @@ abstract class LinkFaultContract {
     }
 
     @Test
+    void aPartitionBetweenTwoSitesSparesTheThird() {
+        awaitLeader();
+        Effect effect = cluster.apply(new Fault.CutOff(Target.between("eu-west-3a", "eu-west-3b")));
+        assertTrue(effect.proof().contains("[n0-n1, n1-n0]") && effect.proof().contains("[c0-n1, c1-n0]"),
+                effect::proof);
+        assertEquals(-1, roundTrip(0, 1));
+        assertTrue(roundTrip(0, 2) >= 0 && roundTrip(1, 2) >= 0);
+        heal(effect);
+    }
+
+    @Test
     void twoFaultsOnOneLinkEndEachByItself() {
         awaitLeader();
         Effect cut = cluster.apply(new Fault.Bridge(Target.node(0)));

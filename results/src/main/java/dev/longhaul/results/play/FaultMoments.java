@@ -6,6 +6,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.LineText;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,6 +35,12 @@ final class FaultMoments {
                 told.add(new FilmMoment(end, ends, List.of(line), true));
             }
         }
+        long last = scene.trial.phases().to();
+        boolean healedSchedule = scene.trial.kind() == TrialKind.SCHEDULE && scene.trial.phases().healed() > 0;
+        scene.faults.stream().filter(fault -> healedSchedule && fault.activeAt(last))
+                .findFirst().ifPresent(fault -> told.add(0, new FilmMoment(last,
+                        "The schedule ends, and Longhaul heals the remaining faults.", List.of(LineText.text(fault)),
+                        true)));
         for (RunEvent.Stall stall : scene.stalls) {
             if (stall.length() >= LONG_STALL) {
                 told.add(new FilmMoment(stall.t(), (stall.node() < 0

@@ -4,6 +4,7 @@ import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** What each fault does, for somebody who has never heard its name. */
@@ -18,6 +19,9 @@ final class FaultWords {
     }
 
     String begins(FaultRecord fault) {
+        if (!fault.between().isEmpty()) {
+            return onSites(fault);
+        }
         List<Integer> hit = fault.nodes();
         if (hit.isEmpty()) {
             return fault.nature() == FaultNature.CUT_OFF && fault.target().startsWith(CLIENT)
@@ -45,8 +49,36 @@ final class FaultWords {
                     + " any (inbound partition).";
             case MUTE -> who + " can still receive messages but can no longer send any (outbound partition).";
             case BRIDGE -> Names.capital(nodes) + " can no longer reach each other." + between(fault);
-            default -> elsewhere(fault, nodes);
+            default -> onLinks(fault, "of " + nodes).orElseGet(() -> elsewhere(fault, nodes));
         };
+    }
+
+    private String onSites(FaultRecord fault) {
+        List<String> sides = fault.between().stream()
+                .map(side -> String.join(" + ", side.stream().map(Names::place).toList())).toList();
+        String where = fault.oneWay()
+                ? "from " + sides.get(0) + " to " + sides.get(1)
+                : "between " + sides.get(0) + " and " + sides.get(1);
+        boolean clients = fault.between().stream().flatMap(List::stream).anyMatch(scene.world.clients()::contains);
+        return onLinks(fault, where).orElse("All links " + where + " stop delivering messages.")
+                + (clients ? " Client traffic is affected too." : "");
+    }
+
+    /** @param where which links, such as "of Ireland" or "between Ireland and Tokyo" */
+    private static Optional<String> onLinks(FaultRecord fault, String where) {
+        return Optional.ofNullable(switch (fault.nature()) {
+            case FLAPPING -> "The links " + where + " go down and come back repeatedly.";
+            case SLOW -> "Latency increases on the links " + where + ".";
+            case GROWING -> "Latency keeps growing on the links " + where + ".";
+            case JITTER -> "The links " + where + " delay each message by a random extra time (jitter).";
+            case ROUTE_FLAP -> "The links " + where + " alternate between normal and higher latency.";
+            case LOSS -> "The links " + where + " lose packets. Data behind a lost packet waits for the "
+                    + "retransmission.";
+            case BANDWIDTH -> "Bandwidth is limited on the links " + where + ".";
+            case RESET -> "The connections " + where + " are reset repeatedly. Messages in flight are lost.";
+            case REFUSE -> "The connections " + where + " are closed, and new connections are refused.";
+            default -> null;
+        });
     }
 
     /** Of what happens on links, to clocks and to disks. */
@@ -62,16 +94,6 @@ final class FaultWords {
                 "The cluster is partitioned into two halves. Only " + first + " can reach both halves.";
             case RING -> "Each node can still reach a quorum, but no two nodes reach the same quorum.";
             case SWIZZLE -> "Nodes are repeatedly partitioned one by one and then reconnected in a different order.";
-            case FLAPPING -> "The links of " + nodes + " go down and come back repeatedly.";
-            case SLOW -> "Latency increases on the links of " + nodes + ".";
-            case GROWING -> "Latency keeps growing on the links of " + nodes + ".";
-            case JITTER -> "The links of " + nodes + " delay each message by a random extra time (jitter).";
-            case ROUTE_FLAP -> "The links of " + nodes + " alternate between normal and higher latency.";
-            case LOSS -> "The links of " + nodes + " lose packets. Data behind a lost packet waits for the "
-                    + "retransmission.";
-            case BANDWIDTH -> "Bandwidth is limited on the links of " + nodes + ".";
-            case RESET -> "The connections of " + nodes + " are reset repeatedly. Messages in flight are lost.";
-            case REFUSE -> "The connections of " + nodes + " are closed, and new connections are refused.";
             case CLOCK_STEP -> part("clock", fault) + " jump" + s + " ahead.";
             case CLOCK_RATE -> part("clock", fault) + " run" + s + " at the wrong speed.";
             case DISK_SLOW -> part("disk", fault) + " become" + s + " slow.";

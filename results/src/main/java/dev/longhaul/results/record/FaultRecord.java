@@ -58,6 +58,11 @@ public record FaultRecord(long t, String cluster, String trial, String kind, Str
         return !between.isEmpty() && nodes.stream().map(regions::get).distinct().count() > 1;
     }
 
+    /** Whether the fault was in effect at this time, with its healing still to begin. */
+    public boolean activeAt(long time) {
+        return inEffect <= time && (healBegun == 0 || healBegun >= time);
+    }
+
     /** What a fault of its kind does. */
     public FaultNature nature() {
         return FaultNature.of(kind);

@@ -18,20 +18,25 @@ import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
- * What the clients of each region saw while one schedule of faults ran.
+ * What the clients of each region saw while one schedule of faults ran. A write that was acknowledged after the
+ * schedule's end does not count as a success, because Longhaul heals all faults at that moment.
  *
  * @param regions the client regions that sent a write during the schedule, by name
  */
 @API(status = API.Status.INTERNAL)
 public record ScenarioFigures(TrialResult trial, List<Region> regions) {
+    /** A write that was due so shortly before the end may just be in flight. */
+    private static final long IN_FLIGHT = 1_000_000_000;
+
     /**
      * The writes of one client region.
      *
      * @param downtime the longest {@link Wait} for an acknowledged write; empty if the client's own lateness hides it
      * @param latency of the acknowledged writes
      * @param failed writes that were refused or never answered
+     * @param downAtEnd whether writes had stopped and had not resumed when the schedule ended
      */
-    public record Region(String name, Sample downtime, Sample latency, long failed) {}
+    public record Region(String name, Sample downtime, Sample latency, long failed, boolean downAtEnd) {}
 
     /** Returns whether a run consists of schedules. A cold start only precedes them. */
     public static boolean onlySchedules(Analysis analysis) {
@@ -59,13 +64,26 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions) {
                 .collect(Collectors.groupingBy(Operation::client, TreeMap::new, Collectors.toList()));
         List<Region> regions = new ArrayList<>();
         byRegion.forEach((name, own) -> {
-            Sample latency = Sample.of(own.stream().filter(write -> write.outcome() == Operation.Outcome.OK)
-                    .mapToLong(write -> write.end() - write.t()));
-            Wait wait = Wait.longest(own, from, Math.max(to, trial.phases().end()),
+            List<Operation> acknowledged = own.stream()
+                    .filter(write -> write.outcome() == Operation.Outcome.OK && write.end() <= to).toList();
+            Wait wait = Wait.longest(own, from, to,
                     (since, until) -> lateness.of(trial.cluster(), name, since, until));
-            regions.add(new Region(name, wait.sample(), latency, own.size() - latency.n()));
+            regions.add(new Region(name, wait.sample(),
+                    Sample.of(acknowledged.stream().mapToLong(write -> write.end() - write.t())),
+                    own.stream().filter(write -> write.outcome() != Operation.Outcome.OK).count(),
+                    !wait.untold() && downAtEnd(own, acknowledged, to)));
         });
         return regions;
+    }
+
+    /** Whether a write after the last acknowledged one had waited much longer than that one took. */
+    private static boolean downAtEnd(List<Operation> writes, List<Operation> acknowledged, long end) {
+        if (acknowledged.isEmpty()) {
+            return end - writes.get(0).t() >= IN_FLIGHT;
+        }
+        Operation last = acknowledged.get(acknowledged.size() - 1);
+        long patience = Math.max(IN_FLIGHT, 2 * (last.end() - last.t()));
+        return writes.stream().anyMatch(write -> write.t() > last.t() && end - write.t() >= patience);
     }
 
     /** Returns the region with the longest write downtime. */

@@ -9,6 +9,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FaultText;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.section.ViolationText;
@@ -26,14 +27,22 @@ final class EventLog {
 
     private record Entry(long t, String text) {}
 
-    private final List<String> regions;
+    private final RunHeader.WorldRecord topology;
     private final List<Entry> entries = new ArrayList<>();
 
-    /** @param included tests a record's cluster and time */
-    EventLog(Facts facts, RunHeader.WorldRecord topology, BiPredicate<String, Long> included) {
-        regions = topology.nodes();
+    /**
+     * @param included tests a record's cluster and time
+     * @param scheduleEnd when the schedule ended and its remaining faults were healed; 0 if that did not happen
+     */
+    EventLog(Facts facts, RunHeader.WorldRecord topology, BiPredicate<String, Long> included, long scheduleEnd) {
+        this.topology = topology;
         Run run = facts.analysis.run();
-        run.faults().stream().filter(fault -> included.test(fault.cluster(), fault.inEffect())).forEach(this::add);
+        List<FaultRecord> faults = run.faults().stream()
+                .filter(fault -> included.test(fault.cluster(), fault.inEffect())).toList();
+        faults.forEach(fault -> add(fault, scheduleEnd));
+        if (faults.stream().anyMatch(fault -> fault.activeAt(scheduleEnd))) {
+            entries.add(new Entry(scheduleEnd, "The schedule ends, and Longhaul heals the remaining faults"));
+        }
         run.steps().stream().filter(step -> step.needed() && included.test(step.cluster(), step.t()))
                 .forEach(step -> entries.add(new Entry(step.t(), "Manual step: " + step.step())));
         addLeaders(run.events().stream().filter(event -> included.test(event.cluster(), event.t())).toList());
@@ -44,27 +53,11 @@ final class EventLog {
         entries.sort(Comparator.comparingLong(Entry::t));
     }
 
-    private void add(FaultRecord fault) {
-        String nodes = Words.list(fault.nodes().stream().map(this::node).toList());
-        String what = name(fault) + (nodes.isEmpty() ? "" : ": " + nodes);
+    private void add(FaultRecord fault, long scheduleEnd) {
         long length = fault.healed() - fault.inEffect();
-        entries.add(new Entry(fault.inEffect(), Words.sentence(what)
-                + (fault.healed() > 0 && length > 0 ? "; healed after " + Numbers.duration(length) : "")));
-    }
-
-    private static String name(FaultRecord fault) {
-        return switch (fault.nature()) {
-            case CUT_OFF -> "network partition";
-            case DEAF -> "inbound partition";
-            case MUTE -> "outbound partition";
-            case LOSS -> "packet loss";
-            case SLOW -> "added latency";
-            case GROWING -> "growing latency";
-            case ONE_LINK -> "link failure";
-            case POWER_CUT -> "power loss";
-            case REFUSE -> "refused connections";
-            default -> fault.kind().replace('_', ' ');
-        };
+        String healing = fault.healed() > 0 && length > 0 ? "; healed after " + Numbers.duration(length) : "";
+        entries.add(new Entry(fault.inEffect(),
+                FaultText.of(fault, topology) + (fault.activeAt(scheduleEnd) ? "; lasts to the end" : healing)));
     }
 
     private void addLeaders(List<RunEvent> events) {
@@ -83,7 +76,7 @@ final class EventLog {
     }
 
     private String node(int node) {
-        return "node " + node + (node >= 0 && node < regions.size() ? " (" + regions.get(node) + ")" : "");
+        return FaultText.node(node, topology);
     }
 
     /** Adds the first events and collapses the rest. The column {@code clock} counts from {@code origin}. */

@@ -102,7 +102,7 @@ public final class RunReport {
         (violation.isEmpty() ? page.top() : page.top().details("test", "Failure message of the test"))
                 .code(failed.failure());
         facts.header().worlds().stream().findFirst().ifPresent(
-                topology -> new EventLog(facts, topology, (cluster, t) -> true).addTo(page.top(),
+                topology -> new EventLog(facts, topology, (cluster, t) -> true, 0).addTo(page.top(),
                         "Seconds into the run", 0));
         return page;
     }

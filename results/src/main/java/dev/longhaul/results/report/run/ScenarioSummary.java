@@ -55,7 +55,13 @@ final class ScenarioSummary {
                 : "safety undecided";
         String downtime = shown.worst().map(region -> "Longest write downtime " + Words.longest(region.downtime())
                 + (shown.regions().size() > 1 ? ", in " + region.name() : "")).orElse("Write downtime not measured");
-        return downtime + "; " + safety + (trials.size() > 1 ? " in " + trials.size() + " schedules" : "");
+        List<String> down = shown.regions().stream().filter(ScenarioFigures.Region::downAtEnd)
+                .map(ScenarioFigures.Region::name).toList();
+        String unresumed = down.isEmpty()
+                ? ""
+                : "; writes" + (down.size() < shown.regions().size() ? " in " + Words.list(down) : "")
+                        + " had not resumed by the end";
+        return downtime + unresumed + "; " + safety + (trials.size() > 1 ? " in " + trials.size() + " schedules" : "");
     }
 
     void addTo(Section top) {
@@ -78,7 +84,8 @@ final class ScenarioSummary {
         long end = Math.max(trial.phases().to(), trial.phases().end());
         facts.world(trial.cell().world())
                 .ifPresent(topology -> new EventLog(facts, topology,
-                        (cluster, t) -> cluster.equals(trial.cluster()) && t >= trial.phases().from() && t <= end)
+                        (cluster, t) -> cluster.equals(trial.cluster()) && t >= trial.phases().from() && t <= end,
+                        trial.phases().healed() > 0 ? trial.phases().to() : 0)
                         .addTo(top, "Seconds into the schedule", trial.phases().from()));
     }
 
@@ -89,9 +96,7 @@ final class ScenarioSummary {
         for (ScenarioFigures.Region region : trial.regions()) {
             Sample latency = region.latency();
             grid.row(List.of(Value.of(region.name()),
-                    region.downtime().isEmpty()
-                            ? Value.missing("Not measured")
-                            : Value.of(Words.longest(region.downtime())).bar(region.downtime().longest()),
+                    downtime(region),
                     latency.isEmpty()
                             ? Value.missing("No write succeeded")
                             : Value.of(Words.middle(latency)).bar(latency.median().orElseThrow().value())
@@ -99,6 +104,14 @@ final class ScenarioSummary {
                     Value.of(Numbers.count(region.failed()))));
         }
         return grid;
+    }
+
+    private static Value downtime(ScenarioFigures.Region region) {
+        if (region.downtime().isEmpty()) {
+            return Value.missing("Not measured");
+        }
+        Value longest = Value.of(Words.longest(region.downtime())).bar(region.downtime().longest());
+        return region.downAtEnd() ? longest.note("not resumed by the end") : longest;
     }
 
     /** Returns the outcomes of all schedules, one row for each configuration. */

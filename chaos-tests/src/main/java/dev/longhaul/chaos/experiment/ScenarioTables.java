@@ -1,0 +1,66 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.FaultText;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The console tables of a scenario: which faults struck, and what the clients of each region saw. */
+final class ScenarioTables {
+    private static final int MOST_FAULTS = 20;
+
+    private ScenarioTables() {
+    }
+
+    /** Returns the faults of a run with a single schedule, below a header row. */
+    static List<List<String>> faults(Run run, List<ScenarioFigures> schedules) {
+        if (schedules.size() != 1) {
+            return List.of();
+        }
+        TrialRecord trial = schedules.get(0).trial().trial();
+        WorldRecord topology = run.header().worlds().stream()
+                .filter(world -> world.name().equals(trial.cell().world())).findFirst().orElseThrow();
+        List<FaultRecord> faults = run.faults().stream().filter(fault -> fault.trial().equals(trial.trial())).toList();
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("At", "For", "Fault")));
+        faults.stream().limit(MOST_FAULTS)
+                .forEach(fault -> rows.add(List.of(Numbers.duration(fault.inEffect() - trial.phases().from()),
+                        fault.activeAt(trial.phases().to())
+                                ? "to the end"
+                                : Numbers.duration(fault.healBegun() - fault.inEffect()),
+                        FaultText.of(fault, topology))));
+        if (faults.size() > MOST_FAULTS) {
+            rows.add(List.of("", "", (faults.size() - MOST_FAULTS) + " more in faults.ndjson"));
+        }
+        return faults.isEmpty() ? List.of() : rows;
+    }
+
+    /** Returns a row for each client region. Of several schedules, each configuration shows its worst valid one. */
+    static List<List<String>> clientRegions(List<ScenarioFigures> schedules) {
+        boolean several = schedules.size() > 1;
+        Map<Cell, ScenarioFigures> worst = new LinkedHashMap<>();
+        schedules.stream().filter(one -> !several || one.trial().trial().valid())
+                .forEach(one -> worst.merge(one.trial().trial().cell(), one,
+                        (first, later) -> later.longestDowntime() > first.longestDowntime() ? later : first));
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("Schedule with the longest downtime",
+                "Client region", "Longest write downtime", "Median write latency", "Failed writes")));
+        worst.forEach((cell, schedule) -> schedule.regions()
+                .forEach(region -> rows.add(List.of(cell.label() + ", trial " + schedule.trial().trial().trial(),
+                        region.name(), downtime(region), FigureTables.median(region.latency()),
+                        Numbers.count(region.failed())))));
+        return rows.size() == 1 ? List.of() : rows.stream().map(row -> row.subList(several ? 0 : 1, 5)).toList();
+    }
+
+    private static String downtime(ScenarioFigures.Region region) {
+        return (region.downtime().isEmpty() ? "-" : Words.longest(region.downtime()))
+                + (region.downAtEnd() ? " (not resumed by the end)" : "");
+    }
+}

@@ -1,0 +1,80 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.play.Film;
+import dev.longhaul.results.play.FilmMoment;
+import dev.longhaul.results.report.Report;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Simulated scenarios with faults on whole sites, from the file to the console and the report. */
+@Tag("long")
+class SiteScenariosTest {
+    private static final String DC1_AND_DC2 = "all links between dc1 (nodes 0, 1; clients) and dc2 (nodes 2, 3;"
+            + " clients)";
+
+    @TempDir
+    private Path folder;
+
+    private Analysis run(String topology, String step) throws IOException {
+        Path scenario = Files.writeString(folder.resolve("play.yaml"), """
+                world: %s
+                timeouts: 900-1900/100
+                seed: 1
+                length: 80s
+                schedule:
+                  - {at: 5s, %s}
+                """.formatted(Path.of("src/test/resources/site-faults", topology + ".yaml").toAbsolutePath(), step));
+        return new Experiment(new Properties(Map.of("cluster", "simulated")).scenario(scenario, 1),
+                new PrintStream(OutputStream.nullOutputStream())).run(folder.resolve("runs")).analysis();
+    }
+
+    private static List<Long> downtimeSeconds(Analysis analysis) {
+        return ScenarioFigures.of(analysis).get(0).regions().stream()
+                .map(region -> region.downtime().longest() / 1_000_000_000).toList();
+    }
+
+    private static String firstScreen(Analysis analysis) throws IOException {
+        return Files.readString(analysis.run().directory().resolve("report.md")).substring(0, 1500);
+    }
+
+    @Test
+    void aBridgeOnARegionCutsOffTheClientsOfTheSiteWithoutTheLeader() throws IOException {
+        Analysis analysis = run("two-and-a-witness", "fault: bridge, target: region dc1, for: 60s");
+        assertThat(downtimeSeconds(analysis)).containsExactlyInAnyOrder(0L, 60L);
+        assertThat(Summary.of(analysis)).contains("Partial partition: " + DC1_AND_DC2).doesNotContain("not resumed");
+        assertThat(analysis.run().faults().get(0).between()).containsExactly(List.of("dc1"), List.of("dc2"));
+    }
+
+    @Test
+    void theResultShowsTheDowntimeOfASiteThatIsCutOff() throws IOException {
+        Analysis analysis = run("three-sites", "fault: cut_off, target: region dc3, for: 60s");
+        assertThat(downtimeSeconds(analysis)).containsExactly(0L, 0L, 60L);
+        assertThat(Summary.of(analysis)).containsPattern("dc3 +60(\\.\\d)? s");
+        assertThat(firstScreen(analysis)).containsPattern("Longest write downtime 60(\\.\\d)? s, in dc3");
+    }
+
+    @Test
+    void theFinalHealingDoesNotCountAsTheEndOfTheDowntime() throws IOException {
+        Analysis analysis = run("two-and-a-witness", "fault: partition, between: [dc1, dc2], for: end");
+        assertThat(downtimeSeconds(analysis)).containsExactlyInAnyOrder(0L, 74L);
+        assertThat(Report.headline(analysis)).containsPattern("writes in dc[12] had not resumed by the end");
+        assertThat(Summary.of(analysis)).contains("to the end  Network partition: " + DC1_AND_DC2)
+                .containsPattern("over 7\\d(\\.\\d)? s \\(not resumed by the end\\)");
+        assertThat(firstScreen(analysis)).contains("not resumed by the end", "lasts to the end");
+        assertThat(Film.of(analysis.run(), analysis.run().trials().get(0)).moments()).extracting(FilmMoment::text)
+                .contains("All links between dc1 and dc2 stop delivering messages. Client traffic is affected too.");
+    }
+}

@@ -1,0 +1,83 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.record.FaultNature;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apiguardian.api.API;
+
+/** Describes a recorded fault in one line: what it was, and which nodes or links it hit. */
+@API(status = API.Status.INTERNAL)
+public final class FaultText {
+    private static final Pattern LINKS_IN_PROOF = Pattern.compile("\\[([^]]+)]");
+
+    private FaultText() {
+    }
+
+    /** Returns a line such as "Network partition: all links between dc1 (node 0, clients) and dc2 (node 1)". */
+    public static String of(FaultRecord fault, WorldRecord topology) {
+        return Words.sentence(name(fault)) + ": "
+                + (fault.between().isEmpty() ? target(fault, topology) : sites(fault, topology));
+    }
+
+    /** Returns "node 0 (dc1)". */
+    public static String node(int node, WorldRecord topology) {
+        return "node " + node + (node >= 0 && node < topology.nodes().size()
+                ? " (" + topology.nodes().get(node) + ")"
+                : "");
+    }
+
+    private static String name(FaultRecord fault) {
+        return switch (fault.nature()) {
+            case CUT_OFF -> "network partition";
+            case DEAF -> "inbound partition";
+            case MUTE -> "outbound partition";
+            case BRIDGE -> "partial partition";
+            case LOSS -> "packet loss";
+            case SLOW -> "added latency";
+            case GROWING -> "growing latency";
+            case ONE_LINK -> "link failure";
+            case POWER_CUT -> "power loss";
+            case REFUSE -> "refused connections";
+            default -> fault.kind().replace('_', ' ');
+        };
+    }
+
+    /** A link fault on a region that did not act on whole sites names its links, because they are a surprise. */
+    private static String target(FaultRecord fault, WorldRecord topology) {
+        Matcher links = LINKS_IN_PROOF.matcher(fault.proof());
+        if (fault.nature().hits() == FaultNature.Hits.LINKS && fault.target().startsWith("region ") && links.find()) {
+            return fault.target() + ", links " + links.group(1);
+        }
+        return fault.nodes().isEmpty()
+                ? fault.target().replaceFirst("^client ", "clients in ")
+                : Words.list(fault.nodes().stream().map(node -> node(node, topology)).toList());
+    }
+
+    private static String sites(FaultRecord fault, WorldRecord topology) {
+        List<String> sides = fault.between().stream()
+                .map(side -> side.stream().map(site -> site(site, topology)).collect(Collectors.joining(" + ")))
+                .toList();
+        return fault.oneWay()
+                ? "all traffic from " + sides.get(0) + " to " + sides.get(1)
+                : "all links between " + sides.get(0) + " and " + sides.get(1);
+    }
+
+    private static String site(String site, WorldRecord topology) {
+        List<String> nodes = IntStream.range(0, topology.nodes().size())
+                .filter(node -> topology.nodes().get(node).equals(site)).mapToObj(Integer::toString).toList();
+        List<String> parts = new ArrayList<>();
+        if (!nodes.isEmpty()) {
+            parts.add((nodes.size() == 1 ? "node " : "nodes ") + String.join(", ", nodes));
+        }
+        if (topology.clients().contains(site)) {
+            parts.add("clients");
+        }
+        return site + " (" + String.join("; ", parts) + ")";
+    }
+}
