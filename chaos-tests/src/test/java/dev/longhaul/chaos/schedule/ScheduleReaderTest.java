@@ -142,7 +142,7 @@ class ScheduleReaderTest {
             "delay: 200 ms, for: 5s|for: 5s|10:7: schedule[2].delay: required key is missing",
             "delay: 200 ms|delay: 2 h|10:69: schedule[2].delay: 2 h is out of range. Use a duration from 0.001 s to 60 s",
             "8s..12s|12s..8s|11:8: schedule[3].at: invalid range. Use one duration, or two with the shorter one first",
-            "for: 3s|fro: 3s|9:52: schedule[1].fro: unknown key; did you mean 'for'?",
+            "for: 3s|forr: 3s|9:52: schedule[1].forr: unknown key; did you mean 'for'?",
             "for: 3s|delay: 3s, for: 3s|9:52: schedule[1].delay: the fault 'cut_off' does not take this key. It takes"
                     + " at, for, target",
             "length: 20 s|length: 10 s|7:9: length: the schedule is too short, because its last step ends at 18000 ms",

@@ -46,6 +46,21 @@ class FaultWordsTest {
     }
 
     @Test
+    void aFaultOnSitesNamesTheSitesAndTheDirection() {
+        assertEquals("All links between a and b stop delivering messages. Client traffic is affected too.",
+                toldOnSites("cut_off", false));
+        assertEquals("Latency increases on the links from a to b. Client traffic is affected too.",
+                toldOnSites("slow", true));
+    }
+
+    private static String toldOnSites(String kind, boolean oneWay) {
+        FaultRecord f = golden.faults().get(0);
+        FaultRecord other = new FaultRecord(f.t(), f.cluster(), f.trial(), kind, "", List.of(), f.planned(),
+                f.inEffect(), f.healBegun(), f.healed(), "", List.of(List.of("a"), List.of("b")), oneWay);
+        return told(Film.of(golden.withFaults(List.of(other)), golden.trials().get(0)));
+    }
+
+    @Test
     void oneOfANewerVersionIsNamed() {
         assertEquals("b is hit by a fault: solar flare.", told(film("solar_flare", "leader", List.of(1))));
     }
