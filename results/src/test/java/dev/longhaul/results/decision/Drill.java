@@ -74,13 +74,17 @@ public final class Drill {
 
     /** What follows is done to this one, and no more to the one before. */
     public Drill system(String name, String title) {
+        return system(name, title, SHIPPED);
+    }
+
+    public Drill system(String name, String title, Timeouts defaults) {
         if (trials.isEmpty()) {
             systems.clear();
             cells.clear();
         }
-        cell = new Cell(world, name, SHIPPED, "all");
+        cell = new Cell(world, name, defaults, "all");
         cells.add(cell);
-        systems.add(new SystemRecord(name, title, "1.2", "MIT", name + ":1.2", "longhaul-links", SHIPPED));
+        systems.add(new SystemRecord(name, title, "1.2", "MIT", name + ":1.2", "longhaul-links", defaults));
         return this;
     }
 

@@ -14,6 +14,7 @@ import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.decision.DecisionPage;
 import dev.longhaul.results.report.page.Facts;
@@ -130,6 +131,14 @@ class DecisionPageTest {
             assertHas(screen, "provisionally met the objectives", "Store0", "Store" + (count - 1), "RTO 7 s",
                     "140 ms", "Low confidence: 1 trial per fault", "longhaul run -Dadd=");
         }
+    }
+
+    @Test
+    void theFirstScreenSaysWhenProductsRanWithDifferentTimeouts() {
+        assertFalse(firstScreen(page(products("wide", 2).run())).contains("different election timeouts"));
+        Drill unequal = products("wide", 1).system("slow", "Slow", new Timeouts(5000 * MS, 10_000 * MS, 500 * MS))
+                .trial(TrialKind.KILL).write("eu", 1100, 6000, Outcome.OK);
+        assertHas(firstScreen(page(unequal.run())), "different election timeouts");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.EnumSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +33,8 @@ final class FirstScreen {
     private static final int MOST_COLUMNS = 3;
     /** A higher bound on the miss rate tells the reader nothing, so only the Limits section gives it. */
     private static final double INFORMATIVE_BOUND = 0.5;
+    private static final String UNEQUAL_TIMEOUTS = "The products ran with different election timeouts, and a longer "
+            + "timeout means longer downtime. Use -Dtimeouts to compare other settings.";
 
     private final Facts facts;
     private final List<Product> products;
@@ -61,7 +64,8 @@ final class FirstScreen {
                 product -> new Prose().figure(product.name(), "verdicts").text(": " + Reasons.of(product).get(0)))
                 .toList());
         top.note(Stream
-                .of(few ? "" : legend(), more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts).",
+                .of(few ? "" : legend(), timeoutsDiffer() ? UNEQUAL_TIMEOUTS : "",
+                        more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts).",
                         unmeasured.isEmpty() || columns.isEmpty()
                                 ? ""
                                 : "Not measured: " + String.join(", ", unmeasured) + ".",
@@ -70,6 +74,15 @@ final class FirstScreen {
                                 : "The sections below also quote documentation for "
                                         + Words.count(documented.size(), "unmeasured product.", "unmeasured products."))
                 .filter(note -> !note.isEmpty()).collect(Collectors.joining(" ")));
+    }
+
+    /** Returns whether the settings, and not only the products, may explain a difference in downtime. */
+    private boolean timeoutsDiffer() {
+        List<Product> timed = products.stream().filter(product -> !facts.header().leaderless(product.cell())).toList();
+        LongSummaryStatistics least = timed.stream().mapToLong(product -> product.cell().timeouts().min())
+                .summaryStatistics();
+        return timed.stream().map(product -> product.cell().system()).distinct().count() > 1
+                && least.getMax() >= 2 * least.getMin();
     }
 
     private Prose objectives(Goals goals) {

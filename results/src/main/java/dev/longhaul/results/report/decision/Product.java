@@ -155,7 +155,9 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             // Local reads are opt-in, so they come last and never hide a delay that counts.
             boolean local = slowest.thing().equals("local");
             if (!when.isEmpty() && (local ? delay.longest() == 0 : slowest.honoured().longest() == delay.longest())) {
-                answer.brief(local ? "local reads are exempt (" + delay(slowest.honoured()) + when + ")" : what + when);
+                answer.brief(local
+                        ? "by default; " + delay(slowest.honoured()) + when + " if you enable local reads"
+                        : what + when);
             }
         }
         return answer.flag(status == Choice.Status.MISSED, Status.MISSES_OBJECTIVE)
@@ -193,7 +195,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                 + (served.writes() == 0 && !requests.isEmpty() ? " and no write" : "");
         boolean harmless = assessment.passes() && served.writes() == 0 && seen.lost() == 0;
         return Answer.of(Numbers.duration(two.stale().longest())).figure("split-brain")
-                .brief(harmless ? "no violation: stale leader served no write" : note)
+                .brief(harmless ? "harmless: the old leader completed no write" : note)
                 .detail("The " + note)
                 .detail(some(seen.lost(), "lost write")).detail(some(seen.staleReads(), "stale read"));
     }

@@ -136,6 +136,9 @@ final class Summary {
         List<CellResult> shown = facts.products()
                 ? List.of()
                 : facts.worlds().stream().flatMap(topology -> described(topology).stream()).toList();
+        if (shown.stream().map(Status::of).anyMatch(Status.PROVISIONAL::equals)) {
+            legend.text(" A pass is provisional if the run was too short to confirm every objective.");
+        }
         if (shown.stream().anyMatch(result -> result.twin().filter(Twin::disagrees).isPresent())) {
             legend.text(" ").figure("The simulation disagrees", "simulation")
                     .text(" with some real trials, and is ignored there.");
