@@ -48,7 +48,8 @@ final class RealDistances {
         try {
             Selection selection = plan.real(system, directory.resolve(SimulatedDistances.WORLDS));
             Plan.tooShort(selection).ifPresent(out::println);
-            Finished run = new Experiment(selection, out).showing(display).run(directory.resolve(RoundTripPage.RUNS));
+            Finished run = new Experiment(selection, out).aloneInTheJvm().showing(display)
+                    .run(directory.resolve(RoundTripPage.RUNS));
             HarnessFailure.summary(run.analysis().run().header()).ifPresent(err::println);
             return run.exit().code();
         } catch (BadChoice impossible) {

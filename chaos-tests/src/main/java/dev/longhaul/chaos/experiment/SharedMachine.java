@@ -15,6 +15,12 @@ final class SharedMachine implements AutoCloseable {
     /** How long a trial of Longhaul's own nodes may be under way after the budget: as long as one takes whose leader comes late. */
     static final long REST = 30_000_000_000L;
 
+    /**
+     * The cores that a product's cluster needs, with its clients and proxies. With fewer cores, clusters slow each
+     * other's writes severalfold before any link is late enough to show it.
+     */
+    private static final double CORES_PER_PRODUCT = 1.5;
+
     private final Console console;
     private final Plan plan;
     private LagWatch watch;
@@ -34,8 +40,14 @@ final class SharedMachine implements AutoCloseable {
         optimiser = matters && hasTheJvm ? Optimiser.pause() : () -> {};
         this.console = console;
         this.plan = plan;
-        carries = plan.inTurn().size();
+        carries = Math.min(plan.inTurn().size(), limit());
         watch = matters ? new LagWatch() : null;
+    }
+
+    private int limit() {
+        return plan.cells().stream().allMatch(cell -> cell.cell().own())
+                ? Integer.MAX_VALUE
+                : (int) Math.max(1, Runtime.getRuntime().availableProcessors() / CORES_PER_PRODUCT);
     }
 
     /** The run turned out to be simulated, so the load of the machine does not matter. */
@@ -60,6 +72,10 @@ final class SharedMachine implements AutoCloseable {
             int patience = (int) Math.min(PATIENCE, length / PATIENCE_SHARE / LOOK);
             carries = new MachineCheck(() -> BackgroundLoad.during(LOOK, watch), patience, console::line)
                     .carries(carries);
+            if (limit() < plan.inTurn().size()) {
+                console.line("Each product cluster needs " + CORES_PER_PRODUCT + " cores, so at most " + limit()
+                        + " of " + plan.inTurn().size() + " topologies can be tested at a time.");
+            }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
         }
@@ -85,7 +101,8 @@ final class SharedMachine implements AutoCloseable {
         boolean ended = deadline != Long.MAX_VALUE && plan.cells().stream().allMatch(cell -> cell.cell().own())
                 && backend.endAt(deadline + REST);
         return new RunTime(deadline, ended ? REST : Long.MAX_VALUE,
-                new Turns(plan.inTurn().size(), carries, watch::since, System::nanoTime, console::line), spoilt);
+                new Turns(plan.inTurn().size(), carries, watch::since, System::nanoTime, console::line).atMost(limit()),
+                spoilt);
     }
 
     /** Says how long the trials took, and where the machine was too late for them to the end. */

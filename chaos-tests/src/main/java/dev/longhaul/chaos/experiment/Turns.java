@@ -20,7 +20,7 @@ final class Turns {
     /** With more there is no room for another cluster, even if the timeouts are so long that it does not matter to them, ns. */
     private static final long PUNCTUAL = 3_000_000;
 
-    private final int worlds;
+    private int ceiling;
     private final LongFunction<Lag> lagSince;
     private final LongSupplier clock;
     private final Consumer<String> told;
@@ -38,7 +38,7 @@ final class Turns {
      * @param told a line for each change
      */
     Turns(int worlds, int most, LongFunction<Lag> lagSince, LongSupplier clock, Consumer<String> told) {
-        this.worlds = worlds;
+        this.ceiling = worlds;
         this.left = worlds;
         this.most = Math.min(worlds, most);
         this.lagSince = lagSince;
@@ -50,6 +50,13 @@ final class Turns {
     /** Nobody ever waits: in virtual time, and at an installation. */
     static Turns always() {
         return new Turns(Integer.MAX_VALUE, Integer.MAX_VALUE, since -> Lag.NONE, () -> 0, line -> {});
+    }
+
+    /** Never lets more than {@code limit} topologies work at once, however punctual the links are. */
+    synchronized Turns atMost(int limit) {
+        ceiling = Math.min(ceiling, limit);
+        most = Math.min(most, limit);
+        return this;
     }
 
     /** Waits until it is this thread's turn, first come, first served; nothing if it is. */
@@ -111,7 +118,7 @@ final class Turns {
             }
             return alone ? Strain.TOO_MUCH : Strain.LESS_NEXT_TIME;
         }
-        if (lag.often() < PUNCTUAL && most < Math.min(worlds, left) && clock.getAsLong() - changed > SETTLED) {
+        if (lag.often() < PUNCTUAL && most < Math.min(ceiling, left) && clock.getAsLong() - changed > SETTLED) {
             change(most + 1, lag);
         }
         return Strain.NONE;

@@ -56,6 +56,15 @@ class TurnsTest {
     }
 
     @Test
+    void punctualLinksNeverRaiseTheConcurrencyAboveItsLimit() {
+        Turns turns = turns(3, 3).atMost(1);
+        now = 31 * SECOND;
+        turns.after(LONG, 0);
+        assertEquals(3, turns.stretch());
+        assertEquals(List.of(), told);
+    }
+
+    @Test
     void aWorldWaitsUntilAnotherHasHadItsTurn() throws InterruptedException {
         Turns turns = turns(2, 1);
         List<String> order = java.util.Collections.synchronizedList(new ArrayList<>());
