@@ -66,6 +66,7 @@
         <targetPath>dev/longhaul/regions/data</targetPath>
         <includes>
           <include>*.csv</include>
+          <include>*_LICENSE.txt</include>
         </includes>
       </resource>
     </resources>

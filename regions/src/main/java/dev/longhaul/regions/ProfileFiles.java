@@ -92,6 +92,11 @@ final class ProfileFiles {
                 .or(() -> Optional.of(UserPaths.find(name)).filter(Files::isRegularFile).map(ProfileFiles::file));
     }
 
+    /** A matrix that Longhaul ships, whatever files of that name the user has. */
+    static Found builtInMatrix(String name) {
+        return packed("data/", name).orElseThrow();
+    }
+
     /** Folders of a checkout that may hold profiles: seen from its root and from one of its modules. */
     private static List<Path> folders() {
         return Stream.of(Path.of("regions", "profiles"), Path.of("..", "regions", "profiles"))

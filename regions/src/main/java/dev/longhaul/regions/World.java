@@ -72,18 +72,28 @@ public record World(String name, String title, List<String> nodes, List<String> 
     /**
      * The world of a name or of a file.
      *
-     * @param nameOrPath a name of {@link #names()}, or the path of a YAML file of one's own (with a {@code /} or ending
-     *            in {@code .yaml} or {@code .yml})
+     * @param nameOrPath a name of {@link #names()}, the path of a YAML file of one's own (with a {@code /} or ending in
+     *            {@code .yaml} or {@code .yml}), or a list of cloud sites such as {@code aws:eu-west-1,gcp:us-east1}
      * @throws ProfileException if there is none, or it is wrong: with file, line, key and cure
      */
     public static World load(String nameOrPath) {
-        return ProfileReader.read(ProfileFiles.profile(nameOrPath));
+        return load(nameOrPath, Optional.empty());
     }
 
     /** The same of a path that stands in a file: it is sought beside that file, then where the command was called. */
     public static World load(String nameOrPath, Path namedBy) {
-        return ProfileReader.read(ProfileFiles.profile(nameOrPath,
-                Optional.ofNullable(namedBy.toAbsolutePath().getParent())));
+        return load(nameOrPath, Optional.ofNullable(namedBy.toAbsolutePath().getParent()));
+    }
+
+    private static World load(String text, Optional<Path> folder) {
+        return CloudSites.isList(text)
+                ? CloudSites.topology(text)
+                : ProfileReader.read(ProfileFiles.profile(text, folder));
+    }
+
+    /** Whether Longhaul ships this topology. A user's file may have the same name and other contents. */
+    public boolean builtIn() {
+        return ProfileFiles.BUILT_IN.contains(name) && equals(load(name));
     }
 
     /** Names of the worlds there are: the built-in ones from near to far, then those found in {@code regions/profiles}. */

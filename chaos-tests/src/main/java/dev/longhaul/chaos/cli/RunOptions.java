@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.experiment.Experiment;
+import dev.longhaul.chaos.experiment.TopologyText;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.Selection;
@@ -36,6 +37,7 @@ final class RunOptions {
         }
         Selection run = selection.apply(chosen);
         Writable.directory("--runs", runs);
+        TopologyText.print(run, System.out);
         Plan.tooShort(run).ifPresent(remark -> System.err.println("longhaul: " + remark));
         try {
             return new Experiment(run, System.out, operator(run)).aloneInTheJvm()

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
@@ -42,7 +43,9 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
     static ClusterChoice of(Place place, ExtensionContext context) {
         LonghaulCluster asked = place.annotation();
         Map<String, String> words = new LinkedHashMap<>();
-        words.put("regions", one(place, place.topologyAttribute(), place.topology(), "topology"));
+        words.put("regions", CloudSites.isList(place.topology())
+                ? place.topology()
+                : one(place, place.topologyAttribute(), place.topology(), "topology"));
         words.put("systems", one(place, "system", asked.system(), "system"));
         boolean own = asked.system().equals(Cell.OWN);
         if (own || !asked.timeouts().isEmpty()) {

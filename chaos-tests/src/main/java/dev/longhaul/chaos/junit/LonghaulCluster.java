@@ -29,7 +29,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Inherited
 @ExtendWith(LonghaulExtension.class)
 public @interface LonghaulCluster {
-    /** Where the nodes and the clients are: the name of a topology, or the path of a YAML file. Default: us-eu-ap. */
+    /**
+     * Where the nodes and the clients are: the name of a topology, the path of a YAML file, or a list of cloud sites
+     * such as {@code aws:eu-central-1,gcp:europe-west4,azure:northeurope}. Default: us-eu-ap.
+     */
     String topology() default "";
 
     /** The older name of {@link #topology()}. Set only one of the two. */

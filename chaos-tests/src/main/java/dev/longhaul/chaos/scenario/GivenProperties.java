@@ -25,7 +25,9 @@ record GivenProperties(Map<String, String> all) {
         StringBuilder line = new StringBuilder(begin);
         all.forEach((name, value) -> {
             if (!name.equals("seed") && !name.equals(Property.VERBOSE)) {
-                line.append(" -D").append(name).append('=').append(value);
+                // A list of sites means the same without spaces and brackets, which a shell would interpret.
+                line.append(" -D").append(name).append('=')
+                        .append(TopologyChoices.listsSites(name, value) ? value.replaceAll("[\\s\\[\\]]", "") : value);
             }
         });
         return line.append(" -Dseed=").append(seed).toString();

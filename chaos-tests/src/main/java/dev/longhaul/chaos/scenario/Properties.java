@@ -145,6 +145,9 @@ public final class Properties {
             all.remove(SystemChoices.PROPERTY);
             all.putAll(PropertyWords.OF_OPTIONS);
         }
+        if (TopologyChoices.chosen(given)) {
+            all.remove(TopologyChoices.REGIONS);
+        }
         all.putAll(given.all());
         String command = given.command(given.has(INSTALLATION)
                 ? "java -jar chaos-tests/target/longhaul.jar decision"
@@ -154,8 +157,8 @@ public final class Properties {
 
     /** A system that already runs: it stands where it stands, and alone in its run. */
     private Selection installed(long seed, String command) {
-        for (String other : List.of(SystemChoices.PROPERTY, OptionChoices.PROPERTY, "regions", TIMEOUTS, "protection",
-                "cluster", PropertyWords.LINKS)) {
+        for (String other : List.of(SystemChoices.PROPERTY, OptionChoices.PROPERTY, "regions", TopologyChoices.SITES,
+                TIMEOUTS, "protection", "cluster", PropertyWords.LINKS)) {
             given.refuse(other,
                     "cannot be combined with -Dexisting-cluster, because that cluster"
                             + " has its own nodes and settings. Remove this property.");
@@ -266,7 +269,7 @@ public final class Properties {
 
     private Selection readScenario(Path file, long freshSeed) {
         refuseOthers("a scenario");
-        List<World> chosen = given.has("regions") ? worlds() : List.of();
+        List<World> chosen = TopologyChoices.chosen(given) ? worlds() : List.of();
         Scenario scenario = ScheduleReader.read(file, backend(), chosen, SETTINGS);
         if (chosen.isEmpty() && scenario.world().isEmpty()) {
             throw missing(file, "the scenario has no topology. Add a 'topology' key or pass -Dregions.");
@@ -347,12 +350,7 @@ public final class Properties {
     }
 
     private List<World> worlds() {
-        List<World> worlds = new ArrayList<>();
-        for (String name : given.words("regions")) {
-            worlds.add(World.load(UserPaths.isPath(name) ? name : Choices.oneOf("regions", name, World.names())));
-        }
-        GivenProperties.refuseTwice("regions", worlds.stream().map(World::name).toList());
-        return List.copyOf(worlds);
+        return TopologyChoices.of(given);
     }
 
     private List<Timeouts> timeouts() {

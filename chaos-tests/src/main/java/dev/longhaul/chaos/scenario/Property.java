@@ -26,6 +26,8 @@ public record Property(String name, String label, String byDefault, String group
             # What to test
             regions | NAMES | single-zone,three-az,us-eu-ap | Topologies to test: names from 'longhaul topologies', or \
             YAML files.
+            sites | SITES | none | Cloud regions to test in place of --regions, as CLOUD:REGION with one entry for \
+            each node, such as aws:eu-west-1,aws:eu-west-1,gcp:europe-west4. 'longhaul topologies --sites' lists them.
             systems | NAMES | longhaul | Systems to test: names from 'longhaul systems', or descriptor files. Products \
             need containers.
             options | NAMES | none | Deployments to compare: names, YAML files or 'all'. A deployment is a system with \

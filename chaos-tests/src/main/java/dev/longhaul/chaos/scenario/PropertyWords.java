@@ -91,7 +91,8 @@ final class PropertyWords {
         Property property = described.get(0);
         return "-D" + property.spellings().get(0) + ": " + property.description() + " Default: "
                 + property.shownDefault() + "."
-                + (values.isEmpty() ? "" : System.lineSeparator() + Choices.listed(values));
+                + (values.isEmpty() ? "" : System.lineSeparator() + Choices.listed(values))
+                + (name.equals(TopologyChoices.SITES) ? System.lineSeparator() + SiteHelp.text() : "");
     }
 
     /** Names of all suites. */

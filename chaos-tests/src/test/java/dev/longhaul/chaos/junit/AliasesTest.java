@@ -44,6 +44,19 @@ class AliasesTest {
         assertThat(new Kit(Aliased.class, runs).failure()).isEmpty();
     }
 
+    @LonghaulCluster(topology = "aws:eu-west-1, gcp:europe-west4, ibm:eu-de", cluster = "simulated")
+    static class Listed {
+        @Test
+        void test(TestCluster cluster) {
+            assertThat(cluster.topology().nodes()).containsExactly("aws:eu-west-1", "gcp:europe-west4", "ibm:eu-de");
+        }
+    }
+
+    @Test
+    void aListOfSitesIsATopology() {
+        assertThat(new Kit(Listed.class, runs).failure()).isEmpty();
+    }
+
     @LonghaulCluster(topology = "us-eu-pa", cluster = "simulated")
     static class Misspelled extends Aliased {}
 

@@ -9,6 +9,7 @@ import dev.longhaul.chaos.experiment.Display;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.experiment.TopologyText;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.Selection;
@@ -130,6 +131,7 @@ final class MainJob {
     }
 
     private static Experiment experiment(Selection selection) {
+        TopologyText.print(selection, System.out);
         Plan.tooShort(selection).ifPresent(System.out::println);
         RunChecks.requireWritable(RUNS);
         return new Experiment(selection, System.out).aloneInTheJvm();
