@@ -2,6 +2,7 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.LinkModel;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
 import dev.longhaul.results.record.RunHeader.LinkRecord;
@@ -21,13 +22,13 @@ public final class WorldRecords {
                         world.delay(link.reversed())))
                 .toList();
         return new WorldRecord(world.name(), world.title(), world.nodes(), world.clients(), links, clients,
-                world.sources());
+                world.sources(), world.nodesWith(NodeRole.NON_VOTER), world.nodesWith(NodeRole.WITNESS));
     }
 
     /** That of places between which nothing is known of distances. */
     public static WorldRecord withoutLinks(World world) {
         return new WorldRecord(world.name(), world.title(), world.nodes(), world.clients(), List.of(), List.of(),
-                world.sources());
+                world.sources(), world.nodesWith(NodeRole.NON_VOTER), world.nodesWith(NodeRole.WITNESS));
     }
 
     private static LinkRecord link(World world, LinkId link) {

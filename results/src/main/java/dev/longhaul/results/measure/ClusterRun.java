@@ -173,10 +173,6 @@ final class ClusterRun {
         return stalls;
     }
 
-    int majority() {
-        return world.nodes().size() / 2 + 1;
-    }
-
     /** A change of a link, or the begin or end of a fault, at its time. */
     private record Step(long t, RunLine line, boolean ends) {}
 

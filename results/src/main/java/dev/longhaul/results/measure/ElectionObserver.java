@@ -9,7 +9,9 @@ import dev.longhaul.results.record.RunEvent.LeaderChanged;
 import dev.longhaul.results.record.RunEvent.RoleChanged;
 import dev.longhaul.results.record.Timeouts;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * A fold over the events of one cluster: who is recognised as leader when, elections and their class, campaigns, failed rounds, refused
@@ -22,6 +24,8 @@ public final class ElectionObserver {
     private final String cluster;
     private final Member[] members;
     private final int majority;
+    private List<Integer> voting;
+    private List<Integer> witnesses = List.of();
     private final Consumer<Observation> sink;
     private final MachineNoise noise;
     private final Campaigns rounds;
@@ -53,10 +57,20 @@ public final class ElectionObserver {
         this.members = new Member[members];
         Arrays.setAll(this.members, Member::new);
         this.majority = enough;
+        this.voting = IntStream.range(0, members).boxed().toList();
         this.sink = sink;
         this.noise = new MachineNoise(timeouts, timer, Arrays.stream(oneWay).map(long[]::clone).toArray(long[][]::new));
         this.rounds = new Campaigns(sink);
         this.dual = new DualWatch(cluster, sink);
+    }
+
+    /**
+     * Sets the roles, before the first event. Only voting nodes count toward a quorum. A witness serves no clients, so
+     * an election that it wins goes on until it has handed over to a voter.
+     */
+    void roles(List<Integer> votingNodes, List<Integer> witnessNodes) {
+        voting = votingNodes;
+        witnesses = witnessNodes;
     }
 
     /**
@@ -139,7 +153,7 @@ public final class ElectionObserver {
 
     private void revoke(FaultRecord fault, int by) {
         // a process that ends or stands still is seen by its events
-        if (fault.nature().onLinks() && fault.nature().takesTheLeader(fault.nodes().size(), members.length)) {
+        if (fault.nature().onLinks() && fault.nature().takesTheLeader(fault.nodes(), voting)) {
             fault.nodes().forEach(node -> member(node).revoked += by);
             settle(now);
         }
@@ -210,8 +224,8 @@ public final class ElectionObserver {
         }
         Member last = members[lastLeader];
         int alive = 0;
-        for (Member member : members) {
-            alive += member.down || member.paused ? 0 : 1;
+        for (int node : voting) {
+            alive += members[node].down || members[node].paused ? 0 : 1;
         }
         if (lastLost || last.paused || last.revoked > 0 || alive < majority) {
             return Election.Class.NEEDED;
@@ -228,7 +242,7 @@ public final class ElectionObserver {
         Member found = null;
         for (Member candidate : members) {
             if (candidate.leads() && candidate.revoked == 0 && (found == null || candidate.term > found.term)
-                    && recognising(candidate) >= majority) {
+                    && !witnesses.contains(candidate.id) && recognising(candidate) >= majority) {
                 found = candidate;
             }
         }
@@ -251,7 +265,8 @@ public final class ElectionObserver {
     private int recognising(Member candidate) {
         int count = 0;
         for (Member member : members) {
-            count += member.recognises(candidate) ? 1 : 0;
+            // An operator can promote a non-voter, which then leads by its own word.
+            count += member.recognises(candidate) && (member == candidate || voting.contains(member.id)) ? 1 : 0;
         }
         return count;
     }

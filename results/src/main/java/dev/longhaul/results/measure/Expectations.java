@@ -16,14 +16,16 @@ final class Expectations {
     }
 
     /**
-     * For kills of the leader with all others up; empty without trials, links, or a majority left.
+     * For kills of the leader with all others up; empty without trials, links, or a majority left. The formula
+     * assumes that every voting node campaigns, so it does not apply to a cluster with a witness.
      *
      * @param election of the same trials, from the first candidacy to the first Leader
      */
     static Optional<Expectation> of(WorldRecord world, Cell cell, Sample measured, Sample election, long seed) {
-        int n = world.nodes().size();
-        List<LinkRecord> links = world.links();
-        if (measured.isEmpty() || links.isEmpty() || n < 3) {
+        int n = world.votingNodes().size();
+        List<LinkRecord> links = world.links().stream()
+                .filter(link -> world.votes(link.from()) && world.votes(link.to())).toList();
+        if (measured.isEmpty() || links.isEmpty() || n < 3 || !world.witnesses().isEmpty()) {
             return Optional.empty();
         }
         double oneWay = links.stream().mapToLong(LinkRecord::delay).average().orElseThrow();

@@ -19,9 +19,10 @@ final class Fold {
         leaderless = header.leaderless(cell);
         timer = FollowerTimer.of(header, cell);
         boolean alone = header.system(cell).filter(SystemRecord::alone).isPresent();
-        observer = new ElectionObserver(cluster, members, alone ? 1 : members / 2 + 1, cell.timeouts(), timer,
+        observer = new ElectionObserver(cluster, members, alone ? 1 : world.quorum(), cell.timeouts(), timer,
                 oneWay(world),
                 this::keep);
+        observer.roles(world.votingNodes(), world.witnesses());
     }
 
     /** Where nobody ever leads, that nobody does is no finding. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 
@@ -29,7 +30,7 @@ public record WorldWrites(List<WriteLatency> pairs, long sync) {
     }
 
     /**
-     * Regions of nodes that did not lead while writes were measured; none where no writes were, or nobody ever leads.
+     * Regions of voters that did not lead while writes were measured; none where no writes were, or nobody ever leads.
      *
      * @param writes of the world
      */
@@ -38,7 +39,8 @@ public record WorldWrites(List<WriteLatency> pairs, long sync) {
                 .collect(Collectors.toSet());
         return leaders.isEmpty()
                 ? List.of()
-                : world.nodes().stream().distinct().filter(region -> !leaders.contains(region)).toList();
+                : IntStream.range(0, world.nodes().size()).filter(world::mayLead).mapToObj(world.nodes()::get)
+                        .distinct().filter(region -> !leaders.contains(region)).toList();
     }
 
     private static WriteLatency plus(WriteLatency a, WriteLatency b) {

@@ -76,24 +76,24 @@ final class Writes {
         return RealFindings.PROCESSING + (leader < 0 ? 0 : commitBound(world, leader).orElse(0));
     }
 
-    /** Round trip from the leader to the floor(n/2)-th nearest follower, ns. */
+    /** Round trip from the leader to the floor(n/2)-th nearest voting follower, ns. */
     static OptionalLong commitBound(WorldRecord world, int leader) {
-        int n = world.nodes().size();
-        long[] roundTrips = new long[n];
-        for (int node = 0; node < n; node++) {
+        List<Integer> voting = world.votingNodes();
+        long[] roundTrips = new long[voting.size()];
+        for (int i = 0; i < roundTrips.length; i++) {
+            int node = voting.get(i);
             if (node != leader) {
                 OptionalLong there = delay(world, leader, node);
                 OptionalLong back = delay(world, node, leader);
                 if (there.isEmpty() || back.isEmpty()) {
                     return OptionalLong.empty();
                 }
-                roundTrips[node] = there.getAsLong() + back.getAsLong();
+                roundTrips[i] = there.getAsLong() + back.getAsLong();
             }
         }
         // the leader itself comes first, with 0
-        roundTrips[leader] = 0;
         Arrays.sort(roundTrips);
-        return OptionalLong.of(roundTrips[n / 2]);
+        return OptionalLong.of(roundTrips[roundTrips.length / 2]);
     }
 
     private static OptionalLong delay(WorldRecord world, int from, int to) {

@@ -2,6 +2,7 @@ package dev.longhaul.results.record;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 
 /** Adds to what older formats wrote the fields that they did not have, with what was true then. */
 final class OlderLines {
@@ -51,6 +52,7 @@ final class OlderLines {
                 older.putArray(SYSTEMS);
             }
             older.path(SYSTEMS).forEach(OlderLines::system);
+            older.path("worlds").forEach(OlderLines::roles);
             if (type == RunHeader.class && !older.has(EARLIER_RUNS)) {
                 older.putArray(EARLIER_RUNS);
             }
@@ -59,6 +61,15 @@ final class OlderLines {
             }
         }
         return header;
+    }
+
+    /** Roles are written only where a node has one. */
+    private static void roles(JsonNode world) {
+        for (String role : List.of("non_voters", "witnesses")) {
+            if (world instanceof ObjectNode older && !older.has(role)) {
+                older.putArray(role);
+            }
+        }
     }
 
     private static void system(JsonNode system) {

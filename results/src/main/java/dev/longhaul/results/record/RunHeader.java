@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * {@code run.json}: what was to be run, on what, and how it ended. Written at the start and again at the end.
@@ -113,10 +114,47 @@ public record RunHeader(int format, String id, String startedAt, String command,
      * @param links every directed link between two nodes
      * @param clientLinks one-way delays from each client's region to each node
      * @param sources parameter to its source, or "assumed"
+     * @param nonVoters ids of the nodes that count toward no quorum
+     * @param witnesses ids of the nodes that vote, but serve no clients
      */
     public record WorldRecord(String name, String title, List<String> nodes, List<String> clients,
             List<LinkRecord> links,
-            List<ClientLinkRecord> clientLinks, Map<String, String> sources) {}
+            List<ClientLinkRecord> clientLinks, Map<String, String> sources,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> nonVoters,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> witnesses) {
+        /** A topology in which every node is a voter. */
+        public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
+                List<ClientLinkRecord> clientLinks, Map<String, String> sources) {
+            this(name, title, nodes, clients, links, clientLinks, sources, List.of(), List.of());
+        }
+
+        /** Whether a node counts toward a quorum. */
+        public boolean votes(int node) {
+            return !nonVoters.contains(node);
+        }
+
+        /** Whether a node can be elected and then serve clients. */
+        public boolean mayLead(int node) {
+            return votes(node) && !witnesses.contains(node);
+        }
+
+        /** The ids of the voters and witnesses. */
+        public List<Integer> votingNodes() {
+            return IntStream.range(0, nodes.size()).filter(this::votes).boxed().toList();
+        }
+
+        /** How many voting nodes make a quorum. */
+        public int quorum() {
+            return votingNodes().size() / 2 + 1;
+        }
+
+        /** Each node's region, followed by its role unless it is a voter: {@code eu-west-1 (witness)}. */
+        public List<String> nodesWithRoles() {
+            return IntStream.range(0, nodes.size())
+                    .mapToObj(id -> nodes.get(id) + (mayLead(id) ? "" : votes(id) ? " (witness)" : " (non-voter)"))
+                    .toList();
+        }
+    }
 
     /** A directed link: nominal one-way delay, jitter and slow episodes (rate per hour, mean length, largest factor). Times in ns. */
     public record LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
