@@ -6,6 +6,7 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.schedule.Schedule.Step;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
@@ -160,12 +161,13 @@ public final class ScheduleReader {
     }
 
     private World world(String text) {
+        if (!UserPaths.isPath(text) && !CloudSites.isList(text)) {
+            return World.load(fields.word("world", World.names()));
+        }
         try {
-            return UserPaths.isPath(text)
-                    ? World.load(text, file)
-                    : World.load(fields.word("world", World.names()));
+            return World.load(text, file);
         } catch (ProfileException wrong) {
-            throw UserPaths.isPath(text) ? fields.error("world", wrong.getMessage()) : wrong;
+            throw fields.error("world", wrong.getMessage());
         }
     }
 
