@@ -61,6 +61,11 @@ record ColumnName(int column, String text, List<String> words) {
         return TimeUnits.has(word) && TimeUnits.nanos(word).longValue() <= 1_000_000_000 && !CAPITALS.contains(word);
     }
 
+    /** Its words in lower case, separated by spaces. */
+    String phrase() {
+        return lower(String.join(" ", words));
+    }
+
     boolean isOneWay() {
         return ONE_WAY.matcher(spaced(text)).find();
     }

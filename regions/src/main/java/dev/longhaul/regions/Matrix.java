@@ -1,26 +1,30 @@
 package dev.longhaul.regions;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Measured round trips in milliseconds between named regions. */
+/** The samples of each ordered pair of regions, from one file or several. RTTs are in milliseconds. */
 final class Matrix {
+    static final double MOST_MILLIS = 10_000;
+    static final int MOST_SAMPLES = 2_000_000;
 
-    private final String file;
+    private final Set<String> files = new LinkedHashSet<>();
     private final List<String> comments = new ArrayList<>();
+    private final Set<String> notes = new LinkedHashSet<>();
     private final Set<String> regions = new LinkedHashSet<>();
-    private final Map<RegionPair, Double> measured = new LinkedHashMap<>();
-    private final Map<RegionPair, Integer> lines = new HashMap<>();
+    private final Map<RegionPair, Samples> pairs = new LinkedHashMap<>();
+    private long size;
 
-    Matrix(String file) {
-        this.file = file;
+    void addFile(String file) {
+        files.add(file);
     }
 
     /** Adds what the file says of itself. */
@@ -28,8 +32,13 @@ final class Matrix {
         comments.add(text);
     }
 
-    List<String> comments() {
-        return comments;
+    /** Records something that a reader skipped. */
+    void note(String text) {
+        notes.add(text);
+    }
+
+    Set<String> notes() {
+        return notes;
     }
 
     /** Two regions that are in the file, without a round trip. */
@@ -38,17 +47,35 @@ final class Matrix {
         regions.add(to);
     }
 
-    /** @throws ProfileException if another line has another round trip for them */
-    void put(String from, String to, double millis, int line) {
+    /**
+     * Adds samples. Logs of the same pair are pooled.
+     *
+     * @throws ProfileException if a table gives a second, different RTT for the pair
+     */
+    void add(String from, String to, Samples samples) {
         unmeasured(from, to);
-        RegionPair pair = pair(from, to);
-        Double before = measured.putIfAbsent(pair, millis);
-        if (before != null && before != millis) {
-            throw new ProfileException(file, line, "conflicting RTTs from " + from + " to " + to + ": " + before
-                    + " ms on line " + lines.get(pair) + " and " + millis
-                    + " ms on this line. Keep one value, or use the mean.");
+        size += samples.all().size();
+        if (size > MOST_SAMPLES) {
+            throw new ProfileException(samples.file(), samples.line(), "the topology's files have more than "
+                    + MOST_SAMPLES + " samples. Use a shorter period.");
         }
-        lines.putIfAbsent(pair, line);
+        Samples before = pairs.get(pair(from, to));
+        if (before != null && before.isLog() && samples.isLog()) {
+            before.addAll(samples);
+        } else if (before == null || rank(samples) > rank(before)) {
+            pairs.put(pair(from, to), samples);
+        } else if (rank(samples) == rank(before) && !before.median().equals(samples.median())) {
+            throw new ProfileException(samples.file(), samples.line(), "conflicting RTTs from " + from + " to " + to
+                    + ": " + before.median().orElseThrow() + " ms on line " + before.line()
+                    + (before.file().equals(samples.file()) ? "" : " of " + before.file()) + " and "
+                    + samples.median().orElseThrow() + " ms on this line. Keep one value, or add a column with the"
+                    + " time of each sample.");
+        }
+    }
+
+    /** A log takes precedence over a table's value, and either takes precedence over a failed measurement. */
+    private static int rank(Samples samples) {
+        return !samples.answered() ? 0 : samples.isLog() ? 2 : 1;
     }
 
     /** Letter case does not tell two regions apart. */
@@ -60,12 +87,9 @@ final class Matrix {
         return regions.stream().anyMatch(region::equalsIgnoreCase);
     }
 
-    boolean isEmpty() {
-        return measured.isEmpty();
-    }
-
+    /** The names of the files, for messages. */
     String file() {
-        return file;
+        return String.join(", ", files);
     }
 
     Set<String> regions() {
@@ -77,19 +101,21 @@ final class Matrix {
         return String.join("; ", comments);
     }
 
-    /** What was measured from one end, in milliseconds. */
+    Optional<Samples> samples(String from, String to) {
+        return Optional.ofNullable(pairs.get(pair(from, to)));
+    }
+
+    /** The median of what was measured from one end. */
     OptionalDouble measured(String from, String to) {
-        Double millis = measured.get(pair(from, to));
-        return millis == null ? OptionalDouble.empty() : OptionalDouble.of(millis);
+        return samples(from, to).map(Samples::median).orElse(OptionalDouble.empty());
     }
 
     /** The pair's round trip: the mean of what both ends measured, or what the one did. */
     OptionalDouble roundTrip(String a, String b) {
-        OptionalDouble there = measured(a, b);
-        OptionalDouble back = measured(b, a);
-        if (there.isPresent() && back.isPresent()) {
-            return OptionalDouble.of((there.getAsDouble() + back.getAsDouble()) / 2);
-        }
-        return there.isPresent() ? there : back;
+        List<Samples> both = Stream.concat(samples(a, b).stream(), samples(b, a).stream()).toList();
+        int best = both.stream().mapToInt(Matrix::rank).max().orElse(0);
+        return both.stream().filter(samples -> rank(samples) == best)
+                .flatMapToDouble(samples -> samples.median().stream())
+                .average();
     }
 }

@@ -28,10 +28,12 @@ record PairColumns(ColumnName from, ColumnName to, ColumnName value) {
      * @param numbers columns with numbers
      * @param others columns with anything else alone
      * @param square whether rows and columns have the same names
+     * @param hasUnit whether a column's name or fields give a unit of time
      * @return nothing where the table is a square
      * @throws IllegalArgumentException if it cannot be told which column is meant: with those there are
      */
-    static Optional<PairColumns> of(List<ColumnName> numbers, List<ColumnName> others, boolean square) {
+    static Optional<PairColumns> of(List<ColumnName> numbers, List<ColumnName> others, boolean square,
+            Predicate<ColumnName> hasUnit) {
         boolean named = numbers.stream().anyMatch(PairColumns::isNamed)
                 || others.stream().anyMatch(PairColumns::isNamed);
         List<ColumnName> texts = only(others, name -> !name.isClear());
@@ -50,7 +52,7 @@ record PairColumns(ColumnName from, ColumnName to, ColumnName value) {
                     : "cannot determine which two columns contain the region names: " + list(texts)
                             + ". Rename them to 'from' and 'to'.");
         }
-        ColumnName value = value(numbers.isEmpty() ? only(others, ColumnName::isClear) : numbers);
+        ColumnName value = value(numbers.isEmpty() ? only(others, ColumnName::isClear) : numbers, hasUnit);
         Optional<ColumnName> kind = places.stream().filter(name -> !ends.contains(name)).findFirst();
         if (kind.isPresent() && !value.speaksOfTime()) {
             throw new IllegalArgumentException(
@@ -76,12 +78,14 @@ record PairColumns(ColumnName from, ColumnName to, ColumnName value) {
 
     /** Where their names tell them. */
     private static Optional<List<ColumnName>> ends(List<ColumnName> names) {
-        Optional<ColumnName> to = end(names, "to", TO);
-        return end(names, "from", FROM).filter(from -> to.isPresent() && !from.equals(to.get()))
+        Optional<ColumnName> to = end(names, "to");
+        return end(names, "from").filter(from -> to.isPresent() && !from.equals(to.get()))
                 .map(from -> List.of(from, to.get()));
     }
 
-    private static Optional<ColumnName> end(List<ColumnName> names, String name, Set<String> others) {
+    /** @param name {@code from} or {@code to} */
+    static Optional<ColumnName> end(List<ColumnName> names, String name) {
+        Set<String> others = name.equals("from") ? FROM : TO;
         List<ColumnName> called = only(names, column -> column.text().equalsIgnoreCase(name));
         List<ColumnName> right = called.isEmpty() ? only(names, column -> column.has(others)) : called;
         return right.size() == 1 ? Optional.of(right.get(0)) : Optional.empty();
@@ -93,7 +97,7 @@ record PairColumns(ColumnName from, ColumnName to, ColumnName value) {
     }
 
     /** The typical one before any other; of a lowest and a highest none. */
-    private static ColumnName value(List<ColumnName> numbers) {
+    static ColumnName value(List<ColumnName> numbers, Predicate<ColumnName> hasUnit) {
         List<ColumnName> possible = only(numbers, name -> !name.isOther());
         List<ColumnName> both = only(possible, name -> !name.isOneWay());
         if (both.isEmpty() && !possible.isEmpty()) {
@@ -108,6 +112,13 @@ record PairColumns(ColumnName from, ColumnName to, ColumnName value) {
         List<ColumnName> told = only(clear, name -> asked.isEmpty() || asked.contains(name.subject()));
         List<ColumnName> typical = only(told, ColumnName::isTypical);
         List<ColumnName> surest = typical.isEmpty() ? told : typical;
+        if (surest.isEmpty() && both.size() > 1) {
+            // in any language, the only column with a unit of time is the RTT
+            List<ColumnName> timed = only(both, hasUnit);
+            if (timed.size() == 1 && !timed.get(0).isSpread()) {
+                return timed.get(0);
+            }
+        }
         List<ColumnName> right = surest.isEmpty() ? both : surest;
         if (right.isEmpty()) {
             throw new IllegalArgumentException(numbers.isEmpty()

@@ -21,6 +21,8 @@ final class ProfileFiles {
             "global-5");
 
     private static final int MOST_BYTES = 4 << 20;
+    /** A day of one ping a second takes about 7 MB. */
+    private static final int MOST_MATRIX_BYTES = 64 << 20;
     private static final String YAML = ".yaml";
 
     private ProfileFiles() {
@@ -84,12 +86,12 @@ final class ProfileFiles {
             Path folder = profile.folder().get();
             for (Path near : List.of(folder.resolve(path), folder.resolve("../data").resolve(path).normalize())) {
                 if (Files.isRegularFile(near)) {
-                    return Optional.of(file(near));
+                    return Optional.of(file(near, MOST_MATRIX_BYTES));
                 }
             }
         }
         return packed("data/", name)
-                .or(() -> Optional.of(UserPaths.find(name)).filter(Files::isRegularFile).map(ProfileFiles::file));
+                .or(() -> Optional.of(UserPaths.find(name)).filter(Files::isRegularFile).map(file -> file(file, MOST_MATRIX_BYTES)));
     }
 
     /** A matrix that Longhaul ships, whatever files of that name the user has. */
@@ -104,7 +106,11 @@ final class ProfileFiles {
     }
 
     static Found file(Path path) {
-        String text = ProfileException.told(() -> TextFile.read(path, MOST_BYTES));
+        return file(path, MOST_BYTES);
+    }
+
+    private static Found file(Path path, int mostBytes) {
+        String text = ProfileException.told(() -> TextFile.read(path, mostBytes));
         return new Found(path.toString(), stem(path.getFileName().toString()),
                 Optional.of(path.toAbsolutePath().getParent()), text);
     }

@@ -35,12 +35,15 @@ final class ProfileReader {
         List<String> clients = fields.has("clients")
                 ? fields.texts("clients", 0, World.MOST_SITES)
                 : NodeRoles.defaultClients(nodes, roles);
-        Map<RegionPair, Long> oneWay = new RoundTrips(profile, fields, sources).oneWay(nodes, clients);
-        double jitter = jitter();
+        RoundTrips roundTrips = new RoundTrips(profile, fields, nodes, clients, sources);
+        Map<RegionPair, Long> oneWay = roundTrips.oneWay();
+        Estimates measured = roundTrips.estimates();
+        double jitter = measured.hasLogs() && !fields.has("jitter") ? measured.jitter() : jitter();
         Drift drift = drift();
-        Episodes episodes = episodes();
+        Episodes episodes = measured.hasLogs() && !fields.has("episodes") ? measured.episodes() : episodes();
+        Map<RegionPair, Double> loss = measured.loss();
         return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources)
-                .withRoles(roles);
+                .withRoles(roles).withLoss(loss);
     }
 
     private double jitter() {

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 
@@ -14,7 +15,8 @@ import java.util.Set;
  */
 final class RoundTrips {
 
-    private static final double MOST_MILLIS = 10_000;
+    private static final double MOST_MILLIS = Matrix.MOST_MILLIS;
+    private static final int MOST_LISTED = 10;
 
     private final ProfileFiles.Found profile;
     private final Fields fields;
@@ -22,17 +24,26 @@ final class RoundTrips {
     private final Map<RegionPair, Double> oneWay;
     private final Map<RegionPair, Double> roundTrips;
     private final Matrix matrix;
+    private final List<String> nodes;
+    private final List<String> clients;
+    private final Set<String> sites = new LinkedHashSet<>();
 
-    RoundTrips(ProfileFiles.Found profile, Fields fields, Map<String, String> sources) {
+    RoundTrips(ProfileFiles.Found profile, Fields fields, List<String> nodes, List<String> clients,
+            Map<String, String> sources) {
         this.profile = profile;
         this.fields = fields;
         this.sources = sources;
-        this.matrix = fields.has("matrix") ? matrix(fields, "matrix") : null;
+        this.nodes = nodes;
+        this.clients = clients;
+        sites.addAll(nodes);
+        sites.addAll(clients);
+        this.matrix = fields.has("matrix") ? MatrixFile.read(profile, fields, List.copyOf(sites)) : null;
         if (matrix != null) {
             sources.put("matrix", matrix.file() + ": " + matrix.provenance());
         }
         this.oneWay = inline("oneWay");
         this.roundTrips = inline("roundTrips");
+        dropFailedPings();
         if (fields.has("source")) {
             sources.put("profile", fields.text("source"));
         } else if (!oneWay.isEmpty() || !roundTrips.isEmpty()) {
@@ -40,14 +51,6 @@ final class RoundTrips {
                     "these values need a source. Add 'source: who measured them and when', or 'source:"
                             + " assumed'.");
         }
-    }
-
-    private Matrix matrix(Fields of, String key) {
-        String name = of.text(key);
-        return ProfileFiles.matrix(profile, name).map(MatrixReader::read)
-                .orElseThrow(() -> of.error(key, "file '" + name
-                        + "' not found. Longhaul looks next to the topology file, in ../data relative to it, and"
-                        + " among the built-in matrices."));
     }
 
     private Map<RegionPair, Double> inline(String key) {
@@ -64,17 +67,43 @@ final class RoundTrips {
         return values;
     }
 
+    /** An RTT of 0 between two sites is a failed ping. If nothing else gives the pair's RTT, the 0 may be meant. */
+    private void dropFailedPings() {
+        for (RegionPair pair : List.copyOf(roundTrips.keySet())) {
+            if (roundTrips.get(pair) > 0 || pair.from().equals(pair.to())) {
+                continue;
+            }
+            boolean back = roundTrips.getOrDefault(new RegionPair(pair.to(), pair.from()), 0.0) > 0;
+            if (back) {
+                roundTrips.remove(pair);
+            }
+            System.err.println("longhaul: " + fields.fields("roundTrips").fields(pair.from()).error(pair.to(), back
+                    ? "an RTT of 0 is taken as a failed ping. The RTT of the opposite direction is used."
+                    : "an RTT of 0 puts " + pair.from() + " and " + pair.to() + " in the same place. If the ping"
+                            + " failed, replace the 0 with a measured RTT.")
+                    .getMessage());
+        }
+    }
+
+    /** What the files say about the links, apart from their RTTs. */
+    Estimates estimates() {
+        Estimates estimates = new Estimates(matrix == null ? new Matrix() : matrix, nodes, clients, sources);
+        if (estimates.hasLogs() && oneWay.isEmpty() && roundTrips.isEmpty()) {
+            // Every RTT then comes from a file, so the topology's own source describes no figure.
+            sources.remove("profile", "assumed");
+        }
+        return estimates;
+    }
+
     /** One-way delays in nanoseconds of all pairs that the links of these sites join. */
-    Map<RegionPair, Long> oneWay(List<String> nodes, List<String> clients) {
-        Set<String> sites = new LinkedHashSet<>(nodes);
-        sites.addAll(clients);
-        refuseMisspelt("oneWay", oneWay, sites);
-        refuseMisspelt("roundTrips", roundTrips, sites);
+    Map<RegionPair, Long> oneWay() {
+        refuseMisspelt("oneWay", oneWay);
+        refuseMisspelt("roundTrips", roundTrips);
         Map<RegionPair, Long> delays = new LinkedHashMap<>();
         Double local = fields.has("local") ? local() : null;
         for (RegionPair pair : World.pairs(nodes, clients)) {
             String key = nodes.contains(pair.from()) && nodes.contains(pair.to()) ? "nodes" : "clients";
-            double millis = pair.from().equals(pair.to()) ? local(local, pair, nodes) : between(pair, key);
+            double millis = pair.from().equals(pair.to()) ? local(local, pair) : between(pair, key);
             delays.put(pair, Math.round(millis * 1e6));
         }
         return delays;
@@ -84,7 +113,7 @@ final class RoundTrips {
      * A region that this world does not use may stay in the file. One that is written nearly like one of its own is meant to be that one where
      * that one lacks what stands here.
      */
-    private void refuseMisspelt(String key, Map<RegionPair, Double> given, Set<String> sites) {
+    private void refuseMisspelt(String key, Map<RegionPair, Double> given) {
         for (RegionPair pair : given.keySet()) {
             for (String region : List.of(pair.from(), pair.to())) {
                 if (sites.contains(region) || matrix != null && matrix.has(region)) {
@@ -107,7 +136,7 @@ final class RoundTrips {
         return given.containsKey(new RegionPair(a, b)) || given.containsKey(new RegionPair(b, a));
     }
 
-    private double local(Double local, RegionPair pair, List<String> nodes) {
+    private double local(Double local, RegionPair pair) {
         if (local == null) {
             String region = pair.from();
             boolean one = nodes.stream().filter(region::equals).count() == 1;
@@ -129,7 +158,7 @@ final class RoundTrips {
             sources.put("local", local.text("source"));
             return local.millis("roundTrip", MOST_MILLIS);
         }
-        Matrix zones = matrix(local, "matrix");
+        Matrix zones = MatrixFile.read(profile, local, List.of(local.text("from"), local.text("to")));
         String from = local.text("from");
         String to = local.text("to");
         String note = local.has("source") ? local.text("source") + "; " : "";
@@ -159,10 +188,24 @@ final class RoundTrips {
                 known(matrix, fields, key, region);
             }
         }
-        return (matrix == null ? OptionalDouble.empty() : matrix.roundTrip(pair.from(), pair.to()))
-                .orElseThrow(() -> fields.error(key, "no RTT between " + pair.from() + " and " + pair.to()
-                        + (matrix == null ? "" : " in " + matrix.file()) + ". Add it under 'roundTrips'."))
-                / 2;
+        double millis = (matrix == null ? OptionalDouble.empty() : matrix.roundTrip(pair.from(), pair.to()))
+                .orElseThrow(() -> missing(pair, key));
+        if (millis > MOST_MILLIS) {
+            throw fields.error("matrix", "the median RTT between " + pair.from() + " and " + pair.to() + " is "
+                    + Math.round(millis) + " ms, above the limit of " + (long) MOST_MILLIS + " ms. Check the unit.");
+        }
+        return millis / 2;
+    }
+
+    private ProfileException missing(RegionPair pair, String key) {
+        String message = "no RTT between " + pair.from() + " and " + pair.to();
+        return Optional.ofNullable(matrix)
+                .flatMap(read -> read.samples(pair.from(), pair.to()).or(() -> read.samples(pair.to(), pair.from())))
+                .map(failed -> new ProfileException(failed.file(), failed.line(), message + ": every ping failed."
+                        + " An RTT of 0 or -1, an empty RTT and 100% loss all mark a failed ping. Measure the pair"
+                        + " again, or add it under 'roundTrips' in the topology file."))
+                .orElseGet(() -> fields.error(key,
+                        message + (matrix == null ? "" : " in " + matrix.file()) + ". Add it under 'roundTrips'."));
     }
 
     private Set<String> inlineRegions() {
@@ -175,8 +218,12 @@ final class RoundTrips {
 
     private static String known(Matrix matrix, Fields fields, String key, String region) {
         if (!matrix.has(region)) {
+            String hint = Nearest.hint(region, matrix.regions());
             throw fields.errorAt(key, region, "unknown region '" + region + "' in " + matrix.file()
-                    + Nearest.hint(region, matrix.regions()));
+                    + (hint.isEmpty() && matrix.regions().size() <= MOST_LISTED
+                            ? ". The measurements name " + String.join(", ", matrix.regions()) + ". If one of these is "
+                                    + region + ", write matrix: [{file: FILE, hosts: {NAME: " + region + "}}]"
+                            : hint));
         }
         return region;
     }

@@ -76,7 +76,7 @@ public record Sheet(String file, List<String> comments, char separator, List<Row
         List<String> whole = new ArrayList<>();
         for (int line = 0; line < lines.size(); line++) {
             String one = lines.get(line);
-            if (OPEN.matcher(one).find()) {
+            if (one.contains("\"") && OPEN.matcher(one).find()) {
                 int end = line + 1;
                 while (end < lines.size() && end < line + MOST_BREAKS && !lines.get(end).contains("\"")) {
                     end++;
@@ -99,6 +99,9 @@ public record Sheet(String file, List<String> comments, char separator, List<Row
         for (char candidate : SEPARATORS.toCharArray()) {
             Map<Integer, Integer> lines = new HashMap<>();
             for (Row row : rows) {
+                if (row.text().indexOf(candidate) < 0) {
+                    continue;
+                }
                 int count = (int) QUOTED.matcher(row.text()).replaceAll("").chars().filter(c -> c == candidate).count();
                 if (count > 0) {
                     lines.merge(count, 1, Integer::sum);

@@ -33,6 +33,13 @@ record TableNumber(String digits, String unit) {
 
     /** Reads a field; digits of every script and width are digits. */
     static Optional<TableNumber> of(String field) {
+        // logs have millions of fields, and most are plain numbers, names or times
+        if (isPlain(field)) {
+            return Optional.of(new TableNumber(field, ""));
+        }
+        if (field.isEmpty() || field.charAt(0) < 128 && Character.isLetter(field.charAt(0)) || field.contains(":")) {
+            return Optional.empty();
+        }
         String number = FOOTNOTE.matcher(field.strip().replace('\u2019', '\'')).replaceFirst("");
         Matcher form = FORM.matcher(Normalizer.normalize(number, Normalizer.Form.NFKC).strip());
         return Optional.of(form).filter(found -> found.matches())
@@ -41,8 +48,20 @@ record TableNumber(String digits, String unit) {
                 .filter(found -> found.fits(Mark.POINT) || found.fits(Mark.COMMA));
     }
 
+    /** Whether it has only ASCII digits, with at most one point between them. */
+    private static boolean isPlain(String text) {
+        int point = text.indexOf('.');
+        for (int i = 0; i < text.length(); i++) {
+            if (i != point && (text.charAt(i) < '0' || text.charAt(i) > '9')) {
+                return false;
+            }
+        }
+        return point != 0 && point != text.length() - 1;
+    }
+
     boolean fits(Mark mark) {
-        return (mark == Mark.POINT ? WITH_POINT : WITH_COMMA).matcher(digits).matches();
+        return mark == Mark.POINT && isPlain(digits)
+                || (mark == Mark.POINT ? WITH_POINT : WITH_COMMA).matcher(digits).matches();
     }
 
     /** Whether only the mark tells what it is worth. */
@@ -51,6 +70,9 @@ record TableNumber(String digits, String unit) {
     }
 
     double value(Mark mark) {
+        if (mark == Mark.POINT && isPlain(digits)) {
+            return Double.parseDouble(digits);
+        }
         String plain = mark == Mark.POINT
                 ? digits.replaceAll("[,' ]", "")
                 : digits.replaceAll("[.' ]", "").replace(',', '.');

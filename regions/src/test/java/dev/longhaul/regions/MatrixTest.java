@@ -12,6 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** In all that is read, Frankfurt and Dublin are 24.5 ms apart, Frankfurt and Oslo 31.2 ms, Dublin and Oslo 40.5 ms. */
 class MatrixTest {
+    private static final String NAME_COLUMNS = " Or write this in the topology file: matrix: [{file: m.csv, columns:"
+            + " {from: NAME, to: NAME, rtt: NAME}}]";
 
     private static Matrix read(String text) {
         return MatrixReader.read(new ProfileFiles.Found("m.csv", "m", Optional.empty(), text.replace('/', '\n')));
@@ -166,14 +168,14 @@ class MatrixTest {
     void aPairWithTwoRoundTripsIsRefusedWithBothLines() {
         assertEquals(
                 "m.csv:4: conflicting RTTs from a to b: 24.5 ms on line 2 and 204.5 ms on this line. Keep"
-                        + " one value, or use the mean.",
+                        + " one value, or add a column with the time of each sample.",
                 refused("from,to,rtt_ms/a,b,24.5/a,c,3/a,b,204.5"));
     }
 
     @Test
     void ofALowestAndAHighestNeitherIsGuessed() {
         assertEquals("m.csv:1: cannot determine which column contains the RTT: rtt_min, rtt_max. Rename that"
-                + " column to avg_ms or rtt_ms.",
+                + " column to avg_ms or rtt_ms." + NAME_COLUMNS,
                 refused("from,to,rtt_min,rtt_max/a,b,20,90"));
         assertTrue(refused("from,to,rtt_avg,rtt_min/a,b,,20").contains("no RTTs found"));
     }
@@ -194,14 +196,14 @@ class MatrixTest {
 
     @Test
     void aTableWithoutRoundTripsIsToldWhatItLacks() {
-        assertEquals("m.csv:1: no RTT column found among distance_km. Name the RTT column rtt_ms.",
+        assertEquals("m.csv:1: no RTT column found among distance_km. Name the RTT column rtt_ms." + NAME_COLUMNS,
                 refused("from,to,distance_km/a,b,200"));
         assertTrue(refused("from,to,RTT_US/a,b,200").contains("microseconds or the United States"));
         assertTrue(refused("region us,a,b/a,0,200/b,200,0").contains("microseconds or the United States"));
         assertTrue(refused("from,to,rtt_us/,,ms/a,b,200").contains("'rtt_us (ms)' names two units"));
         assertTrue(refused("from,to,RTT (10^-6 s)/a,b,200").contains("has a number before its unit"));
         assertEquals("m.csv:1: cannot determine which column contains the RTT: rtt_target, time. Rename that"
-                + " column to avg_ms or rtt_ms.",
+                + " column to avg_ms or rtt_ms." + NAME_COLUMNS,
                 refused("from,to,rtt_target,time/a,b,9,24.5"));
     }
 
@@ -299,7 +301,7 @@ class MatrixTest {
     @Test
     void namesThatMayStandInOtherColumnsAreAskedFor() {
         assertEquals("m.csv:1: cannot determine which two columns contain the region names: provider, region 1,"
-                + " region 2. Rename them to 'from' and 'to'.",
+                + " region 2. Rename them to 'from' and 'to'." + NAME_COLUMNS,
                 refused("provider,region 1,region 2,rtt/aws,a,b,4.5"));
         assertTrue(refused("route,loss,rtt/a-b,0,4.5").contains("two columns of region names. Name them"
                 + " 'from' and 'to'"));

@@ -1,0 +1,198 @@
+package dev.longhaul.regions;
+
+import static dev.longhaul.regions.Measurements.assertHas;
+import static dev.longhaul.regions.Measurements.pingLoss;
+import static dev.longhaul.regions.Measurements.resource;
+import static dev.longhaul.regions.Measurements.rtt;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tables as monitoring exports them. In the inline tables, ~ ends a line. */
+class MeasuredTablesTest {
+    @TempDir
+    Path folder;
+
+    private Measurements table(String text) {
+        return new Measurements(folder).with("m.csv", text.replace('~', '\n'));
+    }
+
+    @Test
+    void aFailedPingIsNotAveragedWithTheOtherDirection() {
+        Measurements files = table(resource("failed-pings.csv"));
+        World world = files.load("fra, dxb", "m.csv");
+        assertEquals(122, rtt(world, 0, 1));
+        assertEquals(Map.of(), world.loss());
+        assertHas(world.sources().get("notes"), "m.csv:5, which has no reply from dxb to fra");
+        assertHas(files.refused("fra, nyc, dxb", "m.csv"), "m.csv:6: no RTT between nyc and dxb: every ping failed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"from,to,rtt_ms~a,b,0.0~b,a,122", "from,to,rtt_s~a,b,-1~b,a,0.122",
+            "from,to,rtt_ms~a,b,~b,a,122", "from,to,rtt_ms~a,b,NaN~b,a,122", ",a,b~a,0,0~b,122,0",
+            ",a,b~a,0,-1~b,122,0",
+            "from,to,rtt_ms,loss %~a,b,5000,100~b,a,122,0", "from,to,rtt_ms,loss~a,b,0,100~b,a,122,0",
+            "from,to,rtt_ms,sent,received~a,b,1000,5,0~b,a,122,5,5", "from,to,rtt_ms~a,b,0~a,b,122"})
+    void everyMarkOfAFailedPingIsSkipped(String text) {
+        assertEquals(122, rtt(table(text).load("a, b", "m.csv"), 0, 1), 1e-9);
+    }
+
+    @Test
+    @ResourceLock(Resources.SYSTEM_ERR)
+    void anInlineZeroAndAnUnusedColumnGetAWarning() {
+        PrintStream before = System.err;
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
+        try {
+            World world = table("Von;Nach;Latenz (ms);Verlust~b;c;11,4;12").load("a, b, c",
+                    "m.csv\nroundTrips: {a: {b: 0, c: 0}, b: {a: 122}}");
+            assertEquals(122, rtt(world, 0, 1));
+            assertEquals(0, rtt(world, 0, 2));
+        } finally {
+            System.setErr(before);
+        }
+        assertHas(err.toString(StandardCharsets.UTF_8), "roundTrips.a.b: an RTT of 0 is taken as a failed ping",
+                "roundTrips.a.c: an RTT of 0 puts a and c in the same place", "the column 'Verlust' is not used",
+                "columns: {loss: \"Verlust\"}");
+    }
+
+    @Test
+    void valuesThatMayBeSecondsNeedAUnit() {
+        Measurements files = table(resource("seconds.csv"));
+        assertHas(files.refused("fra, nyc, sin", "m.csv"), "m.csv:1: the largest RTT is only 0.2249",
+                "matrix: [{file: m.csv, unit: UNIT}]");
+        assertEquals(92.1, rtt(files.load("fra, nyc, sin", "[{file: m.csv, unit: s}]"), 0, 1), 1e-9);
+        assertHas(table("time,from,to,rtt~10:00,a,b,0.2~10:01,a,b,3.1~10:02,a,b,0.2").refused("a, b", "m.csv"),
+                "may be in seconds");
+    }
+
+    @Test
+    void lossOfRoundTripsIsSplitBetweenTheDirections() {
+        World world = table(resource("loss.csv")).load("fra, ams, waw", "m.csv");
+        assertEquals(41, rtt(world, 0, 1));
+        assertEquals(0.0619, world.loss(LinkId.nodes(1, 0)), 1e-4);
+        assertEquals(0.12, pingLoss(world, 0, 1), 1e-9);
+        assertEquals(0.15, pingLoss(world, 0, 2), 1e-9);
+        assertHas(world.sources().get("loss"), "measured: 10% to 15% of round trips lost", "n = 1,000 per pair");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"loss_pct|0.5|", "Loss (%)|0.5|", "loss|0.5%|", "loss|\"0,5 %\"|",
+            "packetLossRatio|0.005|", "sent,received|1000,995|", "sent,lost|1000,5|",
+            "packets_transmitted,packets_received,percent_packet_loss|200,199,0|", "loss|0.5|lossUnit: percent",
+            "loss|0.005|lossUnit: fraction", "Verlust|0.5%|columns: {loss: Verlust}",
+            "tx,rx|200,199|columns: {sent: tx, received: rx}"})
+    void lossIsReadInItsOwnUnit(String header, String fields, String options) {
+        World world = table("from,to,rtt_ms," + header + "~a,b,20," + fields).load("a, b",
+                "{file: m.csv" + (options == null ? "" : ", " + options) + "}");
+        assertEquals(0.005, pingLoss(world, 0, 1), 1e-9);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"loss~a,b,20,0.5|m.csv:2: cannot determine whether '0.5'",
+            "loss~a,b,20,12|lossUnit: UNIT", "loss_pct~a,b,20,120|from 0 to 100",
+            "sent,received~a,b,20,5,6|from 0 to 5"})
+    void unclearLossIsRefused(String rest, String expected) {
+        assertHas(table("from,to,rtt_ms," + rest).refused("a, b", "m.csv"), expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"samples.csv", "dashboard.csv"})
+    void twoSamplesGiveAMedianAndNothingElse(String name) {
+        World world = table(resource(name)).load("fra, ams, waw", "m.csv");
+        assertEquals(8.2, rtt(world, 0, 1), 1e-9);
+        assertEquals(25.1, rtt(world, 1, 2), 1e-9);
+        assertHas(world.sources().get("matrix"), "measured: median", "n = 2 per pair, over 1 min, starting 2026-03-02");
+        assertFalse(world.sources().containsValue("assumed"));
+        assertEquals(0, world.jitterShare());
+        for (String key : new String[]{"jitter", "episodes", "loss"}) {
+            assertHas(world.sources().get(key), "off: not measured");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+            "ts,from,to,rtt_ms~1772445600,a,b,8~1772445601,a,b,0~1772445602,a,b,900~1772445603,a,b,7|",
+            "Zeit;Von;Nach;Latenz (ms)~02.03.2026 10:00;a;b;8,0~02.03.2026 10:01;a;b;~02.03.2026 10:02;a;b;900"
+                    + "~02.03.2026 10:03;a;b;7|",
+            "from,to,seq,rtt_ms~a,b,1,8~a,b,2,-1~a,b,3,900~a,b,4,7|",
+            "from,to,n,rtt_ms~a,b,1,8~a,b,2,-1~a,b,3,900~a,b,4,7|columns: {time: n}",
+            "Time,a_b_us,a_c_us~10:00,8000,~10:01,0,~10:02,,5~10:03,900000,~10:04,7000,|",
+            "Time,a to b,a to b max,a to b loss %~10:00,8,9,50~10:01,900,999,25~10:02,7,9,0|",
+            "Time,10.0.0.2~10:00,8~10:01,0~10:02,900~10:03,7|from: a, hosts: {10.0.0.2: b}",
+            "Time,target,Value~10:00,b,0.008~10:01,b,0~10:02,b,0.9~10:03,b,0.007|from: a, unit: s",
+            "Time,rtt~10:00,8~10:01,0~10:02,900~10:03,7|from: a, to: b"})
+    void samplesGiveTheirMedianAndTheirLoss(String text, String options) {
+        World world = table(text).load("a, b", "{file: m.csv" + (options == null ? "" : ", " + options) + "}");
+        assertEquals(8, rtt(world, 0, 1), 1e-9);
+        assertEquals(0.25, pingLoss(world, 0, 1), 1e-9);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+            "time,from,to,stat,rtt_ms~10:00,a,b,min,7~10:00,a,b,max,90|different values of 'stat'",
+            "from,to,quantile,rtt_ms~a,b,0.5,7~a,b,0.9,9~a,b,0.99,90|different values of 'quantile'",
+            "Time,x,y~10:00,8,9~10:01,8,9|Name the columns like 'a -> b'",
+            "Time,rtt~10:00,8~10:01,9|from: SITE, to: SITE",
+            "from to rtt~a b 8~a 9|no RTTs found"})
+    void unclearSamplesAreRefusedWithTheFix(String text, String expected) {
+        assertHas(table(text).refused("a, b", "m.csv"), expected);
+    }
+
+    @Test
+    void bothTablesOfAPageAreRead() {
+        World world = table(resource("two-tables.txt")).load("Paris, Amsterdam, Berlin, Warsaw", "m.csv");
+        assertEquals(12, rtt(world, 0, 1));
+        assertEquals(21, rtt(world, 0, 2));
+        assertEquals(16, rtt(world, 2, 3));
+    }
+
+    @Test
+    void eachTableHasItsOwnTitleAndUnit() {
+        assertEquals(9, rtt(table("from,to,rtt_ms~a,b,8~~RTT in us~,a,b~c,9000,7000").load("a, b, c", "m.csv"), 0, 2));
+        assertHas(table("from,to,rtt_us~a,b,8000~~,a,b~c,9000,7000").refused("a, b, c", "m.csv"),
+                "m.csv:4: this table names no unit");
+        assertHas(table("# RTT~,a,b~a,0,8~~# Packet loss~,c,d~a,1,2").refused("a, b", "m.csv"),
+                "m.csv:6: 'Packet loss' does not look like an RTT");
+    }
+
+    @Test
+    void theOnlyColumnWithAUnitOfTimeIsTheRtt() {
+        assertEquals(11.4, rtt(table(resource("german.csv")).load("M\u00fcnchen, K\u00f6ln", "m.csv"), 0, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"origen,destino,latencia,saltos~a,b,8.1 ms,0", "from to rtt_ms~a b 8.1",
+            "Our pings~from   to   RTT (ms)~----   --   ---~a      b    8,1", "  a b~a 0 8.1~b 8.1 0",
+            "time from to rtt~2026-03-02 10:00:00 a b 8.1 ms", "from,to,min/avg/max/mdev~a,b,7.9/8.1/9.4/0.1 ms",
+            "from,to,rtt min/avg/max (us)~a,b,7900/8100/9400", "from to min/avg/max/mdev~a b 7.9/8.1/9.4/0.1"})
+    void otherLayoutsAreRead(String text) {
+        assertEquals(8.1, rtt(table(text).load("a, b", "m.csv"), 0, 1), 1e-9);
+    }
+
+    @Test
+    void theTopologyFileNamesTheColumns() {
+        Measurements files = table("Netz;Start;Ziel;Mittel;Spitze~vpn;a;b;8100;9000");
+        assertHas(files.refused("a, b", "m.csv"), "columns: {from: NAME, to: NAME, rtt: NAME}");
+        String options = "{file: m.csv, unit: us, columns: {from: Start, to: Ziel, rtt: Mittel}}";
+        assertEquals(8.1, rtt(files.load("a, b", options), 0, 1), 1e-9);
+        assertHas(files.refused("a, b", options.replace("Mittel", "Mitel")), "did you mean 'Mittel'?");
+    }
+
+    @Test
+    void aFileOfTooManyLinesIsRefused() {
+        assertHas(table("\n".repeat(1_000_001)).refused("a, b", "m.csv"), "more than 1000000 lines");
+    }
+}
