@@ -4,6 +4,7 @@ import dev.longhaul.text.Aliases;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.NumberText;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 public final class Fields {
 
     private static final Pattern SHARE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?) ?(%?)");
+    private static final Pattern PERCENT = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,30})?) ?(%?)");
     private static final int MOST_TEXT = 1000;
 
     private final String file;
@@ -287,6 +289,26 @@ public final class Fields {
         if (!(share >= least && share <= most)) {
             throw error(key, value(key).place(),
                     text + " is out of range. Use a fraction from " + plain(least) + " to " + plain(most) + ".");
+        }
+        return share;
+    }
+
+    /** Packet loss such as {@code 2.5%}, as a share from 0 to below 1. The percent sign is required. */
+    public double packetLoss(String key) {
+        String text = text(key);
+        Matcher matcher = PERCENT.matcher(text);
+        if (!matcher.matches()) {
+            throw error(key, value(key).place(),
+                    "invalid packet loss '" + text + "'. Use a percentage, such as 10% or 0.5%.");
+        }
+        double share = new BigDecimal(matcher.group(1)).movePointLeft(2).doubleValue();
+        if (matcher.group(2).isEmpty() && share > 0) {
+            throw error(key, value(key).place(), "'" + text + "' could be a percentage or a fraction. Write packet"
+                    + " loss with a percent sign, such as 10% for one packet in ten.");
+        }
+        if (share >= 1) {
+            throw error(key, value(key).place(), "packet loss must be below 100%, but is " + text
+                    + ". To block all traffic, use the fault 'partition'.");
         }
         return share;
     }

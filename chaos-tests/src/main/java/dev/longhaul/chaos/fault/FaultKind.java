@@ -45,7 +45,7 @@ public enum FaultKind {
     /** The delay of links jumps up and down. */
     ROUTE_FLAP("a delay is added to the target's links for half of each period"),
     /** Packets are lost, as TCP shows it: the stream stands still until the retransmission. */
-    LOSS("packet loss as TCP exposes it: each loss stalls the connection for max(200 ms, 1.5 RTT)"),
+    LOSS("packet loss as TCP exposes it: each lost packet stalls its connection until it is retransmitted"),
     /** Links carry only so many bytes a second. */
     BANDWIDTH("the bandwidth of each connection on the target's links is limited"),
     /** Connections are closed now and then, and may be dialled anew at once. */

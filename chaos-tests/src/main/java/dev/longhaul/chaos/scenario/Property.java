@@ -86,7 +86,7 @@ public record Property(String name, String label, String byDefault, String group
             cluster | NAME | auto | Where nodes run: containers, processes or simulated. 'auto' uses containers if it \
             can, then processes, then the simulation.
             links | NAME | toxiproxy | The proxy between containers: toxiproxy, longhaul or none. With third-party \
-            products, the default is 'longhaul', the embedded proxy.
+            products or packet loss in percent, the default is 'longhaul', the embedded proxy.
             image.node | IMAGE | longhaul/node | Image of the built-in node. Longhaul builds the default image itself.
             image.toxiproxy | IMAGE | %s | Image of Toxiproxy.
             image.jre | IMAGE | %s | Base image for the built-in node and the embedded proxy.

@@ -19,7 +19,7 @@ public final class WorldRecords {
         List<LinkRecord> links = world.nodeLinks().stream().map(link -> link(world, link)).toList();
         List<ClientLinkRecord> clients = world.clientLinks().stream()
                 .map(link -> new ClientLinkRecord(world.region(link.from()), link.to().index(), world.delay(link),
-                        world.delay(link.reversed())))
+                        world.delay(link.reversed()), world.loss(link), world.loss(link.reversed())))
                 .toList();
         return new WorldRecord(world.name(), world.title(), world.nodes(), world.clients(), links, clients,
                 world.sources(), world.nodesWith(NodeRole.NON_VOTER), world.nodesWith(NodeRole.WITNESS));
@@ -35,6 +35,7 @@ public final class WorldRecords {
         LinkModel model = world.model(link);
         return new LinkRecord(link.from().index(), link.to().index(), model.baseNanos(),
                 model.jitterMillis() * 1_000_000L,
-                model.episodes().perHour(), model.episodes().meanNanos(), model.episodes().mostFactor());
+                model.episodes().perHour(), model.episodes().meanNanos(), model.episodes().mostFactor(),
+                world.loss(link));
     }
 }

@@ -95,7 +95,9 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
                 values -> new Trouble.RouteFlap(values.get(Parameter.DELAY).longValue(),
                         values.get(Parameter.PERIOD).longValue())));
         forms.add(links(FaultKind.LOSS, List.of(Parameter.EVERY),
-                values -> new Trouble.Loss(values.get(Parameter.EVERY).longValue())));
+                values -> values.containsKey(Parameter.EVERY)
+                        ? new Trouble.Loss(values.get(Parameter.EVERY).longValue())
+                        : new Trouble.PacketLoss(values.get(Parameter.RATE).doubleValue())));
         forms.add(links(FaultKind.BANDWIDTH, List.of(Parameter.RATE),
                 values -> new Trouble.Bandwidth(values.get(Parameter.RATE).longValue())));
         forms.add(links(FaultKind.RESET, List.of(Parameter.EVERY),
@@ -138,6 +140,10 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
         }
         if (links) {
             keys.add(ScheduleReader.LINKS);
+        }
+        if (kind == FaultKind.LOSS) {
+            // the alternative to its parameter 'every'
+            keys.add(Parameter.RATE.key());
         }
         parameters.forEach(parameter -> keys.add(parameter.key()));
         return keys;

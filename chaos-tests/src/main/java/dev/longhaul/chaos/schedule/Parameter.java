@@ -18,7 +18,7 @@ enum Parameter {
     EVERY(true, 50e6, 3600e9),
     /** Between the isolation of one node and that of the next. */
     STEP(true, 20e6, 600e9),
-    /** Kilobytes (1000 bytes) a second. */
+    /** Kilobytes (1000 bytes) a second. The fault {@code loss} reads the same key as a percentage. */
     RATE(false, 1, 1e6),
     /** By how much a clock jumps. */
     BY(true, 1e6, 3600e9),

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.schedule;
 
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.schedule.Schedule.Step;
@@ -232,6 +233,9 @@ public final class ScheduleReader {
     }
 
     private static Map<Parameter, Number> values(Fields step, FaultForm form) {
+        if (form.kind() == FaultKind.LOSS && lossHasRate(step)) {
+            return Map.of(Parameter.RATE, step.packetLoss(Parameter.RATE.key()));
+        }
         Map<Parameter, Number> values = new EnumMap<>(Parameter.class);
         for (Parameter parameter : form.parameters()) {
             values.put(parameter, parameter.isTime()
@@ -239,6 +243,17 @@ public final class ScheduleReader {
                     : (Number) step.number(parameter.key(), parameter.least(), parameter.most()));
         }
         return values;
+    }
+
+    private static boolean lossHasRate(Fields step) {
+        boolean rate = step.has(Parameter.RATE.key());
+        if (rate == step.has(Parameter.EVERY.key())) {
+            throw step.error("fault", rate
+                    ? "the fault 'loss' takes 'rate' or 'every', not both. Remove one of them."
+                    : "the fault 'loss' needs an amount. Add 'rate', such as 'rate: 10%', or 'every', the mean time"
+                            + " between stalls.");
+        }
+        return rate;
     }
 
     private static Which links(Fields step, FaultForm form) {
@@ -261,7 +276,7 @@ public final class ScheduleReader {
             throw step.error(TARGET, "this fault cannot target clients. Use 'partition', or a link fault with"
                     + " 'links: around'.");
         }
-        if (target instanceof Target.All && links.filter(Which::leadsOut).isPresent()) {
+        if (target instanceof Target.All && !form.links() && links.filter(Which::leadsOut).isPresent()) {
             throw step.error(TARGET, "this fault affects the links between the target and the other nodes, but 'all'"
                     + " leaves no other node. Choose a smaller target.");
         }

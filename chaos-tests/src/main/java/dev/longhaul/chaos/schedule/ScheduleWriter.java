@@ -7,6 +7,7 @@ import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.schedule.Schedule.Step;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -54,6 +55,10 @@ public final class ScheduleWriter {
         }
         values(step.fault()).forEach((parameter, value) -> fields.put(parameter.key(),
                 parameter.isTime() ? Times.text(value.longValue()) : value.toString()));
+        if (step.fault() instanceof Fault.OnLinks on && on.trouble() instanceof Trouble.PacketLoss loss) {
+            fields.put(Parameter.RATE.key(),
+                    BigDecimal.valueOf(loss.share()).movePointRight(2).stripTrailingZeros().toPlainString() + "%");
+        }
         if (step.each() > 0) {
             fields.put(Parameter.EVERY.key(), Times.text(step.each()));
         }

@@ -1,5 +1,6 @@
 package dev.longhaul.results.play;
 
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
 import java.util.ArrayList;
@@ -72,8 +73,9 @@ final class FaultWords {
             case GROWING -> "Latency keeps growing on the links " + where + ".";
             case JITTER -> "The links " + where + " delay each message by a random extra time (jitter).";
             case ROUTE_FLAP -> "The links " + where + " alternate between normal and higher latency.";
-            case LOSS -> "The links " + where + " lose packets. Data behind a lost packet waits for the "
-                    + "retransmission.";
+            case LOSS -> "The links " + where + " lose "
+                    + (fault.loss() > 0 ? Numbers.significant(100 * fault.loss()) + "% of their " : "")
+                    + "packets. Data behind a lost packet waits for the retransmission.";
             case BANDWIDTH -> "Bandwidth is limited on the links " + where + ".";
             case RESET -> "The connections " + where + " are reset repeatedly. Messages in flight are lost.";
             case REFUSE -> "The connections " + where + " are closed, and new connections are refused.";

@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
  * @param proof what showed that it took effect
  * @param between the two groups of sites whose links the fault hit; empty unless the fault acted on whole sites
  * @param oneWay whether the fault hit only the traffic from the first group to the second
+ * @param loss the share of packets that the fault lost in each direction; 0 unless the fault gave a percentage
  */
 public record FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
         long planned,
-        long inEffect, long healBegun, long healed, String proof, List<List<String>> between, boolean oneWay)
-        implements
-            RunLine {
+        long inEffect, long healBegun, long healed, String proof, List<List<String>> between, boolean oneWay,
+        double loss) implements RunLine {
     /** @throws IllegalArgumentException unless {@code between} is empty or has two groups */
     public FaultRecord {
         if (!between.isEmpty() && between.size() != 2) {
@@ -31,10 +31,10 @@ public record FaultRecord(long t, String cluster, String trial, String kind, Str
         }
     }
 
-    /** A fault that did not act on whole sites. */
+    /** A fault that did not act on whole sites, and lost no percentage of packets. */
     public FaultRecord(long t, String cluster, String trial, String kind, String target, List<Integer> nodes,
             long planned, long inEffect, long healBegun, long healed, String proof) {
-        this(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof, List.of(), false);
+        this(t, cluster, trial, kind, target, nodes, planned, inEffect, healBegun, healed, proof, List.of(), false, 0);
     }
 
     /**

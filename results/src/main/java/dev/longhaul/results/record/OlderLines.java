@@ -37,6 +37,7 @@ final class OlderLines {
             } else if (type == FaultRecord.class) {
                 older.putIfAbsent("between", older.arrayNode());
                 older.putIfAbsent("one_way", older.booleanNode(false));
+                noLoss(older, "loss");
             } else if (!older.has(LostRegion.FIELD)) {
                 older.putArray(LostRegion.FIELD);
             }
@@ -52,6 +53,10 @@ final class OlderLines {
                 older.putArray(SYSTEMS);
             }
             older.path(SYSTEMS).forEach(OlderLines::system);
+            for (JsonNode world : older.path("worlds")) {
+                world.path("links").forEach(link -> noLoss(link, "loss"));
+                world.path("client_links").forEach(link -> noLoss(link, "loss_there", "loss_back"));
+            }
             older.path("worlds").forEach(OlderLines::roles);
             if (type == RunHeader.class && !older.has(EARLIER_RUNS)) {
                 older.putArray(EARLIER_RUNS);
@@ -68,6 +73,15 @@ final class OlderLines {
         for (String role : List.of("non_voters", "witnesses")) {
             if (world instanceof ObjectNode older && !older.has(role)) {
                 older.putArray(role);
+            }
+        }
+    }
+
+    /** Packet loss is written only where there is some. */
+    private static void noLoss(JsonNode parent, String... keys) {
+        for (String key : keys) {
+            if (parent instanceof ObjectNode older && !older.has(key)) {
+                older.put(key, 0.0);
             }
         }
     }

@@ -108,12 +108,14 @@ final class RunFormat {
         boolean adaptive;
     }
 
-    /** Only a fault on whole sites has these keys. */
+    /** Only a fault on whole sites, or with packet loss in percent, has these keys. */
     private abstract static class OptionalFaultKeys {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<List<String>> between;
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         boolean oneWay;
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        double loss;
     }
 
     private static final class Spelling extends JacksonAnnotationIntrospector {

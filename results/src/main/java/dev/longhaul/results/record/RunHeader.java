@@ -156,10 +156,23 @@ public record RunHeader(int format, String id, String startedAt, String command,
         }
     }
 
-    /** A directed link: nominal one-way delay, jitter and slow episodes (rate per hour, mean length, largest factor). Times in ns. */
+    /** A directed link: nominal one-way delay, jitter and slow episodes (rate per hour, mean length, largest factor), and share of packets lost. Times in ns. */
     public record LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
-            double episodeFactor) {}
+            double episodeFactor, @JsonInclude(JsonInclude.Include.NON_DEFAULT) double loss) {
+        /** A link without packet loss. */
+        public LinkRecord(int from, int to, long delay, long jitter, double episodesPerHour, long episodeLength,
+                double episodeFactor) {
+            this(from, to, delay, jitter, episodesPerHour, episodeLength, episodeFactor, 0);
+        }
+    }
 
-    /** A client's way to a node, there and back, ns. */
-    public record ClientLinkRecord(String client, int node, long there, long back) {}
+    /** A client's way to a node, there and back: delays in ns, and shares of packets lost. */
+    public record ClientLinkRecord(String client, int node, long there, long back,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) double lossThere,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) double lossBack) {
+        /** A link without packet loss. */
+        public ClientLinkRecord(String client, int node, long there, long back) {
+            this(client, node, there, back, 0, 0);
+        }
+    }
 }

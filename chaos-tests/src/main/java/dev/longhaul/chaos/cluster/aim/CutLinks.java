@@ -41,6 +41,9 @@ public final class CutLinks {
         if (fault instanceof Fault.OnLinks on && on.trouble() instanceof Trouble.Swizzle) {
             return nodeLinks(world, (from, to) -> inside.contains(from) || inside.contains(to));
         }
+        if (fault instanceof Fault.OnLinks on && on.target() instanceof Target.All && on.which().leadsOut()) {
+            return everyLink(on.which(), world);
+        }
         return switch (which(fault)) {
             case AROUND -> {
                 List<LinkId> links = nodeLinks(world, (from, to) -> inside.contains(from) != inside.contains(to));
@@ -81,6 +84,16 @@ public final class CutLinks {
             int ahead = Math.floorMod(nodes.indexOf(from) - nodes.indexOf(to) + before, size);
             return ahead > size / 2;
         });
+    }
+
+    /** The links that the fault would hit if it targeted each node in turn. A client keeps its links within its site. */
+    private static List<LinkId> everyLink(Which which, World world) {
+        List<LinkId> links = new ArrayList<>(world.nodeLinks());
+        if (which == Which.AROUND) {
+            world.clientLinks().stream().filter(link -> !world.region(link.from()).equals(world.region(link.to())))
+                    .forEach(links::add);
+        }
+        return links;
     }
 
     private static List<LinkId> nodeLinks(World world, BiPredicate<Integer, Integer> cut) {

@@ -13,6 +13,7 @@ import org.apiguardian.api.API;
 /**
  * The moves of a one-way fault between sites. The backends strain a client's link in both directions at once. Each
  * direction therefore gets half of the delay, so that a client's RTT grows by the delay only once.
+ * Packet loss is split in the same way.
  */
 @API(status = API.Status.INTERNAL)
 public final class OneWayMoves implements Iterator<Move> {
@@ -38,9 +39,10 @@ public final class OneWayMoves implements Iterator<Move> {
     public Move next() {
         Move move = moves.next();
         Map<LinkId, Strain> strains = new LinkedHashMap<>(move.strains());
-        strains.replaceAll((link, strain) -> link.betweenNodes() || strain.delay() == 0
+        strains.replaceAll((link, strain) -> link.betweenNodes() || strain.delay() == 0 && strain.loss() == 0
                 ? strain
-                : new Strain(strain.flow(), strain.delay() / 2, strain.jitter() / 2, strain.kilobytes()));
+                : new Strain(strain.flow(), strain.delay() / 2, strain.jitter() / 2, strain.kilobytes(),
+                        1 - Math.sqrt(1 - strain.loss())));
         return new Move(move.after(), strains);
     }
 }

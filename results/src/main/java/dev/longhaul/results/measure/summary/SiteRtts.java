@@ -2,6 +2,7 @@ package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.record.RunHeader;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -22,6 +23,18 @@ public record SiteRtts(RunHeader.WorldRecord topology) {
                         .filter(link -> link.client().equals(a) && site(link.node()).equals(b)
                                 || link.client().equals(b) && site(link.node()).equals(a))
                         .mapToDouble(link -> link.there() + link.back()).min().orElse(Double.NaN);
+    }
+
+    /** Returns the share of packets that are lost from one site to another; 0 if the sites have no link. */
+    public double loss(String from, String to) {
+        DoubleStream nodes = topology.links().stream()
+                .filter(link -> site(link.from()).equals(from) && site(link.to()).equals(to))
+                .mapToDouble(RunHeader.LinkRecord::loss);
+        DoubleStream clients = topology.clientLinks().stream()
+                .mapToDouble(link -> link.client().equals(from) && site(link.node()).equals(to)
+                        ? link.lossThere()
+                        : link.client().equals(to) && site(link.node()).equals(from) ? link.lossBack() : 0);
+        return DoubleStream.concat(nodes, clients).max().orElse(0);
     }
 
     private double oneWay(String from, String to) {

@@ -94,8 +94,9 @@ public final class DistancePage {
         section.charts(systems.stream().flatMap(system -> RttCharts.degradedLinks(system).stream()).toList());
         if (!section.isEmpty()) {
             section.text(Prose.of("Measure the packet loss between your regions with ").code("ping")
-                    .text(". If your packet loss is close to a level that triggers elections in these charts, fix the "
-                            + "link or use longer election timeouts."));
+                    .text(". These charts give the loss in each direction, which is about half of what ping reports. "
+                            + "If your packet loss is close to a level that triggers elections, fix the link or use "
+                            + "longer election timeouts."));
         }
     }
 
@@ -113,8 +114,8 @@ public final class DistancePage {
                         + "timeout. A real OpenBao or Vault leader steps down after half the minimum election timeout.",
                 "When no fault is injected, elections are caused by latency spikes. The frequency of latency spikes is "
                         + "assumed, not measured, so your network may give different results.",
-                "A lost packet blocks its connection until TCP retransmits it, after 0.2 s or 1.5 RTTs, whichever is "
-                        + "longer. TCP’s retransmission delay doubles each time the same packet is lost again.",
+                "A lost packet blocks its connection until TCP retransmits it, after one RTT plus 0.2 s at most. "
+                        + "TCP’s retransmission delay doubles each time the same packet is lost again.",
                 "In the packet-loss trials, nodes send only heartbeats. A busy cluster would recover from a lost "
                         + "packet sooner, because TCP detects loss faster when more packets follow.",
                 "A latency spike raises a link to 1.2 to 4 times its usual latency, for 10 s on average.",

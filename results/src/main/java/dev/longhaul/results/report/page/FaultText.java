@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.page;
 
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
@@ -38,7 +39,9 @@ public final class FaultText {
             case DEAF -> "inbound partition";
             case MUTE -> "outbound partition";
             case BRIDGE -> "partial partition";
-            case LOSS -> "packet loss";
+            case LOSS -> fault.loss() > 0
+                    ? Numbers.significant(100 * fault.loss()) + "% packet loss"
+                    : "packet loss";
             case SLOW -> "added latency";
             case GROWING -> "growing latency";
             case ONE_LINK -> "link failure";
