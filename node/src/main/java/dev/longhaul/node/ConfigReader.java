@@ -26,7 +26,7 @@ final class ConfigReader {
     /** Settings that mean nothing without a leader, a log or sessions. */
     private static final Set<Key> OF_RAFT = EnumSet.of(Key.ELECTION_TIMEOUT, Key.HEARTBEAT, Key.PROTECTION,
             Key.FOLLOWER, Key.PREFERRED_LEADERS, Key.ON_STOP, Key.READS, Key.SESSION_TIMEOUT, Key.JOIN, Key.ROLE,
-            Key.ELECTION_TIMER);
+            Key.LEARNERS, Key.WITNESSES, Key.ELECTION_TIMER);
     private static final Set<Key> OF_PAXOS = EnumSet.of(Key.CONFLICTS);
     static final List<String> PROTECTIONS = List.of("prevote", "checkquorum", "stickiness");
 
@@ -54,17 +54,18 @@ final class ConfigReader {
         boolean joins = given.containsKey(Key.JOIN);
         SortedMap<ServerId, Address> peers = joins ? new TreeMap<>() : peers();
         ServerId id = id(peers);
+        InitialRoles roles = InitialRoles.read(given, peers.keySet());
         long[] timeout = electionTimeout();
         long heartbeat = heartbeat(timeout[0]);
         List<String> protection = protection();
         Options options = new Options(timeout[0], timeout[1], heartbeat, protection.contains("prevote"),
                 protection.contains("checkquorum"), protection.contains("stickiness"), MAX_APPEND_BYTES, MAX_IN_FLIGHT,
-                preferredLeaders(peers), lease(timeout[0], protection), electionTimer(), isAdaptive());
+                preferredLeaders(peers, roles), lease(timeout[0], protection), electionTimer(), isAdaptive());
         return new NodeConfig(id, peers, listener(Key.LISTEN, 7081 + id.value()), listener(Key.REST, 8081 + id.value()),
                 options, protection, dataDir(id), oneOf(Key.FOLLOWER, "forward", "redirect").equals("redirect"), seed(),
                 oneOf(Key.FAULT_INJECTION, "off", "on").equals("on"), segmentBytes(),
                 oneOf(Key.ON_STOP, "transfer", "leave").equals("transfer"), reads(), sessionTimeout(),
-                Peers.clusterChecksum(paxos.isPresent(), peers.keySet()), join(), role(), paxos);
+                roles.checksum(Peers.clusterChecksum(paxos.isPresent(), peers.keySet())), join(), role(), paxos, roles);
     }
 
     private Optional<OnConflict> paxos() {
@@ -105,7 +106,7 @@ final class ConfigReader {
         return id;
     }
 
-    private static ServerId memberId(GivenValue setting, String text) {
+    static ServerId memberId(GivenValue setting, String text) {
         if (!text.matches("[0-9]{1,3}")) {
             throw setting.bad("invalid node ID '" + text + "'", "Use an integer from 0 to " + MAX_ID + ".");
         }
@@ -133,7 +134,7 @@ final class ConfigReader {
         return peers;
     }
 
-    private List<ServerId> preferredLeaders(SortedMap<ServerId, Address> peers) {
+    private List<ServerId> preferredLeaders(SortedMap<ServerId, Address> peers, InitialRoles roles) {
         GivenValue setting = given.get(Key.PREFERRED_LEADERS);
         if (setting == null) {
             return List.of();
@@ -145,6 +146,9 @@ final class ConfigReader {
                 throw setting.bad(
                         "node " + leader + (leaders.contains(leader) ? " is listed twice" : " is not a member"),
                         "Choose from " + peers.keySet() + ", and list each node once.");
+            }
+            if (roles.of(leader) != Configuration.Kind.VOTER) {
+                throw setting.bad("node " + leader + " is a " + roles.of(leader).text(), "List only voters.");
             }
             leaders.add(leader);
         }
@@ -247,7 +251,7 @@ final class ConfigReader {
         GivenValue setting = get(Key.ROLE, "voter");
         if (given.containsKey(Key.ROLE) && !given.containsKey(Key.JOIN)) {
             throw setting.bad("this setting applies only to a node that joins a cluster",
-                    "Add --join HOST:PORT, or remove --role.");
+                    "Add --join HOST:PORT, or remove --role. For a member of --peers, use --learners or --witnesses.");
         }
         return Configuration.Kind.named(oneOf(Key.ROLE, "voter", "learner", "witness"));
     }

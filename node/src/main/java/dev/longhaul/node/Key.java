@@ -67,6 +67,14 @@ enum Key {
             "KIND",
             "Role of a joining node: voter (default), learner (replicates all data but does not count"
                     + " toward a quorum) or witness (votes but does not serve clients)."),
+    LEARNERS(
+            "learners",
+            "ID,...",
+            "Members of --peers that start as learners. Use the same list on every node. Default: none."),
+    WITNESSES(
+            "witnesses",
+            "ID,...",
+            "Members of --peers that start as witnesses. Use the same list on every node. Default: none."),
     ELECTION_TIMER(
             "election-timer",
             "RULE",

@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeSet;
 
 /**
  * All that a node is told at its start.
@@ -32,12 +31,13 @@ import java.util.TreeSet;
  * @param join where clients reach a member of the cluster that this node is to join; empty: it is one of the first members
  * @param role what it is to be there
  * @param paxos what a node of Paxos does about a key that another wrote last; empty: the protocol is Raft
+ * @param initialRoles the learners and witnesses among {@code peers}
  * @param sessionTimeout after which a client's session that nobody uses is closed, nanoseconds
  */
 record NodeConfig(ServerId id, SortedMap<ServerId, Address> peers, Address listen, Address rest, Options options,
         List<String> protection, Path dataDir, boolean redirect, long seed, boolean faultInjection, long segmentBytes,
         boolean transferOnStop, ReadKind reads, long sessionTimeout, int cluster,
-        Optional<Address> join, Configuration.Kind role, Optional<OnConflict> paxos) {
+        Optional<Address> join, Configuration.Kind role, Optional<OnConflict> paxos, InitialRoles initialRoles) {
     NodeConfig {
         peers = Collections.unmodifiableSortedMap(peers);
         protection = List.copyOf(protection);
@@ -46,7 +46,7 @@ record NodeConfig(ServerId id, SortedMap<ServerId, Address> peers, Address liste
     /** The same with what a cluster that it joins has told. */
     NodeConfig joining(int otherCluster, SortedMap<ServerId, Address> members) {
         return new NodeConfig(id, members, listen, rest, options, protection, dataDir, redirect, seed, faultInjection,
-                segmentBytes, transferOnStop, reads, sessionTimeout, otherCluster, join, role, paxos);
+                segmentBytes, transferOnStop, reads, sessionTimeout, otherCluster, join, role, paxos, initialRoles);
     }
 
     boolean isPaxos() {
@@ -60,6 +60,6 @@ record NodeConfig(ServerId id, SortedMap<ServerId, Address> peers, Address liste
 
     /** The members as long as the log has no others. Each node was told by itself where it reaches them. */
     Configuration initial() {
-        return Configuration.of(new TreeSet<>(peers.keySet()));
+        return initialRoles.configuration(peers.keySet());
     }
 }

@@ -55,7 +55,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
         } else if (frame instanceof Frame.Hello other && other.cluster() != config.cluster()) {
             remarks.say("node " + other.from() + " tried to connect, but was started with a different member"
                     + " list. All nodes must have the"
-                    + " same IDs in --peers. Restart every node with the same list.");
+                    + " same IDs in --peers, --learners and --witnesses. Restart every node with the same list.");
         }
         if (!(frame instanceof Frame.Hello hello) || hello.cluster() != config.cluster()
                 || !hello.to().equals(config.id())

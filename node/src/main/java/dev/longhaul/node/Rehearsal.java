@@ -118,7 +118,7 @@ final class Rehearsal implements AutoCloseable {
             NodeConfig own = new NodeConfig(new ServerId(id), members, LOOPBACK, LOOPBACK, options, config.protection(),
                     folder.resolve("node-" + id), false, config.seed(), false, config.segmentBytes(), false,
                     config.reads(), config.sessionTimeout(), cluster,
-                    Optional.empty(), Configuration.Kind.VOTER, Optional.empty());
+                    Optional.empty(), Configuration.Kind.VOTER, Optional.empty(), InitialRoles.NONE);
             enter(own, doors.get(id));
         }
         next = nodes.get(0).loop().deadline() < nodes.get(1).loop().deadline() ? 0 : 1;

@@ -200,7 +200,7 @@ class ConfigReaderTest {
                 "node.yaml:2: election_timeout: unknown key. Did you mean election-timeout? Valid keys:"
                         + " id, peers, listen, rest, election-timeout, heartbeat, protection, data-dir, follower,"
                         + " seed, fault-injection, segment-bytes, preferred-leaders, on-stop, reads,"
-                        + " session-timeout, join, role, election-timer, protocol, conflicts",
+                        + " session-timeout, join, role, learners, witnesses, election-timer, protocol, conflicts",
                 fileRefusal("id: 0", "election_timeout: 1-2"));
     }
 
