@@ -62,7 +62,8 @@ final class Writes {
 
     /** The same through the node that is best for the client; empty where the world lacks the links of each. */
     static OptionalLong bound(WorldRecord world, String client) {
-        return IntStream.range(0, world.nodes().size()).mapToObj(node -> bound(world, client, node))
+        return IntStream.range(0, world.nodes().size()).filter(node -> !world.witnesses().contains(node))
+                .mapToObj(node -> bound(world, client, node))
                 .flatMapToLong(OptionalLong::stream).min();
     }
 

@@ -31,6 +31,7 @@ final class Certain {
      */
     List<Integer> answered(int asker, long asked, long had, IntPredicate may) {
         List<Integer> possible = IntStream.range(0, nodes.members()).filter(node -> node != asker).filter(may)
+                .filter(nodes::votes)
                 .filter(node -> nodes.at(node, had).up())
                 .filter(node -> ways.open(asker, node, asked, asked) && ways.open(node, asker, had, had))
                 .filter(node -> QUICKEST * ways.roundTrip(asker, node, asked) <= had - asked).boxed().toList();

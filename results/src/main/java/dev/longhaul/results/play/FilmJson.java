@@ -119,6 +119,7 @@ final class FilmJson {
     /** Whether it took no longer than one way to its node and back, and the node's to a majority: then it asked nobody else before. */
     private boolean direct(Operation write, long way) {
         long majority = IntStream.range(0, scene.nodes.members()).filter(other -> other != write.node())
+                .filter(scene.nodes::votes)
                 .mapToLong(other -> scene.ways.roundTrip(write.node(), other, write.t())).sorted()
                 .skip(Math.max(0, scene.nodes.majority() - 2)).findFirst().orElse(0);
         long took = write.end() - write.sent();

@@ -49,8 +49,7 @@ final class NodeMoments {
     private String leads(NodeChange step) {
         long term = step.after().term();
         List<Integer> voters = voters(step.node(), term, step.t());
-        int majority = nodes.majority();
-        String quorum = "a quorum (" + majority + " of " + nodes.members() + " nodes)";
+        String quorum = "a quorum (" + nodes.quorum() + ")";
         String votes = voters.isEmpty()
                 ? " It has the votes of " + quorum + "."
                 : " Its own vote and "
@@ -101,7 +100,7 @@ final class NodeMoments {
         int more = nodes.majority() - 1;
         List<Integer> rivals = rivals(step.node(), term, step.t());
         boolean undecided = nodes.which(step.t(), Standing::up).stream()
-                .allMatch(other -> other == step.node() || rivals.contains(other));
+                .allMatch(other -> other == step.node() || rivals.contains(other) || !nodes.votes(other));
         return stands + (more == 0
                 ? "Its own vote is enough."
                 : "It votes for itself and needs " + TimeWords.number(more) + " more " + (more == 1 ? "vote" : "votes")
@@ -111,7 +110,11 @@ final class NodeMoments {
                         : " " + Names.capital(names.all(rivals))
                                 + (rivals.size() == 1 ? " is also a candidate" : " are also candidates")
                                 + " in this term."
-                                + (undecided ? " The vote is split: every running node has voted for itself." : ""));
+                                + (undecided
+                                        ? " The vote is split: every running "
+                                                + (scene.world.nonVoters().isEmpty() ? "node" : "voter")
+                                                + " has voted for itself."
+                                        : ""));
     }
 
     /** Who else has stood in a term by then. */
@@ -207,8 +210,9 @@ final class NodeMoments {
     private String follows(NodeChange step) {
         int leader = step.after().leader();
         long term = step.after().leaderTerm();
-        int known = nodes.following(step.t(), leader, term).size();
-        boolean now = known == nodes.majority();
+        List<Integer> following = nodes.following(step.t(), leader, term);
+        int known = following.size();
+        boolean now = nodes.votes(step.node()) && following.stream().filter(nodes::votes).count() == nodes.majority();
         return first(step) + " hears from " + names.node(leader) + " and accepts it as leader."
                 + (known == nodes.members()
                         ? " All " + known + " nodes now agree on the leader."

@@ -33,8 +33,7 @@ final class Opening {
         return scene.names.first(leader)
                 + " is the leader and puts all writes in order. "
                 + (follow.isEmpty() ? "" : some(scene, follow, " is a follower. ", " are followers. "))
-                + "A write commits once " + scene.nodes.majority() + " of " + scene.nodes.members()
-                + " nodes have stored it."
+                + "A write commits once " + scene.nodes.quorum() + " have stored it."
                 + (others.isEmpty() ? "" : " " + some(scene, others, " does", " do") + " not follow the leader.")
                 + (down.isEmpty() ? "" : " " + some(scene, down, " is", " are") + " down.");
     }

@@ -58,7 +58,8 @@ final class Scene {
         names = new Names(world.nodes());
         Predicate<RunLine> cluster = line -> line.cluster().equals(trial.cluster());
         List<RunEvent> events = run.events().stream().filter(cluster).toList();
-        nodes = new Standings(world.nodes().size(), events, new Span(trial.t() - EARLIER, end(trial) + EARLIER));
+        nodes = new Standings(world.nodes().size(), world.nonVoters(), events,
+                new Span(trial.t() - EARLIER, end(trial) + EARLIER));
         List<FaultRecord> all = run.faults().stream()
                 .filter(f -> cluster.test(f) && f.inEffect() > 0 && f.nature() != FaultNature.RESTART)
                 .sorted(Comparator.comparingLong(FaultRecord::inEffect)).toList();

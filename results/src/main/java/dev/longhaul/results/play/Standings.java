@@ -13,12 +13,14 @@ final class Standings {
     /** In order of time. */
     final List<NodeChange> steps = new ArrayList<>();
     private final List<List<Standing>> nodes = new ArrayList<>();
+    private final List<Integer> nonVoters;
 
     /**
      * @param events of one cluster, from its start on
      * @param told what is asked for: older steps are known by what they left, later ones not at all
      */
-    Standings(int members, List<RunEvent> events, Span told) {
+    Standings(int members, List<Integer> nonVoters, List<RunEvent> events, Span told) {
+        this.nonVoters = nonVoters;
         List<RunEvent> order = events.stream()
                 .filter(e -> e.node() >= 0 && e.node() < members && e.t() < told.to() && !(e instanceof RunEvent.Stall)
                         && !(e instanceof RunEvent.ClockOffset))
@@ -63,7 +65,16 @@ final class Standings {
     }
 
     int majority() {
-        return members() / 2 + 1;
+        return (members() - nonVoters.size()) / 2 + 1;
+    }
+
+    boolean votes(int node) {
+        return !nonVoters.contains(node);
+    }
+
+    /** The size of a quorum, such as "2 of 3 nodes". */
+    String quorum() {
+        return majority() + " of " + (members() - nonVoters.size()) + (nonVoters.isEmpty() ? "" : " voting") + " nodes";
     }
 
     List<Standing> of(int node) {

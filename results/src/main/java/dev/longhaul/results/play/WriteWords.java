@@ -112,8 +112,7 @@ final class WriteWords {
         return stored.isEmpty()
                 ? ""
                 : " The leader waited until " + scene.names.all(stored) + " had also stored the write. A quorum ("
-                        + scene.nodes.majority() + " of " + scene.nodes.members()
-                        + " nodes) must store each write, so that it survives a node failure.";
+                        + scene.nodes.quorum() + ") must store each write, so that it survives a node failure.";
     }
 
     /** Who must have stored a write before the leader confirmed it. */

@@ -19,7 +19,7 @@ class StandingsTest {
 
     @Test
     void aNodeThatReportsRunsThoughItAnswersNobodyYet() {
-        Standings nodes = new Standings(1, List.of(role(S, 0), new RunEvent.Up(2 * S, "c1", "", 0),
+        Standings nodes = new Standings(1, List.of(), List.of(role(S, 0), new RunEvent.Up(2 * S, "c1", "", 0),
                 new RunEvent.Down(3 * S, "c1", "", 0), role(5 * S, 1), new RunEvent.Up(6 * S, "c1", "", 0)),
                 new Span(0, 9 * S));
         assertFalse(nodes.at(0, S / 2).up(), "nothing has started it");
@@ -32,6 +32,7 @@ class StandingsTest {
 
     @Test
     void aNodeThatWasUpBeforeAnybodyLookedIsUp() {
-        assertTrue(new Standings(1, List.of(new RunEvent.Down(3 * S, "c1", "", 0)), new Span(0, 9 * S)).at(0, S).up());
+        assertTrue(new Standings(1, List.of(), List.of(new RunEvent.Down(3 * S, "c1", "", 0)), new Span(0, 9 * S))
+                .at(0, S).up());
     }
 }

@@ -88,7 +88,7 @@ final class TestRecord {
                 KeyFigures.existingCluster(run) ? system.title() : ChoiceNames.of(system), system.version(),
                 system.licence(), system.image(), KeyFigures.existingCluster(run) ? "none" : system.links()));
         Table worlds = new Table("Topology", "Description", "Node regions", "Added latency");
-        run.worlds().forEach(world -> worlds.row(world.name(), world.title(), String.join(", ", world.nodes()),
+        run.worlds().forEach(world -> worlds.row(world.name(), world.title(), String.join(", ", world.nodesWithRoles()),
                 RunNotes.roundTrips(world)));
         section.details("", "Versions and topologies").text("The trials ran " + Backends.phrase(run) + ".")
                 .table("Products", systems)

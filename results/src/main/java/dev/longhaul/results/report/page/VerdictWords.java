@@ -149,9 +149,10 @@ public final class VerdictWords {
         String topology = result.cell().world();
         return switch (finding.metric()) {
             case LEADERLESS_SHARE -> "no leader " + Numbers.percent(finding.value()) + " of the time";
-            case LEADER_FOUND -> facts.world(topology).filter(nodes -> nodes.nodes().size() == 2).isPresent()
-                    ? "no quorum when one of two nodes fails"
-                    : finding(finding);
+            case LEADER_FOUND -> facts.world(topology).filter(world -> world.votingNodes().size() == 2)
+                    .map(world -> "no quorum when one of two " + (world.nonVoters().isEmpty() ? "" : "voting ")
+                            + "nodes fails")
+                    .orElseGet(() -> finding(finding));
             case WRITES_GO_ON -> facts.stretched(topology)
                     ? "writes stop while " + subject(finding) + " is down"
                     : "writes stop after a leader failure";

@@ -188,7 +188,7 @@ public final class SweepPage {
         section.facts(facts).text("To repeat the sweep:").code(header.command());
         Table sources = new Table("Topology", "Nodes", "Parameter", "Source");
         header.worlds().forEach(topology -> topology.sources().forEach((parameter, source) -> sources
-                .row(topology.name(), String.join(", ", topology.nodes()), parameter, source)));
+                .row(topology.name(), String.join(", ", topology.nodesWithRoles()), parameter, source)));
         section.table("Sources of the network parameters", sources);
     }
 
