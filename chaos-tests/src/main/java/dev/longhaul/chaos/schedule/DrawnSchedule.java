@@ -53,7 +53,8 @@ final class DrawnSchedule {
 
     private Schedule draw(String name, Set<FaultKind> supported, boolean workload) {
         List<FaultForm> possible = FaultForm.ALL.values().stream()
-                .filter(form -> supported.contains(form.kind()) && form.kind().leastNodes() <= world.nodes().size())
+                .filter(form -> supported.contains(form.kind())
+                        && form.kind().leastNodes() <= world.votingNodes().size())
                 .toList();
         List<FaultForm> chosen = possible.stream().filter(form -> random.nextInt(3) == 0).toList();
         int count = 2 + random.nextInt(MOST - 1);
@@ -121,10 +122,10 @@ final class DrawnSchedule {
     private Which links() {
         List<Which> possible = new ArrayList<>(
                 List.of(Which.AROUND, Which.AROUND, Which.INTO, Which.OUT_OF, Which.PAIR, Which.ONE_LINK));
-        if (world.nodes().size() >= FaultKind.BRIDGED_HALVES.leastNodes()) {
+        if (world.votingNodes().size() >= FaultKind.BRIDGED_HALVES.leastNodes()) {
             possible.add(Which.BRIDGED_HALVES);
         }
-        if (world.nodes().size() >= FaultKind.RING.leastNodes()) {
+        if (world.votingNodes().size() >= FaultKind.RING.leastNodes()) {
             possible.add(Which.RING);
         }
         return possible.get(random.nextInt(possible.size()));

@@ -124,10 +124,10 @@ final class DrawnTarget {
     /** The most nodes that a target can be. */
     private int most(Target target) {
         if (target instanceof Target.Minority) {
-            return (size - 1) / 2;
+            return (world.votingNodes().size() - 1) / 2;
         }
         if (target instanceof Target.Majority) {
-            return size / 2 + 1;
+            return world.votingNodes().size() / 2 + 1;
         }
         return target instanceof Target.Leader || target instanceof Target.Follower ? 1 : ids(target).size();
     }

@@ -62,9 +62,10 @@ public sealed interface ScheduleChoice {
                 return Optional.of("the '" + backend + "' backend does not support the fault '" + word + "'");
             }
             int least = form.kind().leastNodes();
-            return worlds.stream().filter(world -> world.nodes().size() < least).findFirst()
-                    .map(world -> "the fault '" + word + "' needs at least " + least + " nodes, but topology "
-                            + world.name() + " has " + world.nodes().size());
+            return worlds.stream().filter(world -> world.votingNodes().size() < least).findFirst()
+                    .map(world -> "the fault '" + word + "' needs at least " + least
+                            + (world.hasRoles() ? " voting" : "") + " nodes, but topology " + world.name() + " has "
+                            + world.votingNodes().size());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.random.Draws;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Who a target is at the moment of injection. */
 public final class Roles {
@@ -35,10 +37,10 @@ public final class Roles {
             return view.nodes().stream().map(NodeView::id).toList();
         }
         if (target instanceof Target.Minority) {
-            return some((size - 1) / 2, size);
+            return some((world.votingNodes().size() - 1) / 2);
         }
         if (target instanceof Target.Majority) {
-            return some(size / 2 + 1, size);
+            return some(world.votingNodes().size() / 2 + 1);
         }
         if (target instanceof Target.Region region) {
             return inRegion(region.name());
@@ -59,12 +61,13 @@ public final class Roles {
         throw new AssertionError(target);
     }
 
-    private List<Integer> some(int count, int size) {
-        return shuffled(size).stream().limit(count).sorted().toList();
+    private List<Integer> some(int count) {
+        return shuffled().stream().limit(count).sorted().toList();
     }
 
-    private List<Integer> shuffled(int size) {
-        return Draws.shuffled(IntStream.range(0, size).boxed().toList(), random);
+    /** The voting nodes in random order. Faults that are about quorums leave non-voters alone. */
+    private List<Integer> shuffled() {
+        return Draws.shuffled(world.votingNodes(), random);
     }
 
     private List<Integer> inRegion(String region) {
@@ -76,9 +79,10 @@ public final class Roles {
     public Aim aim(Fault fault, ClusterView view) {
         int size = view.nodes().size();
         int least = fault.kind().leastNodes();
-        if (least > size) {
+        int voting = world.votingNodes().size();
+        if (least > voting) {
             return Aim.nobody("the fault '" + fault.kind().text() + "' needs at least " + least
-                    + " nodes, but the cluster has " + size);
+                    + (world.hasRoles() ? " voting" : "") + " nodes, but the cluster has " + voting);
         }
         if (fault.target() instanceof Target.Between sites) {
             return new SiteAim(world, view).between(fault, sites);
@@ -92,7 +96,7 @@ public final class Roles {
         }
         Which which = CutLinks.which(fault);
         if (which == Which.RING) {
-            return Aim.at(shuffled(size));
+            return Aim.at(shuffled());
         }
         List<Integer> targets = resolve(fault.target(), view);
         if (targets.isEmpty()) {
@@ -110,7 +114,7 @@ public final class Roles {
                     : pair(targets.get(0), view);
         }
         if (which == Which.BRIDGED_HALVES) {
-            return Aim.at(first(targets.subList(0, CutLinks.bridging(fault, world)), size));
+            return Aim.at(first(targets.subList(0, CutLinks.bridging(fault, world))));
         }
         return Aim.at(targets);
     }
@@ -120,21 +124,24 @@ public final class Roles {
         return other.isEmpty() ? Aim.nobody("no other node is running") : Aim.at(List.of(node, other.get(0)));
     }
 
-    private List<Integer> first(List<Integer> nodes, int size) {
-        List<Integer> order = new ArrayList<>(shuffled(size));
+    private List<Integer> first(List<Integer> nodes) {
+        List<Integer> order = new ArrayList<>(shuffled());
         order.removeAll(nodes);
         order.addAll(0, nodes);
         return order;
     }
 
-    /** Some running node other than {@code than}; empty if there is none. */
+    /** Some running node other than {@code than}: a voter if possible, else a witness. Empty if there is none. */
     List<Integer> oneOf(ClusterView view, int than) {
-        List<Integer> others = view.nodes()
+        List<Integer> running = view.nodes()
                 .stream()
                 .filter(node -> node.up() && !node.paused() && node.id() != than)
                 .map(NodeView::id)
                 .toList();
-        return others.isEmpty() ? List.of() : List.of(others.get(random.nextInt(others.size())));
+        return Stream.of(NodeRole.VOTER, NodeRole.WITNESS, NodeRole.NON_VOTER)
+                .map(role -> running.stream().filter(node -> world.roles().get(node) == role).toList())
+                .filter(others -> !others.isEmpty()).findFirst()
+                .map(others -> List.of(others.get(random.nextInt(others.size())))).orElse(List.of());
     }
 
     /** The recognised leader, else the node in role Leader of the highest term. */

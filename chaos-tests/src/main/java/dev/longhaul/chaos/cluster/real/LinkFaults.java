@@ -97,7 +97,8 @@ final class LinkFaults {
 
     /** Whether these nodes are known to be too few to acknowledge a write. */
     private boolean isMinority(Aim aim) {
-        return byMajority && 2 * aim.nodes().size() < layout.world().nodes().size();
+        List<Integer> voting = layout.world().votingNodes();
+        return byMajority && 2 * aim.nodes().stream().filter(voting::contains).count() < voting.size();
     }
 
     /** Where one side of a cut is a part of the world, those to what stands beside its nodes are among them. */
