@@ -35,7 +35,11 @@ processes:
         </configuration>
 
 lists:
-  servers: {of: all, each: "server.${number}=${at.quorum}:${port.election}", between: "\n"}
+  servers: {of: all, each: "server.${number}=${at.quorum}:${port.election}${role}", between: "\n"}
+
+# ZooKeeper calls a non-voter an observer. A node takes its role from its own entry in the server list.
+nodeRoles:
+  nonVoter: {text: ":observer"}
 
 # The leader and its followers drop each other after syncLimit ticks of silence. The timeout is not randomized.
 timeouts:
@@ -56,7 +60,7 @@ roles:
     line: '^(?<time>\S+Z) +[A-Z]+ +\[.*@\d+\] - (?<message>.*)$'
     lines:
       - {text: '^LOOKING$', role: Candidate, leader: none}
-      - {text: '^FOLLOWING$', role: Follower}
+      - {text: '^(FOLLOWING|OBSERVING)$', role: Follower}
       - {text: '^Peer state changed: leading - broadcast$', role: Leader, term: next}
 
 # A client uses the node that it is connected to, which forwards writes to the leader and serves reads locally.

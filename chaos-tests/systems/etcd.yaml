@@ -27,7 +27,20 @@ processes:
 
 # This must be identical on every node, because etcd derives member IDs from it.
 lists:
-  cluster: {of: all, each: "${node}=http://${at.peer}", between: ","}
+  cluster: {of: voters, each: "${node}=http://${at.peer}", between: ","}
+  members: {of: all, each: "${node}=http://${at.peer}", between: ","}
+
+# A learner cannot be an initial member. The voters form the cluster and add each learner before it starts. By default,
+# etcd allows only one learner. Of two flags with the same name, the last one applies.
+nodeRoles:
+  voter:
+    arguments: ["--max-learners=${nonVoters}"]
+  nonVoter:
+    arguments: ["--max-learners=${nonVoters}", "--initial-cluster=${members}", --initial-cluster-state=existing]
+    join:
+      - ask: POST /v3/cluster/member/add
+        body: '{"peerURLs":["http://${at.peer}"],"isLearner":true}'
+    ready: {ask: POST /v3/maintenance/status, body: "{}", where: {/isLearner: "true"}, has: /leader}
 
 # etcd counts --election-timeout in whole heartbeat intervals (ticks). A follower waits 1 to 2 times the timeout, minus
 # the current tick: 0.9 to 1.9 s by default.

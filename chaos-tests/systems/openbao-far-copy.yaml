@@ -4,10 +4,13 @@ like: openbao
 title: OpenBao on Raft storage, with a non-voting replica
 change:
   # Wait until all nodes have joined, one of them as a non-voter.
-  - from: 'sizes: {/data/voters: "${nodes}"}'
+  - from: 'sizes: {/data/voters: "${voters}", /data/non_voters: "${nonVoters}"}'
     to: |-
       sizes: {/data/servers: "${nodes}"}
           text: '"non_voters":\["n\d+"\]'
+
+# The last node has a fixed role here, so a topology cannot assign roles.
+nodeRoles: none
 
 processes:
   openbao:

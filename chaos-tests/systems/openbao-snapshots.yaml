@@ -6,7 +6,7 @@ change:
   # All nodes but the last join the cluster. A failure tolerance of 1 means that three of them are voters.
   - from: |
       where: {/data/healthy: "true"}
-          sizes: {/data/voters: "${nodes}"}
+          sizes: {/data/voters: "${voters}", /data/non_voters: "${nonVoters}"}
     to: 'where: {/data/healthy: "true", /data/failure_tolerance: "1"}'
   # Create a user who can only fetch snapshots.
   - from: "- ask: POST /v1/sys/mounts/kv"
@@ -30,6 +30,9 @@ change:
     to: |-
       - {text: '^leadership lost, stopping active operation$', active: no}
             - {text: '^shutdown called$', role: Follower, active: no}
+
+# The last node has a fixed role here, so a topology cannot assign roles.
+nodeRoles: none
 
 processes:
   openbao:

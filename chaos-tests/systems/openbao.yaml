@@ -63,6 +63,10 @@ timeouts:
   heartbeat: {usual: 10 %, least: 10 %}
   text: performance_multiplier = ${timeout.steps}
 
+nodeRoles:
+  nonVoter:
+    environment: {BAO_RAFT_RETRY_JOIN_AS_NON_VOTER: "true"}
+
 # 501 means that the node is not initialized, and 429 that it is a standby.
 ready: {ask: GET /v1/sys/health, status: [200, 429, 501]}
 
@@ -76,7 +80,7 @@ setup:
   - ask: GET /v1/sys/storage/raft/autopilot/state
     headers: {X-Vault-Token: "${secret.token}"}
     where: {/data/healthy: "true"}
-    sizes: {/data/voters: "${nodes}"}
+    sizes: {/data/voters: "${voters}", /data/non_voters: "${nonVoters}"}
   - ask: POST /v1/sys/mounts/kv
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"type":"kv","options":{"version":"2"}}'

@@ -66,6 +66,15 @@ public interface Deployment {
     /** Finds out what the next life of a node does; one for each life. */
     Watch watch(int node);
 
+    /** Whether the node first starts after {@link #admit()}, because the running cluster has to add it. */
+    default boolean joinsLater(int node) {
+        return false;
+    }
+
+    /** Adds the nodes that join later to the cluster. Called once, when all other nodes run. */
+    default void admit() {
+    }
+
     /**
      * Once, when every node has said that it runs: whatever has to be done before the cluster can be used. Returns when it can.
      *

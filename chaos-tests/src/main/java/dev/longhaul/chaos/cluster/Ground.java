@@ -1,12 +1,14 @@
 package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.regions.NodeRole;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /** The addresses of one cluster, as its nodes have to be told them. Known before any node starts, and the same in all lives of a node. */
 public interface Ground {
@@ -39,6 +41,16 @@ public interface Ground {
     /** The region of a process; empty where there is no world. */
     default String region(int process) {
         return "";
+    }
+
+    /** The role of a node in the topology. */
+    default NodeRole role(int node) {
+        return NodeRole.VOTER;
+    }
+
+    /** The nodes that have a role. */
+    default List<Integer> nodesWith(NodeRole role) {
+        return IntStream.range(0, size()).filter(node -> role(node) == role).boxed().toList();
     }
 
     /** What stands beside the nodes and is cut off and lost with these. */

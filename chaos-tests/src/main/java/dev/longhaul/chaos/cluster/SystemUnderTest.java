@@ -2,10 +2,12 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A system that clusters can be made of: Longhaul's own node, or somebody else's product. It keeps nothing; each cluster is a {@link Deployment}. */
 public interface SystemUnderTest {
@@ -62,6 +64,26 @@ public interface SystemUnderTest {
      */
     default int enough(World world) {
         return world.votingNodes().size() / 2 + 1;
+    }
+
+    /** The roles that Longhaul can give its nodes. */
+    default Set<NodeRole> nodeRoles() {
+        return Set.of(NodeRole.VOTER);
+    }
+
+    /** @throws IllegalArgumentException if the topology gives a node a role that is not among {@link #nodeRoles()} */
+    default void requireRoles(World world) {
+        for (NodeRole role : world.roles()) {
+            if (!nodeRoles().contains(role)) {
+                List<Integer> nodes = world.nodesWith(role);
+                throw new IllegalArgumentException(name() + " has no " + role.text() + " role that Longhaul can set up,"
+                        + " but topology " + world.name() + " gives that role to node" + (nodes.size() > 1 ? "s " : " ")
+                        + nodes.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ". Remove '"
+                        + (role.votes() ? "witnesses" : "nonVoters") + "' from the topology to run with voters"
+                        + " instead, or choose a system that has the role, such as the built-in Raft node. See"
+                        + " docs/reference/systems.md#node-roles.");
+            }
+        }
     }
 
     /** The faults that it lets be carried out, as far as the place can. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Access.Answer;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Uses what can be withdrawn at every node, over and over, until it is closed, and records each use. One thread grants and withdraws; each node has
@@ -55,7 +57,7 @@ public final class Withdrawals implements AutoCloseable {
             }
         }
         for (Withdrawable thing : things) {
-            for (int node = 0; node < world.nodes().size(); node++) {
+            for (int node : serving()) {
                 Place place = new Place(thing, node);
                 Thread user = new Thread(() -> use(place), "longhaul-use-" + thing.kind() + "-" + node);
                 user.setDaemon(true);
@@ -64,6 +66,11 @@ public final class Withdrawals implements AutoCloseable {
             }
         }
         return true;
+    }
+
+    private List<Integer> serving() {
+        return IntStream.range(0, world.nodes().size()).filter(node -> world.roles().get(node) != NodeRole.WITNESS)
+                .boxed().toList();
     }
 
     private String named(Withdrawable thing) {
@@ -127,7 +134,7 @@ public final class Withdrawals implements AutoCloseable {
 
     /** Whether no node honours anything any more, as far as they answer. */
     public boolean over() {
-        return latest.size() == things.size() * world.nodes().size() && !latest.containsValue(Answer.HONOURED);
+        return latest.size() == things.size() * serving().size() && !latest.containsValue(Answer.HONOURED);
     }
 
     /** Ends all use. */

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.raft.ElectionTimer;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.text.WordList;
@@ -96,6 +97,19 @@ final class NodeSettings {
             }
         }
         return own;
+    }
+
+    /** @throws BadChoice if a preferred leader is a non-voter or a witness */
+    static void checkPreferredLeaders(String value, List<World> worlds) {
+        for (World world : worlds) {
+            for (String id : WordList.list(value)) {
+                int node = Integer.parseInt(id);
+                if (node < world.nodes().size() && world.roles().get(node) != NodeRole.VOTER) {
+                    throw new BadChoice(PREFERRED_LEADERS, value, "node " + node + " of topology " + world.name()
+                            + " is a " + world.roles().get(node).text() + ". List only voters.");
+                }
+            }
+        }
     }
 
     /**

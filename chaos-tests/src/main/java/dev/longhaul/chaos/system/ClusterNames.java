@@ -2,6 +2,7 @@ package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.Timeouts;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -98,6 +99,23 @@ final class ClusterNames {
                 : system.kind(ground.beside().get(process - ground.size()).kind());
     }
 
+    /** The topology's role for a node. */
+    NodeRole role(int node) {
+        return ground.role(node);
+    }
+
+    /** The node that setup requests go to. */
+    int firstVoter() {
+        return ground.nodesWith(NodeRole.VOTER).get(0);
+    }
+
+    /** What the role of a process adds to it; nothing for a supporting process, or where all nodes are voters. */
+    NodeRoleSetup roleSetup(int process) {
+        return process >= ground.size() || ground.nodesWith(NodeRole.VOTER).size() == ground.size()
+                ? NodeRoleSetup.NONE
+                : system.nodeRoles().getOrDefault(ground.role(process), NodeRoleSetup.NONE);
+    }
+
     /** What names stand for at a process. */
     Map<String, String> of(int process) {
         Map<String, String> values = seen(process, process);
@@ -120,7 +138,8 @@ final class ClusterNames {
     private List<Integer> meant(TextList list, int process) {
         List<Integer> all = IntStream.range(0, size())
                 .filter(other -> kind(other).name().equals(list.kind().orElse(system.nodes().name())))
-                .filter(other -> !(list.others() && other == process)).boxed().toList();
+                .filter(other -> !(list.others() && other == process))
+                .filter(other -> !list.voters() || ground.role(other).votes()).boxed().toList();
         List<Integer> near = all.stream().filter(other -> ground.region(other).equals(ground.region(process)))
                 .toList();
         return list.near() && !near.isEmpty() ? near : all;
@@ -131,6 +150,9 @@ final class ClusterNames {
         Map<String, String> values = new HashMap<>(secrets);
         values.putAll(Map.of("node", node(process), "number", Integer.toString(process), "nodes",
                 Integer.toString(ground.size()), "run", run, "data", ground.data(process)));
+        int nonVoters = ground.nodesWith(NodeRole.NON_VOTER).size();
+        values.putAll(Map.of("voters", Integer.toString(ground.size() - nonVoters), "nonVoters",
+                Integer.toString(nonVoters), "role", roleSetup(process).text()));
         for (Port port : kind(process).ports()) {
             String listen = ground.listen(process, port.name());
             values.put("listen." + port.name(), listen);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 
 /** Makes a started cluster usable: waits until its nodes are ready, and asks for what it needs once. */
 final class ClusterSetUp {
@@ -54,8 +55,23 @@ final class ClusterSetUp {
     }
 
     private void ask(SetUpStep step, String trouble, BooleanSupplier goesOn) throws InterruptedException {
-        for (int node = 0; node < (step.at() == SetUpStep.At.EACH ? nodes.size() : 1); node++) {
+        if (step.at() != SetUpStep.At.EACH) {
+            ask(step, names.firstVoter(), trouble, goesOn);
+            return;
+        }
+        for (int node = 0; node < nodes.size(); node++) {
             ask(step, node, trouble, goesOn);
+        }
+    }
+
+    /** Sends the join requests of each node that has any to the first voter, with that node's variables. */
+    void admit(BooleanSupplier goesOn) throws InterruptedException {
+        for (int node = 0; node < nodes.size(); node++) {
+            Map<String, String> values = names.of(node);
+            for (SetUpStep step : names.roleSetup(node).join()) {
+                ask(step, names.firstVoter(), asked -> values,
+                        "did not add " + ClusterNames.node(node) + " as a " + names.role(node).text(), goesOn);
+            }
         }
     }
 
@@ -65,7 +81,7 @@ final class ClusterSetUp {
      * @param goesOn false as soon as waiting is in vain, as the node has ended
      */
     void ready(int node, BooleanSupplier goesOn) throws InterruptedException {
-        ask(system.ready(), node, "did not become ready", goesOn);
+        ask(names.roleSetup(node).ready().orElse(system.ready()), node, "did not become ready", goesOn);
     }
 
     /** Waits until a node that has started again is ready, and gives it what it needs before it serves. */
@@ -85,13 +101,18 @@ final class ClusterSetUp {
      * @throws SystemFailure if it is not and nothing goes on, or in time
      */
     void ask(SetUpStep step, int first, String trouble, BooleanSupplier goesOn) throws InterruptedException {
+        ask(step, first, names::of, trouble, goesOn);
+    }
+
+    private void ask(SetUpStep step, int first, IntFunction<Map<String, String>> variables, String trouble,
+            BooleanSupplier goesOn) throws InterruptedException {
         int node = first;
-        HttpAsked asked = step.ask().with(names.of(node));
+        HttpAsked asked = step.ask().with(variables.apply(node));
         long begun = System.nanoTime();
         String last = "none";
         boolean answered = false;
         for (long left = step.within(); left > 0; left = step.within() - (System.nanoTime() - begun)) {
-            Map<String, String> values = names.of(node);
+            Map<String, String> values = variables.apply(node);
             asked = step.ask().with(values);
             try {
                 HttpAnswer answer = connector.ask(nodes.get(node), asked, Duration.ofNanos(left));

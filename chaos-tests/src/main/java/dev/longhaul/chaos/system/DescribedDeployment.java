@@ -135,10 +135,14 @@ final class DescribedDeployment implements Deployment {
             Timing timing = system.timing().orElseThrow();
             timing.arguments().forEach(word -> command.add(word.with(timing.values(chosen))));
         });
+        NodeRoleSetup role = names.roleSetup(process);
+        role.arguments().forEach(word -> command.add(word.with(values)));
+        Map<String, String> environment = filled(kind.environment(), values);
+        environment.putAll(filled(role.environment(), values));
         int program = kind.isOwnNode() ? 0 : 1;
         return new Launch(images.get(system.processes().indexOf(kind)), command.subList(0, program),
                 command.subList(program, command.size()),
-                filled(kind.environment(), values), filled(kind.files(), values), kind.user().orElse(""),
+                environment, filled(kind.files(), values), kind.user().orElse(""),
                 kind.capabilities());
     }
 
@@ -182,6 +186,10 @@ final class DescribedDeployment implements Deployment {
         return system;
     }
 
+    boolean votes(int node) {
+        return ground.role(node).votes();
+    }
+
     Leaderships leaderships() {
         return leaderships;
     }
@@ -217,10 +225,28 @@ final class DescribedDeployment implements Deployment {
     }
 
     @Override
+    public boolean joinsLater(int node) {
+        return !names.roleSetup(node).join().isEmpty();
+    }
+
+    @Override
+    public void admit() {
+        whileAllRun(setUp::admit);
+    }
+
+    @Override
     public void setUp() {
+        whileAllRun(setUp::run);
+        usable = true;
+    }
+
+    private interface Requests {
+        void send(BooleanSupplier goesOn) throws InterruptedException;
+    }
+
+    private void whileAllRun(Requests requests) {
         try {
-            setUp.run(() -> running.stream().allMatch(Watch.Running::alive));
-            usable = true;
+            requests.send(() -> running.stream().allMatch(Watch.Running::alive));
         } catch (SystemFailure failure) {
             throw explained(failure);
         } catch (InterruptedException interrupted) {
@@ -260,7 +286,8 @@ final class DescribedDeployment implements Deployment {
 
     @Override
     public long startsWithin() {
-        return system.ready().within();
+        return IntStream.range(0, nodes.size())
+                .mapToLong(node -> names.roleSetup(node).ready().orElse(system.ready()).within()).max().orElseThrow();
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.Simulated;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.Timeouts;
@@ -111,6 +112,13 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
             return 0;
         }
         return descriptor.roles().alone() ? 1 : ForeignSystem.super.enough(world);
+    }
+
+    @Override
+    public Set<NodeRole> nodeRoles() {
+        Set<NodeRole> roles = EnumSet.of(NodeRole.VOTER);
+        roles.addAll(descriptor.nodeRoles().keySet());
+        return roles;
     }
 
     @Override

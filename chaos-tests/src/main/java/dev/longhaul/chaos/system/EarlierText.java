@@ -24,6 +24,12 @@ public final class EarlierText {
             Map.entry(" bao server -config=", " /bin/bao server -config="),
             Map.entry("exec vault server", "exec /bin/vault server"),
             Map.entry("[\"mariadb:10.11\", \"longhaul/galera:10.11\"]", "[\"longhaul/galera:10.11\"]"));
+    /** Text that changed when descriptors gained node roles. Both forms do the same in a cluster of voters. */
+    private static final List<Map.Entry<String, String>> ROLES = List.of(
+            Map.entry("{of: voters, each:", "{of: all, each:"),
+            Map.entry("\"${voters}\", /data/non_voters: \"${nonVoters}\"}", "\"${nodes}\"}"),
+            Map.entry("${port.election}${role}", "${port.election}"),
+            Map.entry("'^(FOLLOWING|OBSERVING)$'", "'^FOLLOWING$'"));
     /** Comments, titles and step names. The longest come first, because one can contain another. */
     private static final Map<String, String> WORDING = readWording();
 
@@ -40,8 +46,9 @@ public final class EarlierText {
      * tried first, because the released commands do not exist in the official images.
      */
     static String containing(String quotation, String descriptor) {
-        String reworded = restored(descriptor, WORDING.entrySet());
-        return Stream.of(reworded, restored(descriptor, COMMANDS), restored(reworded, COMMANDS))
+        List<String> texts = Stream.of(descriptor, restored(descriptor, ROLES))
+                .flatMap(text -> Stream.of(text, restored(text, WORDING.entrySet()))).toList();
+        return Stream.concat(texts.stream(), texts.stream().map(text -> restored(text, COMMANDS)))
                 .filter(text -> text.contains(quotation)).findFirst().orElse(descriptor);
     }
 

@@ -21,6 +21,7 @@ final class ProcessForms {
     private static final String CLIENTS = "clients";
     private static final String ALL = "all";
     private static final String OTHERS = "others";
+    private static final String VOTERS = "voters";
 
     private final Fields fields;
     private final Set<String> secrets;
@@ -94,7 +95,8 @@ final class ProcessForms {
 
     /** The same, lists left out. */
     private Set<String> known(String kind) {
-        Set<String> known = new LinkedHashSet<>(List.of("node", "number", "nodes", "run", "data"));
+        Set<String> known = new LinkedHashSet<>(
+                List.of("node", "number", "nodes", VOTERS, "nonVoters", "role", "run", "data"));
         for (Port port : ports.get(kind)) {
             known.addAll(List.of("listen." + port.name(), "port." + port.name()));
             if (port.isDialled()) {
@@ -142,7 +144,7 @@ final class ProcessForms {
         if (!fields.has("lists")) {
             return;
         }
-        List<String> right = new ArrayList<>(List.of(ALL, OTHERS));
+        List<String> right = new ArrayList<>(List.of(ALL, OTHERS, VOTERS));
         right.addAll(names);
         Fields all = fields.fields("lists");
         for (String name : all.keys()) {
@@ -151,7 +153,7 @@ final class ProcessForms {
             Optional<String> kind = Optional.of(of).filter(word -> names.indexOf(word) > 0);
             lists.put(name, new TextList(kind, of.equals(OTHERS), Forms.yes(list, "near"),
                     Forms.template(list, "each", known(kind.orElse(names.get(0)))),
-                    list.has("between") ? Forms.whole(list, "between") : ""));
+                    list.has("between") ? Forms.whole(list, "between") : "", of.equals(VOTERS) && !names.contains(of)));
         }
     }
 }

@@ -79,8 +79,9 @@ final class Recognition {
     }
 
     private boolean isFollowed(int leader) {
-        int enough = cluster.system().roles().alone() ? 1 : size / 2 + 1;
-        return IntStream.range(0, size).filter(node -> follows(node, leader)).count() >= enough;
+        List<Integer> voting = IntStream.range(0, size).filter(cluster::votes).boxed().toList();
+        int enough = cluster.system().roles().alone() ? 1 : voting.size() / 2 + 1;
+        return voting.stream().filter(node -> follows(node, leader)).count() >= enough;
     }
 
     /** Another node that has led in the leader's term, or a later one. */

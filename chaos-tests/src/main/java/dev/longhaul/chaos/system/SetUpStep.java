@@ -17,7 +17,7 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
         Map<String, JsonPointer> keep) {
     /** Who is asked. */
     public enum At {
-        /** The first node. */
+        /** The first voter. */
         FIRST,
         /** Every node, one after the other. */
         EACH,

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.system.Operation.Kind;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.Yaml;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -35,13 +36,25 @@ import java.util.stream.Stream;
  * @param program that speaks its protocol for clients; empty where Longhaul does
  * @param stay nanoseconds that clients wait for an answer of the node nearest to them, which passes requests on; empty: they ask the leader
  * @param spots where its keys stand, to be named when one of them turns out to be wrong
+ * @param nodeRoles how a node gets each role that the product has; empty if it has only voters
  */
 public record SystemDescriptor(String name, String title, String version, String licence, boolean tried,
         List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
         Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
         Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
         Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
-        Spots spots) {
+        Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles) {
+    /** A system whose nodes are all voters. */
+    public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
+            List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
+            Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
+            Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
+            Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
+            Spots spots) {
+        this(name, title, version, licence, tried, processes, lists, secrets, timing, ready, setUp, roles, operations,
+                tokens, connect, program, requirements, steps, stay, spots, Map.of());
+    }
+
     /** @deprecated {@link SystemFiles} reads it from a file, and can name the place of what turns out to be wrong */
     @Deprecated
     public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
@@ -57,14 +70,14 @@ public record SystemDescriptor(String name, String title, String version, String
     /** The same by another name and title. */
     SystemDescriptor called(String otherName, String otherTitle) {
         return new SystemDescriptor(otherName, otherTitle, version, licence, tried, processes, lists, secrets, timing,
-                ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots);
+                ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles);
     }
 
     /** The same, from a file in this folder. */
     SystemDescriptor in(Path folder) {
         return new SystemDescriptor(name, title, version, licence, tried, processes, lists, secrets, timing, ready,
                 setUp, roles, operations, tokens, connect, program.map(one -> one.in(folder)),
-                requirements.in(folder), steps, stay, spots);
+                requirements.in(folder), steps, stay, spots, nodeRoles);
     }
 
     /**
@@ -85,6 +98,8 @@ public record SystemDescriptor(String name, String title, String version, String
     /** All in which it is asked. */
     Set<Protocol> protocols() {
         return Stream.of(Stream.concat(Stream.of(ready), setUp.stream()).map(SetUpStep::ask),
+                nodeRoles.values().stream().flatMap(role -> Stream.concat(role.join().stream(), role.ready().stream()))
+                        .map(SetUpStep::ask),
                 roles.polls().stream().map(Poll::ask), asks()).flatMap(asks -> asks)
                 .map(ask -> Protocols.of(ask.method())).collect(Collectors.toSet());
     }

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.system.Condition.Statuses;
 import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ final class SystemReader {
     /** Statuses of an answer that says yes. */
     static final List<Statuses> GOOD = List.of(new Statuses(200, 299));
     static final List<String> KEYS = List.of("title", "version", "licence", "tried", "processes", "lists",
-            "secrets", "timeouts", "ready", "setup", "roles", "clients", "tokens", "steps");
+            "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps");
     private static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
             List.of("at", "restart", "restored", "within", "keep")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
@@ -79,6 +80,8 @@ final class SystemReader {
         List<ProcessKind> processes = forms.processes();
         lists.putAll(forms.lists());
         SetUpStep ready = step(fields.fields("ready", STEP.toArray(String[]::new)));
+        Set<String> ofNodes = forms.names(processes.get(0).name());
+        Map<NodeRole, NodeRoleSetup> nodeRoles = NodeRoleSetup.read(fields, ofNodes, STEP, step -> step(step, ofNodes));
         List<SetUpStep> setUp = new ArrayList<>();
         if (fields.has("setup")) {
             fields.list("setup", 1, 100, STEP).forEach(step -> setUp.add(kept(step(step))));
@@ -98,7 +101,7 @@ final class SystemReader {
                     names.addAll(agreed);
                     return names;
                 }).read(fields),
-                stay(), spots);
+                stay(), spots, nodeRoles);
         for (Protocol protocol : system.protocols()) {
             protocol.needed().filter(needed -> !fields.fields("clients", CLIENTS).has(needed.key()))
                     .ifPresent(needed -> {
@@ -184,7 +187,7 @@ final class SystemReader {
 
     /** What texts of requests can name. */
     private Set<String> known() {
-        Set<String> known = new LinkedHashSet<>(List.of("node", "number", "nodes", "run"));
+        Set<String> known = new LinkedHashSet<>(List.of("node", "number", "nodes", "voters", "nonVoters", "run"));
         known.addAll(secrets);
         return known;
     }
@@ -198,6 +201,10 @@ final class SystemReader {
     private SetUpStep step(Fields step) {
         Set<String> known = known();
         known.addAll(lists.keySet());
+        return step(step, known);
+    }
+
+    private static SetUpStep step(Fields step, Set<String> known) {
         SetUpStep.At at = step.has("at")
                 ? SetUpStep.At.values()[PLACES.indexOf(step.word("at", PLACES))]
                 : SetUpStep.At.FIRST;

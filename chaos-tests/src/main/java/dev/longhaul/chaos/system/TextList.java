@@ -10,5 +10,12 @@ import java.util.Optional;
  * @param near whether those in the process's own region are meant alone, if there are any
  * @param each what stands there for each process, by its names
  * @param between what stands between two of them
+ * @param voters whether non-voters are left out
  */
-public record TextList(Optional<String> kind, boolean others, boolean near, Template each, String between) {}
+public record TextList(Optional<String> kind, boolean others, boolean near, Template each, String between,
+        boolean voters) {
+    /** A list that includes non-voters. */
+    public TextList(Optional<String> kind, boolean others, boolean near, Template each, String between) {
+        this(kind, others, near, each, between, false);
+    }
+}

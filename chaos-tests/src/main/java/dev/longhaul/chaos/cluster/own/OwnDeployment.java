@@ -10,6 +10,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.OwnDialect;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.Timeouts;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -35,10 +36,17 @@ record OwnDeployment(OwnSystem system, Ground ground, NodeOptions options, Strea
                 Long.toString(random.named("node " + node).seed() >>> 1), "--listen",
                 ground.listen(node, system.peer()), "--rest", ground.listen(node, system.client()), "--data-dir",
                 ground.data(node)));
+        arguments.addAll(members("--learners", NodeRole.NON_VOTER));
+        arguments.addAll(members("--witnesses", NodeRole.WITNESS));
         NodeOptions own = options.of(node);
         arguments.addAll(timeouts(own.timeouts()));
         arguments.addAll(own.flags());
         return system.start().with(arguments);
+    }
+
+    private List<String> members(String flag, NodeRole role) {
+        String ids = ground.nodesWith(role).stream().map(String::valueOf).collect(Collectors.joining(","));
+        return ids.isEmpty() ? List.of() : List.of(flag, ids);
     }
 
     private static List<String> timeouts(Timeouts timeouts) {
@@ -83,7 +91,9 @@ record OwnDeployment(OwnSystem system, Ground ground, NodeOptions options, Strea
 
     @Override
     public boolean waitsToVote(int node) {
-        return system.nodes().status(rest(node), STATUS_WITHIN).filter(status -> status.has("waits_for")).isPresent();
+        return ground.role(node).votes()
+                && system.nodes().status(rest(node), STATUS_WITHIN).filter(status -> status.has("waits_for"))
+                        .isPresent();
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.regions.NodeRole;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +69,11 @@ public record OwnSystem(Launch start, NodeRest nodes, NodeClocks clocks, String 
     @Override
     public Set<FaultKind> supports() {
         return EnumSet.allOf(FaultKind.class);
+    }
+
+    @Override
+    public Set<NodeRole> nodeRoles() {
+        return EnumSet.allOf(NodeRole.class);
     }
 
     @Override

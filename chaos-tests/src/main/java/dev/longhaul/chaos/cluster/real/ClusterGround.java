@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.NodeRole;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -32,6 +33,11 @@ record ClusterGround(int size, Optional<Layout> layout, ClusterPlace place, Clus
     @Override
     public String region(int process) {
         return layout.map(places -> places.whole().nodes().get(process)).orElse("");
+    }
+
+    @Override
+    public NodeRole role(int node) {
+        return layout.map(places -> places.whole().roles().get(node)).orElse(NodeRole.VOTER);
     }
 
     @Override

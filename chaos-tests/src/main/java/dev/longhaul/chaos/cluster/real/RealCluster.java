@@ -91,6 +91,7 @@ public final class RealCluster extends RealTimeCluster {
 
     static RealCluster open(RealBackend backend, World world, SystemUnderTest system, NodeOptions options,
             Streams streams, RunSink sink) {
+        system.requireRoles(world);
         String id = backend.nextCluster();
         ElectionQuiet quiet = new ElectionQuiet(backend.gate(), id, options, world);
         RealCluster cluster = new RealCluster(backend, world, system, options, streams, sink, id, quiet);
@@ -128,9 +129,13 @@ public final class RealCluster extends RealTimeCluster {
         for (int node = 0; node < world().nodes().size(); node++) {
             nodes.add(new ClusterNode(node, id(), backend, place, journal(), system, deployment, nodeFaults));
         }
-        nodes.forEach(ClusterNode::start);
+        List<ClusterNode> founders = nodes.stream().filter(node -> !deployment.joinsLater(node.id())).toList();
+        boolean up = startAll(founders);
+        if (up && founders.size() < nodes.size()) {
+            deployment.admit();
+            up = startAll(nodes);
+        }
         long deadline = now() + START_WITHIN + deployment.startsWithin();
-        boolean up = journal().await(deadline, ClusterView::allUp);
         if (up) {
             deployment.setUp();
             deployment.rehearse();
@@ -144,6 +149,13 @@ public final class RealCluster extends RealTimeCluster {
                     + IntStream.range(0, nodes.size()).filter(node -> !seen.node(node).up()).boxed().findFirst()
                             .flatMap(deployment::explain).orElse(""));
         }
+    }
+
+    /** Starts those of the nodes that do not run yet, and returns whether all of them answer in time. */
+    private boolean startAll(List<ClusterNode> some) {
+        some.forEach(ClusterNode::start);
+        return journal().await(now() + START_WITHIN + deployment.startsWithin(),
+                view -> some.stream().allMatch(node -> view.node(node.id()).up()));
     }
 
     private interface Start {

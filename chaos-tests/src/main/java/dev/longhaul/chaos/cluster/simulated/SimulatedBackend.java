@@ -138,6 +138,7 @@ public final class SimulatedBackend implements Backend {
 
     @Override
     public Cluster cluster(World world, SystemUnderTest system, NodeOptions options, Streams random, RunSink sink) {
+        system.requireRoles(world);
         Simulated nodes = system.simulated().orElseThrow(() -> new ClusterFailure(
                 system.name() + " cannot be simulated. Use --cluster=containers."));
         return started(
