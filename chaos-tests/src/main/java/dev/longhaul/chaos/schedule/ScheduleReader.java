@@ -306,9 +306,10 @@ public final class ScheduleReader {
                     + " in region '" + region + "'" + Nearest.hint(region, right) + " (valid regions: "
                     + String.join(", ", right) + ")");
         }
-        if (target instanceof Target.Minority && world.nodes().size() < 3) {
-            throw step.error(TARGET, "a minority needs a cluster of at least 3 nodes, but topology " + world.name()
-                    + " has " + world.nodes().size() + ". Choose another target.");
+        if (target instanceof Target.Minority && world.votingNodes().size() < 3) {
+            throw step.error(TARGET, "a minority needs a cluster of at least 3" + (world.hasRoles() ? " voting" : "")
+                    + " nodes, but topology " + world.name() + " has " + world.votingNodes().size()
+                    + ". Choose another target.");
         }
     }
 
@@ -316,9 +317,10 @@ public final class ScheduleReader {
         boolean ring = fault instanceof Fault.OnLinks on && on.which() == Which.RING;
         int least = Math.max(fault.kind().leastNodes(), ring ? 5 : 1);
         for (World world : worlds) {
-            if (world.nodes().size() < least) {
-                throw step.error("fault", "this fault needs at least " + least + " nodes, but topology " + world.name()
-                        + " has " + world.nodes().size() + ". Choose a larger topology.");
+            if (world.votingNodes().size() < least) {
+                throw step.error("fault", "this fault needs at least " + least + (world.hasRoles() ? " voting" : "")
+                        + " nodes, but topology " + world.name() + " has " + world.votingNodes().size()
+                        + ". Choose a larger topology.");
             }
         }
     }

@@ -59,12 +59,12 @@ public final class CutLinks {
         };
     }
 
-    /** How many nodes form the bridge: a whole region, if that leaves a node for each half. */
+    /** How many nodes form the bridge: a whole region, if that leaves a voting node for each half. */
     static int bridging(Fault fault, World world) {
-        int own = fault.target() instanceof Target.Region region
-                ? Collections.frequency(world.nodes(), region.name())
-                : 1;
-        return own <= world.nodes().size() - 2 ? own : 1;
+        return fault.target() instanceof Target.Region region && world.votingNodes().stream()
+                .filter(node -> !world.nodes().get(node).equals(region.name())).count() >= 2
+                        ? Collections.frequency(world.nodes(), region.name())
+                        : 1;
     }
 
     /** The first nodes are the bridge; the others' first half and the rest do not see each other. */
@@ -82,7 +82,7 @@ public final class CutLinks {
         int before = (size / 2 + 1) / 2;
         return nodeLinks(world, (from, to) -> {
             int ahead = Math.floorMod(nodes.indexOf(from) - nodes.indexOf(to) + before, size);
-            return ahead > size / 2;
+            return ahead > size / 2 && nodes.contains(from) && nodes.contains(to);
         });
     }
 

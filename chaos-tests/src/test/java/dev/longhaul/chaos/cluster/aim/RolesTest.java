@@ -6,6 +6,8 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
@@ -47,6 +49,33 @@ class RolesTest {
         ClusterView view = after(new RoleChanged(2, "c1", "", 2, Role.Leader, 3),
                 new RoleChanged(2, "c1", "", 0, Role.Leader, 4));
         assertEquals(List.of(0), roles.resolve(Target.LEADER, view));
+    }
+
+    @Test
+    void faultsAboutQuorumsLeaveNonVotersAlone() {
+        World world = World.load("global-5").with(List.of("us-east-1", "us-east-1"))
+                .withRoles(List.of(NodeRole.NON_VOTER, NodeRole.NON_VOTER, NodeRole.VOTER, NodeRole.VOTER,
+                        NodeRole.VOTER, NodeRole.VOTER, NodeRole.WITNESS));
+        Roles aimed = new Roles(world, new Streams(3).generator());
+        ClusterView view = ClusterView.allDown(world.roles(), 3);
+        for (int node = 0; node < 7; node++) {
+            view = view.after(new Up(1, "c1", "", node));
+        }
+        Set<Integer> followers = new HashSet<>();
+        Set<Integer> others = new HashSet<>();
+        for (int i = 0; i < 50; i++) {
+            followers.addAll(aimed.resolve(Target.FOLLOWER, view));
+            others.addAll(aimed.resolve(new Target.Minority(), view));
+            for (Which which : List.of(Which.RING, Which.BRIDGED_HALVES)) {
+                Fault fault = new Fault.OnLinks(which, Target.node(2), new Trouble.Refuse());
+                CutLinks.of(fault, aimed.aim(fault, view), world).stream().map(LinkId::from)
+                        .forEach(from -> others.add(from.index()));
+            }
+        }
+        assertEquals(Set.of(2, 3, 4, 5), followers);
+        assertEquals(Set.of(2, 3, 4, 5, 6), others);
+        assertEquals(2, aimed.resolve(new Target.Minority(), view).size());
+        assertEquals(3, aimed.resolve(new Target.Majority(), view).size());
     }
 
     @Test
