@@ -1,5 +1,6 @@
 package dev.longhaul.regions;
 
+import java.io.File;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
@@ -59,7 +60,7 @@ final class Estimates {
     private void use(RegionPair pair, Samples samples) {
         String link = " from " + pair.from() + " to " + pair.to();
         if (!samples.answered()) {
-            notes.add("skipped " + samples.file() + ":" + samples.line() + ", which has no reply" + link);
+            notes.add("skipped " + name(samples.file()) + ":" + samples.line() + ", which has no reply" + link);
             return;
         }
         used.put(pair, samples);
@@ -194,10 +195,16 @@ final class Estimates {
     }
 
     private static String files(Stream<Samples> samples) {
-        List<String> files = samples.flatMap(one -> one.files().stream()).distinct().toList();
+        List<String> files = samples.flatMap(one -> one.files().stream()).distinct().map(Estimates::name)
+                .toList();
         return files.size() <= MOST_NAMED_FILES
                 ? String.join(", ", files)
                 : files.get(0) + " and " + (files.size() - 1) + " other files";
+    }
+
+    /** The sources repeat each file several times, so they omit its directory. */
+    private static String name(String file) {
+        return new File(file).getName();
     }
 
     private static String spikes(long count) {

@@ -79,7 +79,7 @@ final class Matrix {
     }
 
     /** Letter case does not tell two regions apart. */
-    private static RegionPair pair(String from, String to) {
+    static RegionPair pair(String from, String to) {
         return new RegionPair(from.toLowerCase(Locale.ROOT), to.toLowerCase(Locale.ROOT));
     }
 

@@ -28,7 +28,7 @@ final class MatrixReader {
         this.table = table;
         this.file = table.file();
         this.values = values;
-        this.time = table.named("time").or(() -> table.names(this::hasTimes).stream()
+        this.time = table.named("time").or(() -> table.names(table::hasTimes).stream()
                 .max(Comparator.comparing((ColumnName name) -> table.data().get(0).at(name.column()).contains(":"))
                         .thenComparing(name -> -name.column())));
         this.loss = new LossColumns(table, table.names(column -> !table.isText(column)));
@@ -84,6 +84,9 @@ final class MatrixReader {
             if (!square && time.isPresent() && texts.isEmpty() && readColumnsOfPairs()) {
                 return;
             }
+            if (!square && texts.size() == 1 && readColumnOfArrows(texts.get(0), numbers)) {
+                return;
+            }
             if (Stream.of("from", "to", "rtt")
                     .anyMatch(key -> file.option(key).isPresent() || file.columns().containsKey(key))) {
                 readNamed(numbers, texts);
@@ -107,13 +110,9 @@ final class MatrixReader {
         }
     }
 
-    private boolean hasTimes(int column) {
-        return table.data().stream().allMatch(row -> Timestamps.isTime(row.at(column)));
-    }
-
     /** Whether a column may have sites or RTTs. */
     private boolean isFree(int column) {
-        return !loss.uses(column) && time.filter(name -> name.column() == column).isEmpty() && !hasTimes(column);
+        return !loss.uses(column) && time.filter(name -> name.column() == column).isEmpty() && !table.hasTimes(column);
     }
 
     /** Monitoring exports one-way delays, loss and distances in tables of the same form. */
@@ -150,6 +149,7 @@ final class MatrixReader {
             return PairColumns.of(numbers, texts, square, this::hasUnit);
         } catch (IllegalArgumentException unclear) {
             return Optional.of(PairColumns.inUsualOrder(table.names(column -> true), table.names(table::isText))
+                    .filter(usual -> time.isEmpty() || time.get().column() > 1)
                     .orElseThrow(() -> unclear));
         }
     }
@@ -190,34 +190,60 @@ final class MatrixReader {
                 sites.add(row -> row.at(name.column()));
             }
         }
-        ColumnName rtt = table.named("rtt").orElseGet(
-                () -> PairColumns.value(numbers.stream().filter(name -> !ends.contains(name)).toList(), this::hasUnit));
-        readList(rtt, ends, sites.get(0), sites.get(1));
+        readList(rtt(numbers.stream().filter(name -> !ends.contains(name)).toList()), ends, sites.get(0), sites.get(1));
+    }
+
+    private ColumnName rtt(List<ColumnName> numbers) {
+        return table.named("rtt").orElseGet(() -> PairColumns.value(numbers, this::hasUnit));
+    }
+
+    /** Reads a list that names each pair in one field. Returns false if this column does not. */
+    private boolean readColumnOfArrows(ColumnName column, List<ColumnName> numbers) {
+        Function<TableRow, Optional<RegionPair>> pair = row -> PairHeaders.pair(row.at(column.column()));
+        if (!table.data().stream().map(pair).allMatch(Optional::isPresent)) {
+            return false;
+        }
+        readList(rtt(numbers), List.of(column), row -> pair.apply(row).orElseThrow().from(),
+                row -> pair.apply(row).orElseThrow().to());
+        return true;
     }
 
     private void readList(ColumnName rtt, List<ColumnName> ends, Function<TableRow, String> from,
             Function<TableRow, String> to) {
         new PairList(table, values, time, loss, rtt).read(from, to);
-        if (loss.isPresent() || table.named("rtt").isPresent()) {
-            return;
+        if (!loss.isPresent() && table.named("rtt").isEmpty()) {
+            table.names(this::isFree).stream()
+                    .filter(name -> name.column() != rtt.column() && !ends.contains(name) && !name.speaksOfTime())
+                    .forEach(name -> warnIfLoss(name, file.fix("columns: {loss: \"" + name.text() + "\"}")));
         }
-        // A loss column in another language looks like any other column of numbers.
-        table.names(column -> !table.isText(column) && isFree(column)).stream()
-                .filter(name -> name.column() != rtt.column() && !ends.contains(name) && !name.speaksOfTime()
-                        && (!name.isOther() || name.text().contains("%")))
-                .filter(name -> table.data().stream().map(row -> row.at(name.column()))
-                        .anyMatch(field -> field.chars().anyMatch(c -> c >= '1' && c <= '9')))
-                .forEach(name -> System.err.println("longhaul: " + table.error("the column '" + name.text()
-                        + "' is not used. If it gives packet loss, the results do not hold for these links until you "
-                        + file.fix("columns: {loss: \"" + name.text() + "\"}")).getMessage()));
+    }
+
+    /** A loss column in another language looks like any other column of numbers, so the user has to decide. */
+    private void warnIfLoss(ColumnName name, String fix) {
+        boolean numbers = !table.isText(name.column()) && (!name.isOther() || name.text().contains("%")) && table.data()
+                .stream().anyMatch(row -> row.at(name.column()).chars().anyMatch(c -> c >= '1' && c <= '9'));
+        if (numbers || LossColumns.isLoss(name)) {
+            System.err.println("longhaul: " + table.error("the column '" + table.header().at(name.column())
+                    + "' is not used. If it gives packet loss, the results do not hold for these links until you "
+                    + fix)
+                    .getMessage());
+        }
     }
 
     /** Returns false if no column names a pair. */
     private boolean readColumnsOfPairs() {
+        if (file.columns().keySet().stream().anyMatch(role -> !role.equals("time"))) {
+            return false; // a named column would apply to every pair
+        }
         Map<RegionPair, List<ColumnName>> pairs = PairHeaders.of(file,
                 table.names(column -> column != time.orElseThrow().column()));
-        pairs.forEach((pair, columns) -> new PairList(table, values, time, new LossColumns(table, columns),
-                PairColumns.value(columns, this::hasUnit)).read(pair));
+        pairs.forEach((pair, columns) -> {
+            LossColumns lossOfPair = new LossColumns(table, columns);
+            ColumnName rtt = PairColumns.value(columns, this::hasUnit);
+            new PairList(table, values, time, lossOfPair, rtt).read(pair);
+            columns.stream().filter(name -> !lossOfPair.isPresent() && !name.equals(rtt) && !name.isKnown())
+                    .forEach(name -> warnIfLoss(name, "name it like 'a -> b loss %'."));
+        });
         return !pairs.isEmpty();
     }
 

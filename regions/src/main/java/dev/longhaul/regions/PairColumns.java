@@ -76,6 +76,11 @@ record PairColumns(ColumnName from, ColumnName to, ColumnName value) {
         return usual ? Optional.of(new PairColumns(all.get(0), all.get(1), values.get(0))) : Optional.empty();
     }
 
+    /** Whether its whole name says that it has times, however they are written. */
+    static boolean isTime(ColumnName name) {
+        return BESIDE.contains(name.phrase()) && !name.phrase().equals("unit");
+    }
+
     /** Where their names tell them. */
     private static Optional<List<ColumnName>> ends(List<ColumnName> names) {
         Optional<ColumnName> to = end(names, "to");

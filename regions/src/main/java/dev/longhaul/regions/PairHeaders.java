@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -12,9 +13,18 @@ import java.util.stream.Collectors;
 /** Finds the pairs in the header of an export that has a column for each pair, such as {@code fra -> ams}. */
 final class PairHeaders {
     private static final String ARROW = "<?[-=]{1,3}>|[\u2192\u2194]";
+    private static final Pattern ARROWS = Pattern.compile(ARROW);
     private static final Pattern ENDS = Pattern.compile("([^\\s<>]+?) ?(?:" + ARROW + ") ?([^\\s<>]+)");
 
     private PairHeaders() {
+    }
+
+    /** The pair in a field such as {@code fra -> ams}. */
+    static Optional<RegionPair> pair(String field) {
+        List<String> ends = List.of(ARROWS.split(field));
+        return ends.size() == 2
+                ? Optional.of(new RegionPair(ends.get(0).strip(), ends.get(1).strip()))
+                : Optional.empty();
     }
 
     /** The columns of each pair. A column's name is the rest of its header, such as {@code loss %} or {@code ms}. */

@@ -47,6 +47,7 @@ final class PairList {
     /** Reads a table in which each row names its pair. */
     void read(Function<TableRow, String> from, Function<TableRow, String> to) {
         Map<RegionPair, List<TableRow>> pairs = new LinkedHashMap<>();
+        Map<RegionPair, RegionPair> spellings = new HashMap<>();
         for (TableRow row : table.data()) {
             RegionPair pair = new RegionPair(from.apply(row), to.apply(row));
             if (pair.to().isEmpty() && TOTALS.contains(pair.from().toLowerCase(Locale.ROOT))) {
@@ -56,7 +57,8 @@ final class PairList {
                 throw table.file().error(row.line(),
                         "a region name is missing. Each row needs two region names and an RTT.");
             }
-            pairs.computeIfAbsent(pair, key -> new ArrayList<>()).add(row);
+            pairs.computeIfAbsent(spellings.computeIfAbsent(Matrix.pair(pair.from(), pair.to()), key -> pair),
+                    key -> new ArrayList<>()).add(row);
         }
         boolean log = time.isPresent()
                 ? pairs.values().stream().anyMatch(rows -> rows.size() > 1)

@@ -40,6 +40,10 @@ final class PingRun {
         return !Double.isNaN(sent);
     }
 
+    boolean hasMean() {
+        return mean > 0;
+    }
+
     /** The sequence number of the next ping, for tools that print none. */
     long next() {
         return pings.isEmpty() ? 0 : pings.lastKey() + 1;
@@ -66,8 +70,11 @@ final class PingRun {
         Samples samples = new Samples(file, line, true);
         long replies = pings.values().stream().filter(Sample::answered).count();
         // In a shortened listing, the missing replies were not lost. The summary still covers the whole run.
-        if (hasCounts() && replies < received && mean > 0) {
+        if (hasCounts() && replies < received && hasMean()) {
             return samples.add(Sample.summary(sent, received, least, mean, deviation));
+        }
+        if (!hasCounts() && !hasPings()) {
+            return samples.add(Sample.value(mean));
         }
         double step = Double.isNaN(interval) && sent > 1 ? elapsed / (sent - 1) : interval;
         long expected = pings.isEmpty() ? 0 : pings.firstKey();

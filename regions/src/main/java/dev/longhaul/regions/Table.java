@@ -18,6 +18,7 @@ final class Table {
     private final List<String> titles;
     private final List<TableRow> data = new ArrayList<>();
     private final Map<Integer, Boolean> numeric = new HashMap<>();
+    private final Map<Integer, Boolean> times = new HashMap<>();
     private final TableNumber.Mark mark;
     private TableRow header = new TableRow(1, List.of());
     private TableRow units = new TableRow(0, List.of());
@@ -181,6 +182,12 @@ final class Table {
     boolean isNumeric(int column) {
         return numeric.computeIfAbsent(column,
                 key -> data.stream().anyMatch(row -> TableNumber.of(row.at(column)).isPresent()));
+    }
+
+    boolean hasTimes(int column) {
+        return times.computeIfAbsent(column, key -> data.stream().allMatch(row -> Timestamps.isTime(row.at(column)))
+                || PairColumns.isTime(ColumnName.of(column, header.at(column))) && isText(column)
+                        && data.stream().allMatch(row -> row.at(column).chars().anyMatch(Character::isDigit)));
     }
 
     boolean isText(int column) {

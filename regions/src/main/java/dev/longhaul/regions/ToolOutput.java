@@ -82,7 +82,7 @@ final class ToolOutput {
             output.line++;
             output.read(lines.next().strip());
         }
-        return output.runs.stream().filter(run -> run.hasPings() || run.hasCounts()).toList();
+        return output.runs.stream().filter(run -> run.hasPings() || run.hasCounts() || run.hasMean()).toList();
     }
 
     private void read(String one) {
@@ -185,6 +185,9 @@ final class ToolOutput {
     }
 
     private void times(double least, double mean, double deviation) {
+        if ((current == null || current.hasMean()) && text.matches("(rtt|round-trip) .*")) {
+            start(current == null ? List.of() : current.names);
+        }
         if (current != null) {
             current.least = least;
             current.mean = mean;

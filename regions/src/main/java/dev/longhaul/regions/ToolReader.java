@@ -36,7 +36,7 @@ final class ToolReader {
             }
             to.ifPresentOrElse(site -> matrix.add(from, site, samples), () -> unknown.add(host(run)));
             to.filter(site -> !file.isSite(site) || !file.isSite(from)).ifPresent(site -> matrix.note("skipped "
-                    + file.label() + " from " + from + " to " + site + ", because the topology has no such link"));
+                    + file.name() + " from " + from + " to " + site + ", because the topology has no such link"));
         }
         List<String> hosts = unknown.stream().distinct().toList();
         if (unknown.size() == runs.size()) {
@@ -45,7 +45,7 @@ final class ToolReader {
                     + choices(file));
         }
         if (!hosts.isEmpty()) {
-            matrix.note("skipped the pings to " + String.join(", ", hosts) + " in " + file.label()
+            matrix.note("skipped the pings to " + String.join(", ", hosts) + " in " + file.name()
                     + ". To use them, " + file.fix(hostsKey(hosts)));
         }
         return true;

@@ -127,6 +127,8 @@ class MeasuredTablesTest {
             "ts,from,to,rtt_ms~1772445600,a,b,8~1772445601,a,b,0~1772445602,a,b,900~1772445603,a,b,7|",
             "Zeit;Von;Nach;Latenz (ms)~02.03.2026 10:00;a;b;8,0~02.03.2026 10:01;a;b;~02.03.2026 10:02;a;b;900"
                     + "~02.03.2026 10:03;a;b;7|",
+            "date,from,to,rtt_ms~1 May,a,b,8~2 May,A,B,0~3 May,a,b,900~4 May,a,b,7|",
+            "time,link,rtt_ms~10:00,a -> b,8~10:01,a -> b,0~10:02,a -> b,900~10:03,a -> b,7|",
             "from,to,seq,rtt_ms~a,b,1,8~a,b,2,-1~a,b,3,900~a,b,4,7|",
             "from,to,n,rtt_ms~a,b,1,8~a,b,2,-1~a,b,3,900~a,b,4,7|columns: {time: n}",
             "Time,a_b_us,a_c_us~10:00,8000,~10:01,0,~10:02,,5~10:03,900000,~10:04,7000,|",

@@ -107,6 +107,11 @@ class ToolOutputTest {
     }
 
     @Test
+    void theLastLineOfPingIsEnough() {
+        assertEquals(8, rtt(output("rtt min/avg/max/mdev = 7.0/8.0/9.0/0.1 ms").load("fra, ams", TO_AMS), 0, 1));
+    }
+
+    @Test
     void consulNamesBothEnds() {
         World world = output(resource("consul.txt")).load("fra, ams, waw", "out.txt");
         assertEquals(8.104, rtt(world, 0, 1), 1e-9);
