@@ -76,13 +76,22 @@ class PagesTest {
         Path page = ROOT.resolve("docs/guides/define-a-topology.md");
         List<String> worlds = blocks(page, "yaml");
         List<String> matrices = blocks(page, "csv");
-        Path world = Files.writeString(directory.resolve("three-cities.yaml"), worlds.get(0) + worlds.get(2));
+        Path world = Files.writeString(directory.resolve("three-cities.yaml"), worlds.get(0) + block(worlds, "jitter"));
         for (String matrix : matrices) {
             Files.writeString(directory.resolve("pings.csv"), matrix);
             assertEquals(3, World.load(world.toString()).nodes().size(), matrix);
         }
         Path offices = Files.writeString(directory.resolve("offices.yaml"), worlds.get(1));
         assertEquals(1, World.load(offices.toString()).clients().size());
+        Files.writeString(directory.resolve("fra-ams.txt"), "64 bytes from 192.0.2.11: icmp_seq=1 time=8 ms");
+        Files.writeString(directory.resolve("fping.txt"), "192.0.2.10 : 21.0 21.0\n192.0.2.11 : 25.0 25.0");
+        Path logs = Files.writeString(directory.resolve("logs.yaml"),
+                "title: t\nnodes: [fra, ams, waw]\nclients: []\n" + block(worlds, "matrix"));
+        assertEquals(8_000_000, World.load(logs.toString()).commitBound(0));
+    }
+
+    private static String block(List<String> blocks, String key) {
+        return blocks.stream().filter(block -> block.startsWith(key + ":")).findFirst().orElseThrow();
     }
 
     @Test
