@@ -10,7 +10,7 @@ final class ProfileReader {
 
     private static final List<String> KEYS = List.of("title", "nodes", NodeRoles.NON_VOTERS, NodeRoles.WITNESSES,
             "clients", "matrix", "roundTrips", "oneWay",
-            "local", "jitter", "drift", "episodes", "source");
+            "local", "jitter", "drift", "episodes", LossReader.KEY, "source");
     private static final long SECOND = 1_000_000_000L;
     private static final long HOUR = 3600 * SECOND;
     private static final String OFF = "off: not in the profile";
@@ -25,7 +25,8 @@ final class ProfileReader {
     }
 
     static World read(ProfileFiles.Found profile) {
-        return new ProfileReader(profile).world();
+        ProfileReader reader = new ProfileReader(profile);
+        return LossReader.apply(reader.fields, reader.world());
     }
 
     private World world() {

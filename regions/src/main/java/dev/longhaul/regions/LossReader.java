@@ -1,0 +1,114 @@
+package dev.longhaul.regions;
+
+import dev.longhaul.text.Nearest;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads a topology's {@code loss} key, and converts its percentages to the share of packets lost in one direction. */
+final class LossReader {
+    static final String KEY = "loss";
+    private static final String ONE_WAY = "oneWay";
+    /** A later key overrides an earlier one. */
+    private static final List<String> KEYS = List.of("roundTrip", "roundTrips", ONE_WAY);
+    private static final String EXAMPLE = "Write 'loss: {roundTrip: 2%, source: TEXT}' for the loss that ping reports,"
+            + " or 'loss: {oneWay: 1%, source: TEXT}' for the loss in each direction.";
+
+    private final Fields fields;
+    private final List<RegionPair> pairs;
+    private final Set<String> sites;
+    private final Map<RegionPair, Double> shares;
+
+    private LossReader(Fields fields, World world) {
+        this.fields = fields;
+        sites = new LinkedHashSet<>(world.nodes());
+        sites.addAll(world.clients());
+        // Every pair of sites counts, because a sweep or a deployment can put a node at a site that has only clients.
+        pairs = sites.stream().flatMap(from -> sites.stream().map(to -> new RegionPair(from, to))).toList();
+        shares = new LinkedHashMap<>(world.loss());
+    }
+
+    /** Returns the topology with the loss that its file gives. That loss overrides a table's loss, pair by pair. */
+    static World apply(Fields file, World world) {
+        if (!file.has(KEY)) {
+            return world;
+        }
+        if (!(file.value(KEY) instanceof Yaml.Mapping)) {
+            throw file.error(KEY, "the value must say how the loss was measured. " + EXAMPLE);
+        }
+        Fields fields = file.fields(KEY, "roundTrip", "roundTrips", ONE_WAY, "source");
+        if (KEYS.stream().noneMatch(fields::has)) {
+            throw file.error(KEY, "the percentage is missing. " + EXAMPLE);
+        }
+        LossReader reader = new LossReader(fields, world);
+        KEYS.stream().filter(fields::has).forEach(reader::read);
+        Map<String, String> sources = new LinkedHashMap<>(world.sources());
+        sources.put(KEY, fields.text("source") + (reader.keepsSomeOf(world.loss()) && sources.containsKey(KEY)
+                ? "; other pairs: " + sources.get(KEY)
+                : ""));
+        reader.shares.values().removeIf(share -> share == 0);
+        return new World(world.name(), world.title(), world.nodes(), world.clients(), world.oneWay(),
+                world.jitterShare(), world.drift(), world.episodes(), sources, world.roles(), reader.shares);
+    }
+
+    private boolean keepsSomeOf(Map<RegionPair, Double> table) {
+        return table.entrySet().stream().anyMatch(entry -> entry.getValue().equals(shares.get(entry.getKey())));
+    }
+
+    private void read(String key) {
+        boolean oneWay = key.equals(ONE_WAY);
+        if (!(fields.value(key) instanceof Yaml.Mapping)) {
+            double share = fields.packetLoss(key);
+            pairs.stream().filter(pair -> !pair.from().equals(pair.to()))
+                    .forEach(pair -> shares.put(pair, oneWay ? share : eachWay(share)));
+            if (sites.size() == 1 && share > 0) {
+                String site = sites.iterator().next();
+                throw fields.error(key, "one percentage applies to the links between sites, but the topology has only"
+                        + " one site. For loss within that site, write {" + site + ": {" + site + ": "
+                        + fields.text(key) + "}}.");
+            }
+            return;
+        }
+        Map<RegionPair, Double> given = byPair(fields.fields(key));
+        given.forEach((pair, share) -> {
+            RegionPair back = new RegionPair(pair.to(), pair.from());
+            if (oneWay) {
+                shares.put(pair, share);
+            } else {
+                double each = eachWay((share + given.getOrDefault(back, share)) / 2);
+                shares.put(pair, each);
+                shares.put(back, each);
+            }
+        });
+    }
+
+    private Map<RegionPair, Double> byPair(Fields rows) {
+        Map<RegionPair, Double> given = new LinkedHashMap<>();
+        for (String from : rows.keys()) {
+            requireSite(rows, from);
+            if (!(rows.value(from) instanceof Yaml.Mapping)) {
+                throw rows.error(from, "the other site is missing. Write {" + from + ": {OTHER_SITE: 2%}}.");
+            }
+            Fields row = rows.fields(from);
+            for (String to : row.keys()) {
+                requireSite(row, to);
+                given.put(new RegionPair(from, to), row.packetLoss(to));
+            }
+        }
+        return given;
+    }
+
+    private void requireSite(Fields of, String site) {
+        if (!sites.contains(site)) {
+            throw of.error(site, "this topology has no such site" + Nearest.hint(site, List.copyOf(sites))
+                    + " (valid sites: " + String.join(", ", sites) + ")");
+        }
+    }
+
+    /** A ping is lost if its request or its reply is. Both directions are assumed to lose the same share. */
+    private static double eachWay(double roundTrip) {
+        return 1 - Math.sqrt(1 - roundTrip);
+    }
+}
