@@ -162,10 +162,10 @@ final class Network {
     void loss(LinkId link, double share, long roundTrip) {
         if (link.betweenNodes()) {
             int at = link.from().index() * nodes + link.to().index();
-            now[at].loss(share, roundTrip);
-            bulk[at].loss(share, roundTrip);
+            now[at].loss(share, roundTrip, 1);
+            bulk[at].loss(share, roundTrip, 1);
         } else {
-            ofClient(link).loss(share, roundTrip);
+            ofClient(link).loss(share, roundTrip, SimTransport.MOST);
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.simulation;
 
 import dev.longhaul.raft.Envelope;
-import dev.longhaul.regions.LossyStream;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,7 +39,7 @@ final class SimLink extends Timer {
     private int first;
     private int count;
     /** Null until the link first loses packets. */
-    private Losses losses;
+    private LinkLosses losses;
 
     /** Who gets what arrives. */
     interface Receiver {
@@ -89,8 +88,7 @@ final class SimLink extends Timer {
                 takeFirst();
             }
             if (losses != null) {
-                heap.cancel(losses);
-                losses.stream.drain();
+                losses.clear();
             }
         }
         if (refused && !now) {
@@ -134,38 +132,40 @@ final class SimLink extends Timer {
         }
     }
 
-    /** Sets the share of packets that are lost. The RTT, in nanoseconds, sets the retransmission timeout. */
-    void loss(double share, long roundTrip) {
+    /**
+     * Sets the share of packets that are lost. Loss comes before the delay, so a cut stops retransmissions too.
+     *
+     * @param roundTrip sets the retransmission timeout, nanoseconds
+     * @param connections how many connections the sender can use at once
+     */
+    void loss(double share, long roundTrip, int connections) {
         if (losses == null) {
-            losses = new Losses();
+            losses = new LinkLosses(simulation, random, connections, this::transmit);
         }
-        losses.stream.set(share, roundTrip);
-        losses.awaitFirst();
+        losses.set(share, roundTrip);
     }
 
     /** How many of the next packets are not lost. */
     long passing() {
-        return losses == null ? Long.MAX_VALUE : losses.stream.passing();
+        return losses == null ? Long.MAX_VALUE : losses.first().passing();
     }
 
     /** Counts packets as sent; at most {@link #passing()}. */
     void skip(long packets) {
         if (losses != null) {
-            losses.stream.skip(packets);
+            losses.first().skip(packets);
         }
     }
 
     private int held() {
-        return losses == null ? 0 : losses.stream.size();
+        return losses == null ? 0 : losses.held();
     }
 
     void send(Object message) {
         if (count + held() == MOST || refused || simulation.now() < closedUntil) {
             return;
         }
-        if (losses != null && losses.stream.hold(new Sent(message, receiver.life()), size(message), simulation.now())) {
-            losses.awaitFirst();
-        } else {
+        if (losses == null || !losses.hold(message, receiver.life(), size(message))) {
             transmit(message, receiver.life());
         }
     }
@@ -256,27 +256,5 @@ final class SimLink extends Timer {
         lives = receivers;
         messages = all;
         first = 0;
-    }
-
-    private record Sent(Object message, int life) {}
-
-    /** Holds messages that wait for a retransmission. It comes before the delay, so a cut stops retransmissions too. */
-    private final class Losses extends Timer {
-        private final LossyStream<Sent> stream = new LossyStream<>(random::nextDouble);
-
-        void awaitFirst() {
-            if (stream.size() > 0) {
-                heap.set(this, Math.max(stream.due(), simulation.now()));
-            }
-        }
-
-        @Override
-        void fire() {
-            simulation.disturbed();
-            for (Sent sent = stream.poll(simulation.now()); sent != null; sent = stream.poll(simulation.now())) {
-                transmit(sent.message(), sent.life());
-            }
-            awaitFirst();
-        }
     }
 }

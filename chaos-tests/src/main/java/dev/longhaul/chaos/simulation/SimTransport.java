@@ -13,7 +13,7 @@ import java.util.function.IntConsumer;
 /** A client's connections in a simulation: they open at once, as at a proxy on the client's own host, and carry one request at a time. */
 public final class SimTransport implements Transport {
     /** Connections to one node at most, as in real time. */
-    private static final int MOST = 64;
+    static final int MOST = 64;
 
     private final Simulation simulation;
     private final ClientLine line;

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
@@ -24,5 +25,12 @@ class ContainerLinkFaultsIT extends LinkFaultContract {
         Effect effect = cluster().apply(new Fault.OnLinks(Which.AROUND, Target.LEADER, new Trouble.Bandwidth(10)));
         assertFalse(effect.tookEffect());
         assertEquals("longhaul does not support the fault 'bandwidth' on the 'containers' backend", effect.proof());
+    }
+
+    @Test
+    void packetLossInPercentIsRefusedWithTheFix() {
+        Effect effect = cluster().apply(new Fault.OnLinks(Which.AROUND, Target.ALL, new Trouble.PacketLoss(0.1)));
+        assertFalse(effect.tookEffect());
+        assertTrue(effect.proof().contains("-Dproxy=longhaul"), effect::proof);
     }
 }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.fault.Effect;
@@ -34,6 +35,18 @@ class ProcessLinkFaultsIT extends LinkFaultContract {
         cluster().advanceTo(cluster().now() + SECOND);
         heal(effect);
         assertTrue(roundTrip(0, 1) >= 0 && roundTrip(1, 0) >= 0);
+    }
+
+    @Tag("long")
+    @Test
+    void packetLossStallsEchoesButNotThoseOfACalibration() {
+        Effect effect = inEffect(Which.ONE_LINK, Target.node(0), new Trouble.PacketLoss(0.99));
+        int other = effect.nodes().get(1);
+        assertEquals("", cluster().calibrate().silent());
+        long stalled = roundTrip(0, other);
+        assertTrue(stalled < 0 || stalled >= 200 * MILLI, stalled + " ns");
+        heal(effect);
+        assertTrue(roundTrip(0, other) >= 0);
     }
 
     @Tag("long")
