@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.advice;
 
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,10 +26,10 @@ public final class Places {
      */
     public record Writes(String leader, long nearest, long worst, long mean) {}
 
-    /** For each region with a node, the best first: by the mean, then by the worst. */
+    /** For each region with a voter, the best first: by the mean, then by the worst. */
     public static List<Writes> leaders(World world) {
         Map<String, Writes> regions = new LinkedHashMap<>();
-        for (int node = 0; node < world.nodes().size(); node++) {
+        for (int node : world.nodesWith(NodeRole.VOTER)) {
             regions.putIfAbsent(world.nodes().get(node), writes(world, node));
         }
         return regions.values().stream().sorted(Comparator.comparingLong(Writes::mean).thenComparingLong(Writes::worst))

@@ -1,10 +1,22 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.advice.Advice;
+import dev.longhaul.chaos.experiment.OutputDirectory;
+import dev.longhaul.chaos.experiment.TopologyText;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.Property;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.report.page.AtomicFile;
+import dev.longhaul.results.report.page.Document;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,50 +25,95 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code longhaul advise}: what to set and where to put nodes in a world, from virtual time alone. */
+/** {@code longhaul advise}: which failures a topology survives, what to change, and which timeouts to set. */
 @Command(name = "advise", mixinStandardHelpOptions = true, description = {
-        "Recommends election timeouts and node placement for a topology.",
+        "Shows which site and link losses a topology survives, and recommends a layout and timeouts.",
         "The command uses only simulation, and takes about a minute."}, footer = {
                 "  longhaul advise --regions us-eu-ap",
-                "  longhaul advise --regions my-topology.yaml"})
+                "  longhaul advise --regions my-topology.yaml",
+                "  longhaul advise --sites aws:eu-central-1,gcp:europe-west4,azure:northeurope"})
 final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
-    private static final String WORLDS = "regions";
     private static final String SEED = "seed";
-    private static final List<String> TAKEN = List.of(WORLDS, SEED);
+    private static final String AGGRESSIVE = "aggressive";
+    private static final List<String> TAKEN = List.of("regions", "sites", SEED);
+    private static final String RUNS = "results/advice";
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
+            .withZone(ZoneOffset.UTC);
 
     @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
     private final Map<String, String> properties = new LinkedHashMap<>();
 
+    @Option(names = "--runs", paramLabel = "DIR", description = "Parent of the new result directory. Default: " + RUNS)
+    private Optional<Path> runs = Optional.empty();
+
     @Override
     public List<Property> properties() {
-        return Property.only(TAKEN).stream()
-                .map(property -> property.name().equals(SEED)
-                        ? new Property(SEED, "N", "1", "Simulation", "Seed for every random choice.")
-                        : property)
-                .toList();
+        List<Property> all = new ArrayList<>(Property.only(TAKEN));
+        all.replaceAll(property -> property.name().equals(SEED)
+                ? new Property(SEED, "N", "1", "Simulation", "Seed for every random choice.")
+                : property);
+        all.add(new Property(AGGRESSIVE, "", "off", "Simulation",
+                "Also recommends etcd timeouts below the default and below etcd's rule of 10 RTTs."));
+        return all;
     }
 
     @Override
-    public Integer call() {
-        properties.keySet().stream().filter(name -> !TAKEN.contains(Property.released(name))).findFirst()
-                .ifPresent(other -> {
-                    throw new BadChoice(other, properties.get(other),
-                            "'longhaul advise' takes only -Dregions and -Dseed. Use 'longhaul run' for other properties.");
-                });
-        Map<String, String> chosen = new LinkedHashMap<>(Map.of("cluster", "simulated", SEED, "1"));
+    public Integer call() throws IOException {
+        Map<String, String> chosen = new LinkedHashMap<>(Map.of(SEED, "1"));
         chosen.putAll(properties);
+        boolean aggressive = isOn(chosen.remove(AGGRESSIVE));
+        chosen.keySet().stream().filter(name -> !TAKEN.contains(Property.released(name))).findFirst()
+                .ifPresent(other -> {
+                    throw new BadChoice(other, properties.get(other), "'longhaul advise' takes only -Dregions, -Dsites,"
+                            + " -Dseed and -Daggressive. Use 'longhaul run' for other properties.");
+                });
+        chosen.put("cluster", "simulated");
         Optional<String> help = new Properties(chosen).help();
         if (help.isPresent()) {
             System.out.println(help.get());
             return 0;
         }
         var selection = new Properties(chosen).selection(1);
+        runs.ifPresent(directory -> Writable.directory("--runs", directory));
         boolean first = true;
         for (World world : selection.worlds()) {
             System.out.print(first ? "" : System.lineSeparator());
-            Advice.of(world, selection.seed()).forEach(System.out::println);
+            Document page = Advice.give(world, selection.seed(), aggressive,
+                    world.builtIn() ? List.of() : TopologyText.lines(world), System.out::println);
+            System.out.println();
+            System.out.println(write(page, runs.orElse(Path.of(RUNS))));
             first = false;
         }
         return 0;
+    }
+
+    private static boolean isOn(String value) {
+        return switch (value == null ? "off" : value.strip()) {
+            case "", "on", "true" -> true;
+            case "off", "false" -> false;
+            default -> throw new BadChoice(AGGRESSIVE, value, "invalid value. Use on or off.");
+        };
+    }
+
+    /**
+     * Writes the page into a new directory, and returns a line that says where. The advice on the console is complete
+     * without the page, so a read-only working directory is no error.
+     */
+    static String write(Document page, Path parent) throws IOException {
+        Optional<String> problem = OutputDirectory.problem(parent);
+        if (problem.isPresent()) {
+            return "No page was written: " + problem.get() + ". Choose another directory with --runs DIR.";
+        }
+        String name = NAME.format(Instant.now());
+        Path directory = parent.resolve(name);
+        for (int number = 2; Files.exists(directory); number++) {
+            directory = parent.resolve(name + "-" + number);
+        }
+        for (Picture picture : page.pictures()) {
+            AtomicFile.write(directory.resolve(Document.file(picture)), picture.file());
+        }
+        Path file = directory.resolve("advice.html");
+        AtomicFile.write(file, page.html());
+        return "page: " + file.toAbsolutePath().normalize();
     }
 }

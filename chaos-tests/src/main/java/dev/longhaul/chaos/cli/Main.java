@@ -22,7 +22,7 @@ import picocli.CommandLine.TypeConversionException;
         "Longhaul is a chaos and latency testbed for multi-region clusters."}, footer = {
                 "  longhaul run --cluster simulated --regions us-eu-ap    Take a first look, without Docker",
                 "  longhaul run --systems etcd --faults kill,partition    Test etcd in containers",
-                "  longhaul advise --regions us-eu-ap                     Get recommended election timeouts",
+                "  longhaul advise --regions us-eu-ap                     See which failures a layout survives",
                 "  longhaul decision --objective.rto 5s                   Compare products against an RTO",
                 "", "Run 'longhaul COMMAND --help' for the options of a command."}, subcommands = {
                         RunCommand.class, RunCommand.Decision.class, RunCommand.Chaos.class, ReportCommand.class,

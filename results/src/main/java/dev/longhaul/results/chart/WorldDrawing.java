@@ -98,7 +98,7 @@ public final class WorldDrawing {
         return next;
     }
 
-    private static double[][] fit(double[][] p) {
+    static double[][] fit(double[][] p) {
         for (int axis = 0; axis < 2; axis++) {
             int a = axis;
             double least = Arrays.stream(p).mapToDouble(v -> v[a]).min().orElse(0);

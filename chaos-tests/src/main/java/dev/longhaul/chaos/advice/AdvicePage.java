@@ -1,0 +1,105 @@
+package dev.longhaul.chaos.advice;
+
+import dev.longhaul.chaos.advice.SurvivalText.Cell;
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.RegionPair;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.SiteDiagram;
+import dev.longhaul.results.report.page.Document;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Value;
+import java.util.List;
+
+/** Lays out the advice as a page. The first screen holds the answer, the table of lost sites and the fix. */
+final class AdvicePage {
+    private AdvicePage() {
+    }
+
+    static Document of(Survival survival, TimeoutAdvice timeouts, long seed) {
+        World world = survival.world();
+        SurvivalText text = new SurvivalText(survival);
+        Document page = new Document(
+                "Advice for " + world.name() + " · " + new LayoutText(survival.layout()).summary(), text.headline());
+        firstScreen(page.top(), survival);
+        page.top().text(recommended(timeouts));
+        page.section("sites", "Sites").chart(diagram(survival)).note(world.title());
+        if (!survival.linkOutcomes().isEmpty()) {
+            page.section("links", "Links").text(text.linkSummary()).grid(grid(text.links()))
+                    .note(text.legend(survival.linkOutcomes())).note(text.linkNote());
+        }
+        timeouts.addTo(page.section("timeouts", "Timeouts"));
+        page.section("placement", "Placement").text(new LayoutText(survival.layout()).conditions())
+                .list(new PlacementText(world).sentences().stream().map(Prose::of).toList())
+                .note("These figures assume " + PlacementText.BASIS + ".");
+        Section method = page.section("method", "Method");
+        text.method().forEach(method::text);
+        method.text("Seed: " + seed + ".").heading("Sources of the network model").facts(world.sources());
+        return page;
+    }
+
+    private static void firstScreen(Section top, Survival survival) {
+        SurvivalText text = new SurvivalText(survival);
+        LayoutText layout = new LayoutText(survival.layout());
+        NetworkText network = new NetworkText(survival.world());
+        top.text(layout.reason());
+        text.warnings().forEach(warning -> top.error(Prose.of(warning)));
+        network.warning().ifPresent(warning -> top.warning(Prose.of(warning)));
+        top.grid(grid(text.sites())).note((text.legend(survival.siteOutcomes()) + " " + network.summary()).strip());
+        List<String> changes = layout.changes();
+        if (!changes.isEmpty()) {
+            top.text(new Prose().strong(changes.get(0))
+                    .text(" " + String.join(" ", changes.subList(1, changes.size()))));
+        }
+        if (!layout.manual().isEmpty()) {
+            top.text(Prose.of(layout.manual()).code(LayoutText.MANUAL));
+        }
+        top.text(text.linkSummary());
+    }
+
+    private static Prose recommended(TimeoutAdvice timeouts) {
+        Prose text = new Prose();
+        for (FamilyAdvice advice : timeouts.families()) {
+            ProductFamily family = advice.family();
+            (text.isEmpty() ? text.figure("Recommended timeouts", "timeouts").text(" for ") : text.text("; for "))
+                    .text(family.name() + ": ");
+            advice.recommended().map(Screening.Result::choice).ifPresentOrElse(choice -> {
+                if (choice.equals(family.defaultChoice())) {
+                    text.text("the default");
+                } else {
+                    text.code(family.label(choice));
+                }
+            }, () -> text.text("no setting passes"));
+        }
+        return text.isEmpty() ? text : text.text(".");
+    }
+
+    private static Grid grid(List<List<Cell>> rows) {
+        // A phone labels each cell with its column's text, without the note.
+        Grid grid = new Grid(rows.get(0).stream()
+                .map(head -> Value.of(head.text() + (head.note().isEmpty() ? "" : ": " + head.note()))).toList());
+        rows.stream().skip(1).forEach(row -> grid.row(row.stream().map(AdvicePage::value).toList()));
+        return grid;
+    }
+
+    private static Value value(Cell cell) {
+        Value value = (cell.figure() ? Value.of(cell.text()) : Value.missing(cell.text())).note(cell.note());
+        return cell.status().map(value::status).orElse(value);
+    }
+
+    private static Picture diagram(Survival survival) {
+        World world = survival.world();
+        Layout layout = survival.layout();
+        List<String> critical = layout.criticalSites();
+        List<SiteDiagram.Site> sites = survival.siteOutcomes().stream().flatMap(one -> one.failure().sites().stream())
+                .map(site -> new SiteDiagram.Site(site, layout.count(site, NodeRole.VOTER),
+                        layout.count(site, NodeRole.WITNESS), layout.count(site, NodeRole.NON_VOTER),
+                        world.clients().contains(site), critical.contains(site)))
+                .toList();
+        return SiteDiagram.of(sites, (one, other) -> world.oneWay().containsKey(new RegionPair(one, other))
+                ? Survival.roundTrip(world, one, other)
+                : Double.NaN);
+    }
+}

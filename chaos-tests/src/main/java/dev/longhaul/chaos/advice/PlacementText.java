@@ -1,0 +1,52 @@
+package dev.longhaul.chaos.advice;
+
+import dev.longhaul.chaos.advice.Places.Placed;
+import dev.longhaul.chaos.advice.Places.Writes;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Says where the leader serves writes fastest, and what other sound layouts would change. All nodes are running. */
+record PlacementText(World world) {
+    static final String BASIS = "all nodes running; estimated from RTTs, from the nearest client to the farthest";
+    /** The search for other layouts grows with the square of the sites. */
+    private static final int MOST_NODES = 9;
+
+    List<String> sentences() {
+        Layout layout = Layout.of(world);
+        List<Writes> leaders = Places.leaders(world);
+        List<String> texts = new ArrayList<>();
+        leaders.stream().limit(Survival.MOST_SITES).forEach(writes -> texts.add(Words.sentence(latency(writes))));
+        int tolerated = layout.votes() - layout.quorum();
+        texts.add("The quorum tolerates " + Words.count(tolerated, "failed node", "failed nodes") + ". "
+                + (layout.votes() % 2 == 0
+                        ? "One voter fewer would tolerate as many, and one more would tolerate " + (tolerated + 1) + "."
+                        : "Tolerating " + (tolerated + 1) + " takes two more voters."));
+        if (layout.criticalSites().isEmpty() && !world.hasRoles() && world.nodes().size() <= MOST_NODES) {
+            Places.withTwoMore(world).filter(Placed::survives).ifPresent(placed -> texts.add(other(
+                    "Another layout with two more voters", placed)));
+            Places.withOneLess(world).values().stream()
+                    .filter(placed -> placed.survives() && placed.best().mean() < leaders.get(0).mean())
+                    .min((one, other) -> Long.compare(one.best().mean(), other.best().mean()))
+                    .ifPresent(placed -> texts.add(other("A faster layout that moves nodes into fewer sites", placed)));
+        }
+        return texts;
+    }
+
+    private static String other(String name, Placed placed) {
+        List<String> sites = placed.nodes().stream().distinct()
+                .map(site -> placed.nodes().stream().filter(site::equals).count() + " in " + site).toList();
+        return name + " (" + String.join(", ", sites) + ") also survives the loss of any one site. Its "
+                + latency(placed.best());
+    }
+
+    private static String latency(Writes writes) {
+        return "write latency with the leader in " + writes.leader() + " is " + Numbers.duration(writes.nearest())
+                + (writes.nearest() == writes.worst()
+                        ? ""
+                        : " to " + Numbers.duration(writes.worst()) + " (mean " + Numbers.duration(writes.mean()) + ")")
+                + ".";
+    }
+}

@@ -1,0 +1,232 @@
+package dev.longhaul.chaos.advice;
+
+import dev.longhaul.chaos.advice.Survival.Latency;
+import dev.longhaul.chaos.advice.Survival.Outcome;
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.Quantile;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The answer, the tables and the notes on survival, in the words that the console and the page share. */
+record SurvivalText(Survival survival) {
+    /**
+     * A cell of a table.
+     *
+     * @param note qualifies the text; may be empty
+     * @param figure whether the text is a result, and not a remark in place of one
+     */
+    record Cell(String text, String note, Optional<Status> status, boolean figure) {
+        static Cell of(String text, String note) {
+            return new Cell(text, note, Optional.empty(), true);
+        }
+
+        static Cell remark(String text) {
+            return new Cell(text, "", Optional.empty(), false);
+        }
+    }
+
+    private Layout layout() {
+        return survival.layout();
+    }
+
+    /** Returns the answer in one line. */
+    String headline() {
+        List<String> critical = layout().criticalSites();
+        if (!critical.isEmpty()) {
+            return "Writes stop if " + String.join(" or ", critical) + " is lost";
+        }
+        return warnings().isEmpty()
+                ? "The cluster survives the loss of any one site"
+                : "A quorum survives the loss of any one site, but default timeouts do not keep writes going";
+    }
+
+    /** Returns one sentence for each product family whose default timers fail where a quorum remains. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        List<ProductFamily> families = ProductFamily.all();
+        for (int i = 0; i < families.size(); i++) {
+            int family = i;
+            if (survival.outcomes().stream().flatMap(outcome -> outcome.downtimes().stream().skip(family).limit(1)
+                    .flatMap(Optional::stream).filter(downtime -> outcome.failure().sites().isEmpty()
+                            || downtime.median().map(Quantile::beyond).orElse(true)))
+                    .findAny().isPresent()) {
+                warnings.add("With the default timeouts of " + families.get(i).name() + ", the simulated cluster does "
+                        + "not always keep a leader and serve writes, although it has a quorum.");
+            }
+        }
+        return warnings;
+    }
+
+    /** Returns the head, the row without a failure, and a row for each site. */
+    List<List<Cell>> sites() {
+        return table(survival.siteOutcomes(), "Lost site", Cell.of("Survives", ""));
+    }
+
+    /** Returns the head and a row for each link. */
+    List<List<Cell>> links() {
+        return table(survival.linkOutcomes(), "Lost link", Cell.of("Clients that write", "worst leader site"));
+    }
+
+    private List<List<Cell>> table(List<Outcome> outcomes, String lost, Cell verdict) {
+        List<Cell> head = new ArrayList<>(List.of(Cell.of(lost, ""), verdict));
+        ProductFamily.all().forEach(family -> head.add(Cell.of("Write downtime", family.name())));
+        head.addAll(
+                List.of(Cell.of("Write latency", "best leader site"), Cell.of("Write latency", "worst leader site")));
+        return Stream.concat(Stream.of(head), outcomes.stream().map(this::row)).toList();
+    }
+
+    private List<Cell> row(Outcome outcome) {
+        Failure failure = outcome.failure();
+        List<Cell> row = new ArrayList<>(List.of(
+                Cell.of(failure.sites().isEmpty() ? "No failure" : String.join(" / ", failure.sites()), ""),
+                verdict(outcome)));
+        if (outcome.downtimes().isEmpty()) {
+            ProductFamily.all().forEach(
+                    family -> row.add(Cell.remark(outcome.survives() ? "not simulated" : "until it returns")));
+            Cell latency = Cell.remark(outcome.survives() ? "not simulated" : "no writes");
+            row.addAll(List.of(latency, latency));
+        } else {
+            outcome.downtimes().forEach(downtime -> row.add(downtime.map(SurvivalText::downtime)
+                    .orElse(Cell.remark("none"))));
+            row.add(latency(outcome.latencies().get(0)));
+            row.add(outcome.latencies().size() == 1 ? Cell.remark("same") : latency(outcome.latencies().get(1)));
+        }
+        return row;
+    }
+
+    private Cell verdict(Outcome outcome) {
+        if (outcome.failure().sites().isEmpty()) {
+            return Cell.remark("-");
+        }
+        if (outcome.failure().isLink() && outcome.survives()) {
+            return Cell.of(writers(outcome.failure()), "");
+        }
+        String text = outcome.survives() ? "yes" : outcome.failure().isLink() ? "none" : "no";
+        return new Cell(text, "", Optional.of(outcome.survives() ? Status.PASS : Status.FAIL), true);
+    }
+
+    /** Returns the ends of a lost link whose clients do not reach a leader at the other end. */
+    private List<String> cutOff(Failure link) {
+        List<String> leaders = layout().leaders(link);
+        return link.sites().stream().filter(survival.world().clients()::contains)
+                .filter(end -> leaders.stream().anyMatch(leader -> !link.connects(end, leader))).toList();
+    }
+
+    /** Returns the client sites that can write while a link is down, with the leader at its worst site. */
+    private String writers(Failure link) {
+        List<String> cutOff = cutOff(link);
+        List<String> others = survival.world().clients().stream().distinct().filter(site -> !cutOff.contains(site))
+                .toList();
+        if (cutOff.isEmpty()) {
+            return "all";
+        }
+        if (others.isEmpty()) {
+            return cutOff.size() == 2 ? String.join(" or ", cutOff) : "none";
+        }
+        if (cutOff.size() == 2) {
+            return "all but one end";
+        }
+        return others.size() == 1 ? "only " + others.get(0) : "all but " + cutOff.get(0);
+    }
+
+    private static Cell downtime(Sample sample) {
+        return sample.isEmpty() ? Cell.remark("no stable leader") : Cell.of(Words.middle(sample), interval(sample));
+    }
+
+    private static Cell latency(Latency latency) {
+        return latency.sample().isEmpty()
+                ? Cell.remark("no writes with leader in " + latency.leader())
+                : Cell.of(Words.middle(latency.sample()),
+                        (interval(latency.sample()) + " in " + latency.leader()).strip());
+    }
+
+    private static String interval(Sample sample) {
+        Quantile median = sample.median().orElseThrow();
+        String text = Words.interval(median);
+        return text.isEmpty() || median.interval().high() - median.interval().low() <= 0.01 * median.value()
+                ? ""
+                : "(" + text.substring(0, text.lastIndexOf(' ')) + ")";
+    }
+
+    /** Returns the answer on links in one sentence; empty if there is no link. */
+    String linkSummary() {
+        List<Outcome> links = survival.linkOutcomes();
+        List<String> critical = links.stream().filter(link -> !link.survives())
+                .map(link -> Words.list(link.failure().sites())).toList();
+        if (!critical.isEmpty()) {
+            return "Losing the link between " + Words.list(critical) + " stops all writes.";
+        }
+        boolean cuts = links.stream().anyMatch(link -> !cutOff(link.failure()).isEmpty());
+        return links.isEmpty()
+                ? ""
+                : "A quorum survives the loss of any one link"
+                        + (cuts ? ", but clients at one end can lose access to the leader." : ".");
+    }
+
+    /** Returns what the figures of a table are; empty if it has none. */
+    String legend(List<Outcome> outcomes) {
+        String failovers = size(outcomes.stream().flatMap(one -> one.downtimes().stream()).flatMap(Optional::stream));
+        String writes = size(outcomes.stream().flatMap(one -> one.latencies().stream()).map(Latency::sample));
+        if (failovers.isEmpty() && writes.isEmpty()) {
+            return "";
+        }
+        return "Simulated medians (95% CI, if wider than 1%) for the slowest client site, with the products' default "
+                + "timeouts."
+                + (failovers.isEmpty()
+                        ? ""
+                        : " Downtime is the worst case: the failure hits the leader (" + failovers
+                                + ").")
+                + (writes.isEmpty() ? "" : " Each latency names the leader's site (" + writes + " writes).");
+    }
+
+    private static String size(Stream<Sample> samples) {
+        IntSummaryStatistics sizes = samples.mapToInt(Sample::n).filter(n -> n > 0).summaryStatistics();
+        return sizes.getCount() == 0
+                ? ""
+                : "n = " + Numbers.count(sizes.getMin())
+                        + (sizes.getMax() > sizes.getMin() ? " to " + Numbers.count(sizes.getMax()) : "");
+    }
+
+    /** Returns what a reader of the link table must know about clients that are cut off; empty if none is. */
+    String linkNote() {
+        return survival.linkOutcomes().stream().allMatch(link -> cutOff(link.failure()).isEmpty())
+                ? ""
+                : "Clients at one end of a lost link cannot reach a leader at the other end, and the figures leave "
+                        + "them out."
+                        + (layout().sitesWithNodes().size() > 2
+                                ? " They can still write if the leader is in a third site, or through a node there if "
+                                        + "the product forwards writes."
+                                : "");
+    }
+
+    /** Returns how the figures came about, and what a large topology leaves out. */
+    List<String> method() {
+        List<String> texts = new ArrayList<>(List.of("Write downtime lasts from the failure until every client site "
+                + "that reaches the leader has a write acknowledged. \"None\" means that the leader stays. Clients in "
+                + "a lost site do not count. If no client is left, the figures are for a client beside the leader.",
+                "The simulation runs the built-in node with each product's timers. It includes a fast disk sync, but "
+                        + "no processing time and no work that a product does after an election."));
+        limit(texts, "The table shows", Survival.MOST_SITES, layout().sites().size(),
+                "sites, those with the most votes");
+        limit(texts, "The table shows", Survival.MOST_LINKS, Survival.links(layout()).size(),
+                "links, those between the sites with the most votes");
+        limit(texts, "The simulation has clients in", Survival.MOST_CLIENTS,
+                survival.world().clients().stream().distinct().count(), "client sites, the farthest");
+        if (layout().nodes().size() > Survival.MOST_NODES) {
+            texts.add("Failures are not simulated for more than " + Survival.MOST_NODES + " nodes.");
+        }
+        return texts;
+    }
+
+    private static void limit(List<String> texts, String start, int most, long all, String what) {
+        if (all > most) {
+            texts.add(start + " " + most + " of the " + Numbers.count(all) + " " + what + ".");
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package dev.longhaul.chaos.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.advice.Survival.Outcome;
+import dev.longhaul.regions.RegionPair;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.report.page.Document;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SurvivalTest {
+    private static final int TRIALS = 7;
+
+    @TempDir
+    private Path directory;
+
+    private Survival survival(String yaml) {
+        return Survival.of(Topologies.load(directory, yaml), 1, TRIALS);
+    }
+
+    private static Outcome outcome(Survival survival, Failure failure) {
+        return survival.outcomes().stream().filter(one -> one.failure().equals(failure)).findFirst().orElseThrow();
+    }
+
+    private static double millis(Sample sample) {
+        return sample.median().orElseThrow().value() / 1e6;
+    }
+
+    private static String console(Survival survival) {
+        List<String> lines = SurvivalConsole.lines(survival);
+        assertThat(lines).allMatch(line -> line.length() <= 120);
+        return String.join("\n", lines).replaceAll("\\s+", " ");
+    }
+
+    private static Document page(Survival survival) {
+        return AdvicePage.of(survival, new TimeoutAdvice(survival.world(), List.of()), 1);
+    }
+
+    @Test
+    void theAdviceStartsWithTheSiteWhoseLossStopsWrites() {
+        Survival survival = survival(Topologies.THREE_AND_TWO);
+
+        assertThat(console(survival)).startsWith("Writes stop if main is lost.").contains("main no until it returns",
+                "second yes", "no number of nodes helps", "move 1 voter from main to a third site", LayoutText.MANUAL,
+                "main / second only main", "RTTs (assumed), no jitter, no latency spikes, no packet loss.");
+        List<Optional<Sample>> downtimes = outcome(survival, Failure.site("second")).downtimes();
+        assertThat(millis(downtimes.get(0).orElseThrow())).isBetween(900.0, 2000.0);
+        assertThat(millis(downtimes.get(1).orElseThrow())).isBetween(5000.0, 15_000.0);
+        String page = page(survival).markdown();
+        assertThat(page.substring(0, page.indexOf("\n## ")).replace("|", " ").replace("---", " ").split("\\s+"))
+                .hasSizeLessThan(300);
+    }
+
+    @Test
+    void writesWaitForTheSatelliteWhileADataCenterIsDown() {
+        Survival survival = survival(Topologies.SATELLITE);
+
+        assertThat(millis(outcome(survival, Failure.NONE).latencies().get(0).sample())).isBetween(16.0, 18.0);
+        Outcome lost = outcome(survival, Failure.site("dc1"));
+        assertThat(lost.latencies()).extracting(Survival.Latency::leader).containsExactly("dc2", "ship");
+        assertThat(millis(lost.latencies().get(0).sample())).isBetween(590.0, 592.0);
+        assertThat(millis(lost.latencies().get(1).sample())).isBetween(1180.0, 1182.0);
+        assertThat(console(survival)).startsWith("The cluster survives the loss of any one site.")
+                .contains("dc1 / dc2 dc1 or dc2").doesNotContainIgnoringCase("without dc1");
+    }
+
+    @Test
+    void twoNodesGetAThirdNodeAndNoTimeouts() {
+        World world = Topologies.load(directory, "nodes: [virginia, mumbai]\nroundTrips: {virginia: {mumbai: 190}}\n");
+
+        assertThat(String.join(" ", Advice.of(world, 1)).replaceAll("\\s+", " "))
+                .startsWith("Writes stop if virginia or mumbai is lost.")
+                .contains("add 1 voter in a third site", "Losing the link between virginia and mumbai stops all writes")
+                .doesNotContain("closer", "--election-timeout");
+    }
+
+    @Test
+    void nonVotersNeitherDelayWritesNorStopThem() {
+        Survival survival = survival(Topologies.DISTANT_NON_VOTERS + "clients: [main]\n");
+
+        assertThat(millis(outcome(survival, Failure.NONE).latencies().get(0).sample())).isLessThan(3);
+        assertThat(outcome(survival, Failure.site("spare")).downtimes()).hasSize(2).allMatch(Optional::isEmpty);
+        assertThat(console(survival)).startsWith("Writes stop if main is lost.")
+                .contains("quorum 2 of 3 votes", "Non-voters do not count.").doesNotContain("leader in spare");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {Topologies.THREE_AND_TWO, Topologies.TWO_TWO_ONE, Topologies.DISTANT_NON_VOTERS,
+            "nodes: [a, a, b, b]\nclients: [a, b, office]\nroundTrips: {a: {b: 9, office: 5}, b: {office: 7}}\n",
+            "nodes: [a, b, c]\nwitnesses: [1, 2]\nroundTrips: {a: {b: 9, c: 5}, b: {c: 7}}\n",
+            "nodes: [a, b, b, b, c]\nwitnesses: [4]\nclients: []\nroundTrips: {a: {b: 9, c: 5}, b: {c: 7}}\n"})
+    void theSimulationAgreesWithTheQuorumArithmetic(String yaml) {
+        World world = Topologies.load(directory, yaml);
+        Layout layout = Layout.of(world);
+        List<Failure> failures = new ArrayList<>(Survival.links(layout));
+        layout.sites().forEach(site -> failures.add(Failure.site(site)));
+        for (Failure failure : failures) {
+            for (String leader : layout.sitesWithVoters()) {
+                FailureTrial.Result result = new FailureSimulation(world, failure, world.clients(), 1)
+                        .trial(ProductFamily.all().get(0).defaultChoice(), leader, 0, 0).orElseThrow();
+
+                assertThat(result.leader().isPresent()).as("%s, leader in %s", failure, leader)
+                        .isEqualTo(layout.survives(failure));
+                assertThat(result.interrupted()).isEqualTo(!layout.leaders(failure).contains(leader));
+            }
+        }
+    }
+
+    @Test
+    void heavyPacketLossIsSimulatedAndCalledOut() {
+        World clean = Topologies.load(directory,
+                "nodes: [fra, fra, fra]\nclients: [ams]\nroundTrips: {fra: {ams: 41}}\n");
+        Survival lossy = Survival.of(
+                clean.withLoss(Map.of(new RegionPair("ams", "fra"), 0.4, new RegionPair("fra", "ams"), 0.5)), 1,
+                TRIALS);
+
+        assertThat(console(lossy)).contains("packet loss of up to 70%", "between fra and ams loses 70%",
+                "Repair the network");
+        assertThat(millis(outcome(lossy, Failure.NONE).latencies().get(0).sample())).isGreaterThan(60);
+    }
+
+    @Test
+    void defaultTimeoutsThatCannotBridgeTheDistanceAreNotCalledSurvival() {
+        Survival survival = survival(
+                "nodes: [a, b, c]\nclients: [a]\nroundTrips: {a: {b: 5, c: 4000}, b: {c: 4000}}\n");
+
+        assertThat(console(survival)).startsWith("A quorum survives the loss of any one site, but")
+                .contains("Warning: With the default timeouts of etcd");
+    }
+
+    @Test
+    void aHugeClusterGetsTheArithmeticAlone() {
+        Survival survival = survival("nodes: [" + String.join(", ", Collections.nCopies(50, "a, b"))
+                + ", c]\nroundTrips: {a: {b: 9, c: 5}, b: {c: 7}}\n");
+
+        assertThat(console(survival)).startsWith("The cluster survives").contains("quorum 51 of 101 votes",
+                "a yes not simulated", "not simulated for more than 25 nodes");
+    }
+
+    @Test
+    void siteNamesStayTextAndFitTheConsole() {
+        String wide = "Rechenzentrum-Nord-".repeat(5);
+        Survival survival = survival(
+                "nodes: ['<script>x', %s]\nroundTrips: {'<script>x': {%1$s: 5}}\n".formatted(wide));
+
+        assertThat(console(survival)).contains("<script>x");
+        assertThat(page(survival).html()).contains("&lt;script&gt;x", "<svg", "5 ms").doesNotContain("<script>x");
+    }
+}
