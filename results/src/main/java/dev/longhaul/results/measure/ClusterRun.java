@@ -181,7 +181,8 @@ final class ClusterRun {
         for (DelayChange change : links) {
             steps.add(new Step(change.t(), change, false));
         }
-        for (FaultRecord fault : faults) {
+        for (FaultRecord recorded : faults) {
+            FaultRecord fault = recorded.splitsItsNodes(world.nodes()) ? withoutNodes(recorded) : recorded;
             steps.add(new Step(fault.inEffect(), fault, false));
             steps.add(new Step(Math.max(fault.inEffect(), ends(fault)), fault, true));
         }
@@ -203,6 +204,12 @@ final class ClusterRun {
         take(observer, steps, next, end);
         observer.cut(end);
         found.sort();
+    }
+
+    /** The observer would take the nodes at both ends of a link for one isolated group, and depose a leader there. */
+    private static FaultRecord withoutNodes(FaultRecord fault) {
+        return new FaultRecord(fault.t(), fault.cluster(), fault.trial(), fault.kind(), fault.target(), List.of(),
+                fault.planned(), fault.inEffect(), fault.healBegun(), fault.healed(), fault.proof());
     }
 
     /** Hands over those from {@code next} on that are not after {@code t}; returns which is next then. */

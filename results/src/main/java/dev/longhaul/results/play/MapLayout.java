@@ -21,6 +21,8 @@ final class MapLayout {
     /** What a region needs for itself, with what is written there. */
     private static final double BROAD = 160;
     private static final double HIGH = 100;
+    /** How much more room a region with several nodes needs. */
+    private static final double CROWDED = 120;
     /** So many regions fit on the usual map; each other one makes it higher. */
     private static final int USUAL = 4;
     private static final double MORE = 45;
@@ -120,7 +122,8 @@ final class MapLayout {
         double[][] placed = Arrays.stream(at).map(p -> new double[]{
                 WIDTH / 2.0 + scale * (p[0] - (low[0] + high[0]) / 2), scale * (p[1] - low[1])})
                 .toArray(double[][]::new);
-        for (int step = 0; step < STEPS && !crowded() && push(placed); step++) {
+        double room = crowded() ? CROWDED : 0;
+        for (int step = 0; step < STEPS && push(placed, BROAD + room, HIGH + room); step++) {
             continue;
         }
         double top = Arrays.stream(placed).mapToDouble(p -> p[1]).min().orElse(0);
@@ -128,16 +131,16 @@ final class MapLayout {
     }
 
     /** Moves regions apart that cover each other; whether there were any. */
-    private static boolean push(double[][] at) {
+    private static boolean push(double[][] at, double width, double height) {
         boolean moved = false;
         for (int i = 0; i < at.length; i++) {
             for (int j = 0; j < i; j++) {
-                double broad = BROAD - Math.abs(at[i][0] - at[j][0]);
-                double high = HIGH - Math.abs(at[i][1] - at[j][1]);
+                double broad = width - Math.abs(at[i][0] - at[j][0]);
+                double high = height - Math.abs(at[i][1] - at[j][1]);
                 if (broad < 1 || high < 1) {
                     continue;
                 }
-                int axis = broad / BROAD < high / HIGH ? 0 : 1;
+                int axis = broad / width < high / height ? 0 : 1;
                 double by = (axis == 0 ? broad : high) / 2 * (at[i][axis] < at[j][axis] ? -1 : 1);
                 at[i][axis] += by;
                 at[j][axis] -= by;

@@ -17,7 +17,7 @@ class MapLayoutTest {
         List<String> names = new ArrayList<>();
         List<LinkRecord> links = new ArrayList<>();
         for (int a = 0; a < places.length; a++) {
-            names.add("region " + a);
+            names.add("region " + places[a]);
             for (int b = 0; b < places.length; b++) {
                 links.add(new LinkRecord(a, b, 1_000_000L * Math.abs(places[a] - places[b]), 0, 0, 0, 1));
             }
@@ -35,6 +35,16 @@ class MapLayoutTest {
                     map.nodes.toString());
             for (Point b : map.nodes.subList(0, i)) {
                 assertTrue(Math.abs(a.x() - b.x()) > 130 || Math.abs(a.y() - b.y()) > 80, map.nodes.toString());
+            }
+        }
+    }
+
+    @Test
+    void twoNearSitesWithTwoNodesEachDoNotOverlap() {
+        List<Point> nodes = of(0, 0, 1, 1, 45).nodes;
+        for (int i = 0; i < nodes.size(); i++) {
+            for (Point other : nodes.subList(0, i)) {
+                assertTrue(distance(nodes.get(i), other) > 100, nodes.toString());
             }
         }
     }
