@@ -6,4 +6,4 @@ replacement: |-
   ;
 invariant: promises-are-durable
 seed: 4000000000025
-events: 1539
+events: 1533

@@ -7,4 +7,4 @@ replacement: |-
   transitions
 invariant: last-contact
 seed: 4000000000001
-events: 1364
+events: 1406

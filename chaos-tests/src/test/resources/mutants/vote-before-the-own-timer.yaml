@@ -6,4 +6,4 @@ replacement: |-
   leadership == null && state.now < 0
 invariant: leader-is-kept
 seed: 4000000000001
-events: 1368
+events: 1410
