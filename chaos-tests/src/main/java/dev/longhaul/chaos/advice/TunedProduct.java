@@ -3,7 +3,6 @@ package dev.longhaul.chaos.advice;
 import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.chaos.system.Timing;
 import dev.longhaul.raft.ElectionTimer;
-import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -33,11 +32,7 @@ public record TunedProduct(String name, String rule, List<Choice> choices) {
     public record Choice(String words, Timeouts timeouts, ElectionTimer timer) {
         /** @param set a setting that the product can have */
         public static Choice of(Timing timing, Timeouts set) {
-            return timing.timer() == FollowerTimer.LAST_CONTACT
-                    ? new Choice(timing.words(set), set, ElectionTimer.LAST_CONTACT)
-                    : new Choice(timing.words(set),
-                            new Timeouts(timing.timer().shortest(set), timing.timer().longest(set), set.heartbeat()),
-                            ElectionTimer.RESET);
+            return new Choice(timing.words(set), timing.builtInTimeouts(set), timing.builtInTimer());
         }
     }
 

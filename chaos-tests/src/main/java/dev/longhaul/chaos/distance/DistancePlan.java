@@ -5,8 +5,6 @@ import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.chaos.scenario.SystemChoice;
-import dev.longhaul.chaos.system.DescribedSystem;
-import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.WordList;
@@ -147,20 +145,12 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
 
     /** Virtual time has Raft's elections alone, among nodes that all vote. */
     private static void refuseOtherElections(SystemChoice system) {
-        Optional<SystemDescriptor> other = system.described().filter(one -> !elects(one))
-                .map(DescribedSystem::descriptor);
-        other.ifPresent(descriptor -> {
-            throw new BadChoice("systems", descriptor.name(),
+        if (!system.hasElectionTimer()) {
+            throw new BadChoice("systems", system.name(),
                     "'longhaul distance' needs a system in which all nodes vote and the election timeout is "
                             + "configurable, such as etcd, openbao, vault or longhaul. Use 'longhaul run' to test "
                             + "this system in your own topologies.");
-        });
-    }
-
-    private static boolean elects(DescribedSystem system) {
-        SystemDescriptor descriptor = system.descriptor();
-        return !descriptor.roles().leaderless() && !descriptor.isAboutRegions() && descriptor.timing()
-                .filter(timing -> !timing.words(timing.usual()).isEmpty()).isPresent();
+        }
     }
 
     /** Round trips at which bad links are simulated, too: the usual ones, else the shortest and the longest. */

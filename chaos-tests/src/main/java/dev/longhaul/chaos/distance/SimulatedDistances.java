@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.distance;
 
-import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.scenario.Clients;
@@ -68,7 +67,7 @@ public final class SimulatedDistances {
         this.out = out;
     }
 
-    private record Task(World world, Cell cell, Choice choice, boolean badLinks) {}
+    private record Task(World world, Cell cell, SystemChoice nodes, boolean badLinks) {}
 
     /**
      * Measures them, many at a time, and keeps them in the directory.
@@ -93,7 +92,7 @@ public final class SimulatedDistances {
             for (Timeouts set : system.timeouts()) {
                 settings.put(system.name() + " " + set.label(), told(system, set));
                 worlds.forEach(world -> tasks.add(
-                        new Task(world, new Cell(world.name(), system.name(), set, "all"), choice(system, set),
+                        new Task(world, new Cell(world.name(), system.name(), set, "all"), system.simulated(),
                                 bad.contains(world.name()))));
             }
         }
@@ -131,26 +130,21 @@ public final class SimulatedDistances {
 
     /** The nodes are Longhaul's, and wait as the product does. */
     private SimulatedCell measured(Task task) {
-        Timeouts played = task.choice.timeouts();
+        Timeouts played = task.nodes.nodeTimeouts(task.cell.timeouts());
         NamedSchedule pause = new NamedSchedule("pause", new ScheduleChoice.Once("pause",
                 Step.at(SECOND, new Fault.Pause(Target.LEADER), Pauses.USUAL)));
         Extent extent = new Extent(List.of(TrialKind.KILL), List.of(pause), effort.losses, effort.losses, 0, 0.5,
                 Clients.WORKING, Math.min(30 * DAY, effort.heartbeats * played.heartbeat()), MOST_ELECTIONS,
-                effort.writes, task.choice.timer());
+                effort.writes, task.nodes.timer());
         Cell own = new Cell(task.world.name(), played, "all");
         SimulatedCell cell = Twin.measure(task.world, own, extent, plan.seed());
         List<DisturbanceTotals> disturbed = new ArrayList<>(cell.disturbances());
         if (task.badLinks) {
-            disturbed.addAll(new BadMinutes(task.world, own, task.choice.timer(), effort.minutes, plan.seed())
+            disturbed.addAll(new BadMinutes(task.world, own, task.nodes.timer(), effort.minutes, plan.seed())
                     .measure());
         }
         return new SimulatedCell(task.cell, cell.seed(), cell.span(), cell.events(), cell.kinds(), cell.lostRegions(),
                 disturbed, cell.quiet(), cell.writes(), cell.violations());
-    }
-
-    private static Choice choice(SystemChoice system, Timeouts set) {
-        return timing(system).map(timing -> Choice.of(timing, set))
-                .orElseGet(() -> new Choice("", set, system.timer()));
     }
 
     private static Optional<Timing> timing(SystemChoice system) {

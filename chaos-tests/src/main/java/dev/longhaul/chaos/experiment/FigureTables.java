@@ -68,7 +68,8 @@ final class FigureTables {
                         figures -> median(figures.writeDowntime(fault))))
                 .toList();
         boolean wanted = all.stream().anyMatch(
-                figures -> !figures.result().cell().own() || !figures.writeDowntime(TrialKind.REGION_LOSS).isEmpty());
+                figures -> !figures.result().cell().system().equals(Cell.OWN)
+                        || !figures.writeDowntime(TrialKind.REGION_LOSS).isEmpty());
         return wanted && !measured(columns).isEmpty() ? table("Median write downtime", columns) + leaderlessNote() : "";
     }
 
@@ -104,7 +105,7 @@ final class FigureTables {
     }
 
     private String name(Cell cell) {
-        boolean products = all.stream().anyMatch(figures -> !figures.result().cell().own());
+        boolean products = all.stream().anyMatch(figures -> !figures.result().cell().system().equals(Cell.OWN));
         return (products ? cell.system() + " " : "") + cell.timeouts().label() + switch (cell.protection()) {
             case "all" -> "";
             case "none" -> " unprotected";

@@ -12,6 +12,7 @@ import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.report.page.ImitatedTimers;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import java.time.Instant;
@@ -133,6 +134,8 @@ final class Header {
                     cell -> lines.add("  planned: " + cell.cell().label() + ": " + TrialWords.byKind(cell.trials())));
         }
         earlier.ifPresent(before -> lines.add(before.told()));
+        ImitatedTimers.notice(running()).map(TerminalText::paragraph).ifPresent(lines::add);
+        lines.addAll(ImitatedTimers.settings(running()));
         return String.join(System.lineSeparator(), lines);
     }
 

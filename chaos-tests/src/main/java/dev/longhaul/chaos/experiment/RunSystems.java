@@ -38,6 +38,8 @@ public final class RunSystems {
     private final List<String> nodeFlags;
     private final String chosenProtection;
     private final Map<String, DescribedSystem> others = new HashMap<>();
+    /** The election timer of each system that is the built-in node with a product's timers. */
+    private final Map<String, ElectionTimer> imitated = new HashMap<>();
     private final List<SystemRecord> records = new ArrayList<>();
     /** What keeps a system from being started, by its name. */
     private final Map<String, String> missing = new LinkedHashMap<>();
@@ -52,7 +54,11 @@ public final class RunSystems {
             return;
         }
         for (SystemChoice system : selection.systems()) {
-            system.described().ifPresentOrElse(other -> described(other, system.timeouts()), this::own);
+            if (system.timersOnly()) {
+                imitated(system);
+            } else {
+                system.described().ifPresentOrElse(other -> described(other, system.timeouts()), this::own);
+            }
         }
         if (missing.size() == selection.systems().size()) {
             missing.forEach((system, why) -> {
@@ -62,14 +68,24 @@ public final class RunSystems {
     }
 
     private void own() {
-        records.add(new SystemRecord(Cell.OWN,
-                OWN_TITLE + (nodeFlags.isEmpty() ? "" : ", with " + String.join(" ", nodeFlags)),
-                Machine.versions().get("longhaul"),
-                "Apache-2.0",
+        records.add(builtIn(Cell.OWN, nodeFlags.isEmpty() ? "" : ", with " + String.join(" ", nodeFlags),
+                NodeOptions.timer(nodeFlags), Map.of()));
+    }
+
+    private void imitated(SystemChoice system) {
+        SystemDescriptor product = system.described().orElseThrow().descriptor();
+        imitated.put(system.name(), system.timer());
+        Map<String, String> settings = new TreeMap<>();
+        system.timeouts().forEach(setting -> settings.put(system.nodeTimeouts(setting).label(),
+                product.timing().orElseThrow().words(setting)));
+        records.add(builtIn(system.name(), ", simulated with the election timers of " + product.name(), system.timer(),
+                settings));
+    }
+
+    private SystemRecord builtIn(String name, String variant, ElectionTimer timer, Map<String, String> settings) {
+        return new SystemRecord(name, OWN_TITLE + variant, Machine.versions().get("longhaul"), "Apache-2.0",
                 backend.facts().getOrDefault("node_image", ""), backend.links(true), SystemChoice.OWN_SHIPPED, false,
-                NodeOptions.timer(nodeFlags) == ElectionTimer.RESET
-                        ? FollowerTimer.RESET
-                        : FollowerTimer.LAST_CONTACT));
+                timer == ElectionTimer.RESET ? FollowerTimer.RESET : FollowerTimer.LAST_CONTACT, settings, false);
     }
 
     private void described(DescribedSystem system, List<Timeouts> chosen) {
@@ -125,8 +141,10 @@ public final class RunSystems {
         if (missing.containsKey(cell.system())) {
             throw new ClusterFailure(missing.get(cell.system()));
         }
-        NodeOptions options = new NodeOptions(cell.timeouts(), cell.protection(),
-                cell.protection().equals(chosenProtection) ? nodeFlags : withoutLeases(nodeFlags));
+        NodeOptions options = imitated.containsKey(cell.system())
+                ? new NodeOptions(cell.timeouts(), cell.protection()).timedBy(imitated.get(cell.system()))
+                : new NodeOptions(cell.timeouts(), cell.protection(),
+                        cell.protection().equals(chosenProtection) ? nodeFlags : withoutLeases(nodeFlags));
         return cell.own()
                 ? Cluster.open(backend, world, options, random, sink)
                 : backend.cluster(world, others.get(cell.system()), options, random, sink);

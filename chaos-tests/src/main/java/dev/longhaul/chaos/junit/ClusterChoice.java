@@ -70,7 +70,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             }
             // the main job has other systems in containers alone
             boolean beside = !own && words.remove("cluster", PROCESSES);
-            Selection read = new Properties(words).selection(asked.seed());
+            Selection read = new Properties(words).selection(asked.seed()).withRealProducts();
             if (beside) {
                 TestSystem.demandCommandAlone(read.others().get(0).descriptor());
             }

@@ -168,6 +168,8 @@ public record Plan(List<WorldPlan> worlds) {
             for (Timeouts timeouts : system.timeouts()) {
                 if (system.own()) {
                     own(cells, selection, place, system.timedBy(NodeOptions.timer(selection.nodeFlags())), timeouts);
+                } else if (system.timersOnly()) {
+                    imitated(cells, selection, place, system, timeouts);
                 } else {
                     described(cells, selection, place, system, timeouts);
                 }
@@ -191,6 +193,15 @@ public record Plan(List<WorldPlan> worlds) {
             add(cells, selection, new Cell(world.name(), timeouts, "none"), system, unprotected,
                     rounds(selection, world, timeouts, 0), List.of());
         }
+    }
+
+    private static void imitated(List<CellPlan> cells, Selection selection, World world, SystemChoice system,
+            Timeouts setting) {
+        Timeouts timeouts = system.nodeTimeouts(setting);
+        Map<TrialKind, Integer> counts = counts(selection, world, setting.equals(system.middle()));
+        List<LeftOut> never = withoutClients(selection, world, counts);
+        add(cells, selection, new Cell(world.name(), system.name(), timeouts, "all"), system, counts,
+                rounds(selection, world, timeouts, selection.rounds()), never);
     }
 
     /** Of another system: without what it cannot have, and what would say nothing of it. */

@@ -152,7 +152,7 @@ public final class Properties {
         String command = given.command(given.has(INSTALLATION)
                 ? "java -jar chaos-tests/target/longhaul.jar decision"
                 : "mvn verify -Pdecision", seed);
-        return asTyped(() -> new Properties(all).selection(seed, command));
+        return asTyped(() -> new Properties(all).selection(seed, command).withRealProducts());
     }
 
     /** A system that already runs: it stands where it stands, and alone in its run. */
@@ -370,7 +370,7 @@ public final class Properties {
             systems.addAll(OptionChoices.of(given.words(OptionChoices.PROPERTY)));
         }
         GivenProperties.refuseTwice(SystemChoices.PROPERTY, systems.stream().map(SystemChoice::name).toList());
-        return systems;
+        return backend().equals("simulated") ? SystemChoices.simulated(systems) : systems;
     }
 
     static Timeouts timeouts(String word) {
@@ -466,7 +466,7 @@ public final class Properties {
                             .filter(kind -> systems.stream().allMatch(system -> system.lacks(kind.mix()).isEmpty()))
                             .map(Workload.Kind::text).collect(Collectors.joining(", ")));
         });
-        boolean many = !given.has(ClientChoices.KEYS) && systems.stream().flatMap(system -> system.described().stream())
+        boolean many = !given.has(ClientChoices.KEYS) && systems.stream().flatMap(system -> system.running().stream())
                 .anyMatch(system -> system.descriptor().needsManyKeys());
         return many ? workload().onKeys(ClientChoices.MANY_KEYS) : workload();
     }

@@ -75,7 +75,21 @@ public record Selection(List<World> worlds, List<SystemChoice> systems, String p
 
     /** The systems other than Longhaul's own node. */
     public List<DescribedSystem> others() {
-        return systems.stream().flatMap(system -> system.described().stream()).toList();
+        return systems.stream().flatMap(system -> system.running().stream()).toList();
+    }
+
+    /**
+     * Returns this selection, for a caller that judges products. Their timers alone are no evidence for that.
+     *
+     * @throws BadChoice if the built-in node would run in place of a product
+     */
+    public Selection withRealProducts() {
+        systems.stream().filter(SystemChoice::timersOnly).findFirst().ifPresent(product -> {
+            throw new BadChoice("cluster", backend, product.described().orElseThrow().name()
+                    + " needs containers. Use -Dcluster=containers. To simulate only its election timers, use"
+                    + " 'longhaul run'.");
+        });
+        return this;
     }
 
     /** The first setting or system of this selection that the simulation lacks; empty if all of it can be simulated. */

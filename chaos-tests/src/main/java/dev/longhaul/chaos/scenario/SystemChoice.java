@@ -4,6 +4,7 @@ import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.Operation.Kind;
+import dev.longhaul.chaos.system.Timing;
 import dev.longhaul.chaos.workload.Mix;
 import dev.longhaul.chaos.workload.Mix.Share;
 import dev.longhaul.raft.ElectionTimer;
@@ -21,15 +22,22 @@ import java.util.Optional;
  * @param timeouts in the order given; of another system as it can have them
  * @param option of {@code -Doptions}: regions of its nodes, none: as the world has them; empty: it was chosen by itself
  * @param timer of Longhaul's own node
+ * @param timersOnly whether the built-in node runs in place of the described product, with that product's timers
  */
 public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts,
-        Optional<List<String>> option, ElectionTimer timer) {
+        Optional<List<String>> option, ElectionTimer timer, boolean timersOnly) {
     /** What Longhaul's own node does without any setting. */
     public static final Timeouts OWN_SHIPPED = new Timeouts(800_000_000, 1_200_000_000, 400_000_000);
 
     public SystemChoice {
         timeouts = List.copyOf(timeouts);
         option = option.map(List::copyOf);
+    }
+
+    /** The system itself runs. */
+    public SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts, Optional<List<String>> option,
+            ElectionTimer timer) {
+        this(described, timeouts, option, timer, false);
     }
 
     /** Longhaul's own node has the timers of Raft's paper. */
@@ -66,7 +74,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** Its name in cells. */
     public String name() {
-        return described.map(DescribedSystem::name).orElse(Cell.OWN);
+        return (timersOnly ? Cell.TIMERS_OF : "") + described.map(DescribedSystem::name).orElse(Cell.OWN);
     }
 
     /** Whether it is Longhaul's own node. */
@@ -76,12 +84,44 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** Whether its nodes are Longhaul's own, whatever they agree by. */
     boolean isOwnNode() {
-        return described.map(DescribedSystem::isOwnNode).orElse(true);
+        return running().map(DescribedSystem::isOwnNode).orElse(true);
     }
 
     /** Whether virtual time has it. */
     public boolean isSimulated() {
-        return described.map(system -> system.simulated().isPresent()).orElse(true);
+        return running().map(system -> system.simulated().isPresent()).orElse(true);
+    }
+
+    /** Returns the system whose nodes run; empty if the built-in Raft node does. */
+    Optional<DescribedSystem> running() {
+        return described.filter(system -> !timersOnly);
+    }
+
+    /** Returns whether its nodes elect a leader by themselves, with a configurable election timeout. */
+    public boolean hasElectionTimer() {
+        return described.map(DescribedSystem::descriptor)
+                .map(system -> !system.roles().leaderless() && !system.isAboutRegions()
+                        && system.timing().filter(timing -> !timing.words(timing.usual()).isEmpty()).isPresent())
+                .orElse(true);
+    }
+
+    /** Returns what the simulation runs for this choice: for a product, the built-in node with the product's timers. */
+    public SystemChoice simulated() {
+        return isOwnNode() ? this : new SystemChoice(described, timeouts, option, timing().builtInTimer(), true);
+    }
+
+    /** Returns the timeouts that the nodes get for one of its {@link #timeouts()}. */
+    public Timeouts nodeTimeouts(Timeouts setting) {
+        return timersOnly ? timing().builtInTimeouts(setting) : setting;
+    }
+
+    /** Raft draws each election timeout from a range. ZooKeeper, for example, does not. */
+    boolean hasRaftTimer() {
+        return own() || hasElectionTimer() && timing().spread() > 1;
+    }
+
+    private Timing timing() {
+        return described.orElseThrow().descriptor().timing().orElseThrow();
     }
 
     /** The setting in the middle of its own: where the rarer faults are tried. */
@@ -92,7 +132,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** The same with these timers, if it is Longhaul's own node. */
     SystemChoice timedBy(ElectionTimer other) {
-        return new SystemChoice(described, timeouts, option, other);
+        return new SystemChoice(described, timeouts, option, other, timersOnly);
     }
 
     /** What people have to know of its settings. */
@@ -104,7 +144,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** What of it shapes its trials. */
     Traits traits() {
-        return described.map(SystemChoice::traits)
+        return running().map(SystemChoice::traits)
                 .orElse(timer == ElectionTimer.RESET ? Traits.OWN : Traits.OWN_BY_LAST_CONTACT);
     }
 
@@ -130,7 +170,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** What clients that do this would ask for and the system does not have; empty if it has all. */
     Optional<String> lacks(Mix mix) {
-        return described.flatMap(system -> mix.shares().keySet().stream().filter(share -> !has(system, share))
+        return running().flatMap(system -> mix.shares().keySet().stream().filter(share -> !has(system, share))
                 .findFirst().map(share -> system.name() + " has no operation for '" + share.text() + "'"));
     }
 

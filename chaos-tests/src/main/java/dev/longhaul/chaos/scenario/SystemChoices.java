@@ -56,10 +56,26 @@ final class SystemChoices {
         return systems;
     }
 
+    /**
+     * Returns what a simulated run has in place of these systems.
+     *
+     * @throws BadChoice if the built-in node cannot imitate the timers of a product
+     */
+    static List<SystemChoice> simulated(List<SystemChoice> systems) {
+        for (SystemChoice system : systems) {
+            if (!system.isOwnNode() && !system.hasRaftTimer()) {
+                throw new BadChoice("cluster", "simulated", system.name() + " cannot be simulated. The simulation"
+                        + " imitates only configurable Raft election timers, such as those of etcd, openbao and vault."
+                        + " Use -Dcluster=containers.");
+            }
+        }
+        return systems.stream().map(SystemChoice::simulated).toList();
+    }
+
     private static DescribedSystem load(String word, String name) {
         DescribedSystem system = DescribedSystem.load(name);
-        if (system.name().equals(Cell.OWN)) {
-            throw new BadChoice(PROPERTY, word, "the system name '" + Cell.OWN
+        if (Cell.isOwn(system.name())) {
+            throw new BadChoice(PROPERTY, word, "the system name '" + system.name()
                     + "' is reserved for the built-in node. Rename the descriptor file.");
         }
         if (system.usual().isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
 import java.math.BigDecimal;
@@ -78,6 +79,18 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
     private Timeouts inHeartbeats(Timeouts setting) {
         long min = setting.min() / setting.heartbeat() * setting.heartbeat();
         return new Timeouts(min, Math.round(min * spread), setting.heartbeat());
+    }
+
+    /** Returns the timeouts with which the built-in node's followers wait as long as this system's do. */
+    public Timeouts builtInTimeouts(Timeouts setting) {
+        return timer == FollowerTimer.TICKS
+                ? new Timeouts(timer.shortest(setting), timer.longest(setting), setting.heartbeat())
+                : setting;
+    }
+
+    /** Returns the election timer that goes with {@link #builtInTimeouts}. */
+    public ElectionTimer builtInTimer() {
+        return timer == FollowerTimer.LAST_CONTACT ? ElectionTimer.LAST_CONTACT : ElectionTimer.RESET;
     }
 
     /** What people have to know who chose this range. */

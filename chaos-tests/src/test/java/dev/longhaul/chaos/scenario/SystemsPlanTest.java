@@ -106,11 +106,8 @@ class SystemsPlanTest {
         assertEquals("auto", selection().backend());
         assertEquals("processes", selection("systems", "longhaul,longhaul-paxos", "cluster", "processes").backend());
         assertEquals("simulated", selection("systems", "longhaul,longhaul-paxos", "cluster", "simulated").backend());
-        for (String cluster : List.of("processes", "simulated")) {
-            assertRefused("-Dcluster=" + cluster + ": etcd needs containers. Use -Dcluster=containers", "systems",
-                    "etcd",
-                    "cluster", cluster);
-        }
+        assertRefused("-Dcluster=processes: etcd needs containers. Use -Dcluster=containers", "systems", "etcd",
+                "cluster", "processes");
     }
 
     @Test

@@ -67,7 +67,9 @@ final class WatchPage {
     }
 
     private static String cell(Cell cell) {
-        return cell.world() + (cell.own() ? "" : ", " + cell.system()) + ", election timeouts of "
+        String system = Cell.timersOf(cell.system()).map(product -> ", built-in node with the timers of " + product)
+                .orElse(cell.own() ? "" : ", " + cell.system());
+        return cell.world() + system + ", election timeouts of "
                 + cell.timeouts().text() + (cell.protection().equals("all")
                         ? ""
                         : ", protection " + cell.protection());

@@ -20,6 +20,7 @@ import dev.longhaul.results.report.page.Backends;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.ImitatedTimers;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Status;
@@ -75,6 +76,7 @@ public final class ComparisonPage {
     public Document document() {
         Document page = new Document("Longhaul run comparison · first run " + first.header().id() + " · second run "
                 + second.header().id(), title());
+        ImitatedTimers.addTo(page.top(), first.header(), second.header());
         if (!changes.isEmpty()) {
             summary(page.top());
         }

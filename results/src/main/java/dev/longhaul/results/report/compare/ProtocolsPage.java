@@ -17,6 +17,7 @@ import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.ImitatedTimers;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
@@ -54,6 +55,7 @@ public final class ProtocolsPage {
     public Document document() {
         Document page = new Document("Longhaul protocol comparison · measured " + Backends.phrase(first) + " · "
                 + RunNotes.date(first), title());
+        ImitatedTimers.addTo(page.top(), first);
         page.top().text("With shared keys, all regions write the same keys. With per-region keys, no two regions "
                 + "write the same key.");
         Section writes = topologies.size() == 1 ? page.top() : page.section("writes", "Writes");
@@ -133,7 +135,7 @@ public final class ProtocolsPage {
     }
 
     private String name(Cell cell) {
-        if (!cell.yardstick()) {
+        if (!cell.yardstick() || Cell.timersOf(cell.system()).isPresent()) {
             return new ChoiceNames(first).of(cell);
         }
         boolean several = runs.cells(cell.world()).stream().anyMatch(other -> other.own() && !other.equals(cell));

@@ -42,7 +42,8 @@ public final class ChoiceNames {
     }
 
     private static String builtIn(String system) {
-        return "Built-in " + (system.equals(Cell.OWN) ? "Raft" : "Paxos") + " node";
+        return "Built-in " + (Cell.isOwn(system) ? "Raft" : "Paxos") + " node"
+                + Cell.timersOf(system).map(product -> " with " + product + " timers").orElse("");
     }
 
     private static String spelled(String part, String title) {

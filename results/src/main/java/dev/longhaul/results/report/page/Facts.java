@@ -104,7 +104,7 @@ public final class Facts {
 
     /** Returns whether the run tested any system other than the built-in Raft node. */
     public boolean products() {
-        return systems.stream().anyMatch(system -> !system.equals(Cell.OWN));
+        return systems.stream().anyMatch(system -> !Cell.isOwn(system));
     }
 
     public List<String> protections() {

@@ -46,6 +46,7 @@ public final class RunNotes {
     /** Adds a banner for a run that did not finish, for harness failures, for skipped trials and for a busy host. */
     public static void addWarnings(Section top, Facts facts) {
         top.error(Prose.of(unfinished(facts.header())));
+        ImitatedTimers.addTo(top, facts.header());
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
         if (facts.analysis.trials().isEmpty() && HarnessNotes.title(facts.header()).isEmpty()) {
             facts.header().cells().stream()

@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.summary.RoundTrips;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Setting;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ record Configurations(Facts facts) {
 
     /** Returns the name of a configuration within its topology. */
     String setting(Cell cell) {
-        return (facts.products() ? new ChoiceNames(facts.header()).of(cell) : cell.timeouts().text())
+        return (facts.products() ? new ChoiceNames(facts.header()).of(cell) : Setting.of(cell).text())
                 + ("all".equals(cell.protection()) ? "" : ", protection " + cell.protection());
     }
 

@@ -74,7 +74,8 @@ record LatencySection(Configurations run) {
                         minimum(route) / Tables.MILLISECOND, Words.middle(route.latency())))
                 .toList();
         Cell cell = one.cell();
-        String id = "writes-" + Facts.slug(cell.world() + (run.facts().products() ? " " + cell.system() : ""));
+        String id = "writes-" + Facts.slug(
+                cell.world() + (run.facts().products() || !cell.system().equals(Cell.OWN) ? " " + cell.system() : ""));
         String title = "Write latency from client" + (one.leaderless() ? " region" : " → leader") + " ("
                 + run.name(cell) + ")";
         String description = "Each bar is a median, and its whisker spans p25 to p75. The dashed line marks the lowest "

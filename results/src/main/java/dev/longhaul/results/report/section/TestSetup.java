@@ -12,6 +12,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.Backends;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ImitatedTimers;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Words;
@@ -164,6 +165,9 @@ record TestSetup(Facts facts, boolean service) {
         for (SystemRecord system : run.systems()) {
             all.put("System " + system.name(), (system.title() + (system.version().isEmpty() ? "" : ", version ")
                     + system.version()).strip() + (system.image().isEmpty() ? "" : ", image " + system.image()));
+        }
+        if (!ImitatedTimers.settings(run).isEmpty()) {
+            all.put("Imitated settings", String.join("; ", ImitatedTimers.settings(run)));
         }
         // Each system names its own image, and no node may have used the built-in node's image at all.
         new TreeMap<>(run.backendFacts()).entrySet().stream()

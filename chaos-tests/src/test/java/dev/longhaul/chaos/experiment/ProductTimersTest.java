@@ -1,0 +1,111 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.longhaul.chaos.experiment.Experiment.Finished;
+import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.results.play.FilmPages;
+import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.report.Report;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A simulated run of a product runs the built-in node with the product's timers, and says so. */
+class ProductTimersTest {
+    private static final String NOTICE = "built-in Raft node with the election timers of etcd.";
+
+    @TempDir
+    private Path folder;
+    private final ByteArrayOutputStream console = new ByteArrayOutputStream();
+
+    private Finished run(Map<String, String> properties) throws IOException {
+        Path file = Files.writeString(folder.resolve("play.yaml"), """
+                title: etcd loses its leader
+                world: azure-eu-3
+                system: etcd
+                schedule:
+                  - {at: 5s, fault: kill, target: leader, for: 20s}
+                """);
+        return new Experiment(new Properties(properties).scenario(file, 1),
+                new PrintStream(console, true, StandardCharsets.UTF_8)).run(folder.resolve("runs"));
+    }
+
+    @Test
+    void everyOutputSaysThatTheProductDidNotRun() throws IOException {
+        Finished finished = run(Map.of("cluster", "simulated"));
+
+        assertEquals(ExitCode.AS_WANTED, finished.exit());
+        String printed = console.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
+        assertTrue(printed.contains(NOTICE) && printed.contains(
+                "timers-of-etcd 900-1900/100 ms imitates --heartbeat-interval=100 --election-timeout=1000"), printed);
+        Run run = RunReader.read(finished.directory());
+        assertEquals(List.of("Built-in Raft node, simulated with the election timers of etcd"),
+                run.header().systems().stream().map(SystemRecord::title).toList());
+        assertEquals("azure-eu-3 timers-of-etcd 900-1900/100", run.trials().get(0).cell().label());
+        assertTrue(Files.readString(finished.report()).contains(NOTICE));
+        assertTrue(Files.readString(finished.directory().resolve("report.md")).contains("not measurements of etcd"));
+        assertTrue(FilmPages.page(run, run.trials().get(0).trial()).contains("built-in node with the timers of etcd"));
+        assertFalse(Files.exists(finished.directory().resolve(Report.DECISION)), "no product is judged");
+    }
+
+    @Test
+    void eachProductHasItsOwnTimerAndSetting() {
+        Selection selection = new Properties(Map.of("cluster", "simulated", "systems", "etcd,openbao", "regions",
+                "three-az", "timeouts", "2000-4000")).selection(1);
+
+        assertEquals(List.of("three-az timers-of-etcd 1800-3800/200", "three-az timers-of-openbao 2000-4000/200"),
+                Plan.of(selection).cells().stream().map(cell -> cell.cell().label()).toList());
+    }
+
+    @Test
+    void aSimulatedOpenBaoLeaderHasTheLeaderLease() throws IOException {
+        Run run = LeaderPartitions.run(folder, """
+                topology: three-az
+                system: openbao
+                schedule:
+                  - {at: 1s, fault: cut_off, target: leader, for: 3s}
+                """, Map.of("cluster", "simulated"));
+
+        assertEquals(FollowerTimer.LAST_CONTACT, run.header().systems().get(0).timer());
+        assertEquals(2.25e9, LeaderPartitions.stepDowns(run).get(0).orElseThrow(), 0.26e9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"patroni", "galera", "zookeeper", "openbao-postgres"})
+    void aProductWithoutARaftTimerIsRefused(String product) {
+        Properties properties = new Properties(Map.of("cluster", "simulated", "systems", product));
+
+        String message = assertThrows(BadChoice.class, () -> properties.selection(1)).getMessage();
+
+        assertTrue(message.contains(product + " cannot be simulated") && message.contains("-Dcluster=containers"),
+                message);
+    }
+
+    @Test
+    void aDecisionStillNeedsTheRealProducts() {
+        Properties properties = new Properties(Map.of("cluster", "simulated"));
+
+        String message = assertThrows(BadChoice.class, () -> properties.decision(1)).getMessage();
+
+        assertTrue(message.contains("etcd needs containers"), message);
+    }
+}
