@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.junit;
 
+import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.junit.service.ServiceSystem;
 import dev.longhaul.chaos.random.Streams;
@@ -7,6 +8,7 @@ import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.regions.CloudSites;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
@@ -75,6 +77,8 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
                 TestSystem.demandCommandAlone(read.others().get(0).descriptor());
             }
             World world = sized(place, read.worlds().get(0), asked.nodes());
+            service.ifPresent(system -> requireRoles(place, system, world));
+            read.others().forEach(system -> requireRoles(place, system, world));
             return new ClusterChoice(world, read.timeouts().get(0), read.protection(),
                     beside ? PROCESSES : read.backend(), read.images(),
                     seed(read.seed(), context), place, read, service);
@@ -82,6 +86,14 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             throw new ExtensionConfigurationException(told(place, context, wrong), wrong);
         } catch (ProfileException wrong) {
             throw place.refused(place.topologyAttribute(), '"' + place.topology() + '"', wrong.getMessage(), wrong);
+        }
+    }
+
+    private static void requireRoles(Place place, SystemUnderTest system, World world) {
+        try {
+            system.requireRoles(world);
+        } catch (IllegalArgumentException lacking) {
+            throw place.refused(place.topologyAttribute(), '"' + place.topology() + '"', lacking.getMessage(), null);
         }
     }
 
@@ -122,6 +134,10 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             throw place.refused("nodes", Integer.toString(nodes), "topology " + world.name() + " has " + there
                     + " nodes, in " + String.join(", ", world.nodes()) + ". Set 'nodes' to a number from 1 to " + there
                     + ", or choose another topology.", null);
+        }
+        if (!world.roles().subList(0, nodes).contains(NodeRole.VOTER)) {
+            throw place.refused("nodes", Integer.toString(nodes), "none of the first " + nodes + " nodes of topology "
+                    + world.name() + " can become leader. Increase 'nodes', or list the voters first.", null);
         }
         return new World(world.name() + "-first-" + nodes, world.title() + " (the first " + nodes + " nodes)",
                 world.nodes().subList(0, nodes), world.clients(), world.oneWay(), world.jitterShare(), world.drift(),

@@ -416,6 +416,9 @@ public final class Properties {
             }
         }
         List<String> flags = NodeSettings.flags(given.all());
+        if (given.has(NodeSettings.PREFERRED_LEADERS)) {
+            NodeSettings.checkPreferredLeaders(given.value(NodeSettings.PREFERRED_LEADERS), worlds);
+        }
         if (given.has(NodeSettings.TIMEOUTS)) {
             NodeSettings.checkNodes(given.value(NodeSettings.TIMEOUTS), worlds, systems.stream()
                     .filter(SystemChoice::own).flatMap(system -> system.timeouts().stream()).toList());

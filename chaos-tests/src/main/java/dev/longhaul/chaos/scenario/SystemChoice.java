@@ -53,12 +53,18 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     /**
      * The world as this choice has it.
      *
-     * @throws BadChoice if that has no region for one of its processes
+     * @throws BadChoice if that has no region for one of its processes, or has a role that the system lacks
      */
     World place(World world) {
         List<String> nodes = option.orElse(List.of());
+        if (!nodes.isEmpty() && world.hasRoles()) {
+            throw new BadChoice(OptionChoices.PROPERTY, name(), "this deployment places its own nodes, so the"
+                    + " non-voters and witnesses of topology " + world.name() + " would not apply. Remove the roles"
+                    + " from the topology, or use -Dsystems or a deployment without 'nodes'.");
+        }
         try {
             World place = nodes.isEmpty() ? world : world.placed(name(), nodes);
+            described.ifPresent(system -> system.requireRoles(place));
             described.ifPresent(system -> system.beside(place));
             return place;
         } catch (IllegalArgumentException nowhere) {
