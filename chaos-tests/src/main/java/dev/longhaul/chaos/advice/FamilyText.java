@@ -87,7 +87,7 @@ final class FamilyText {
                 + ". Fix the links first."));
         List<String> limits = family.exceededLimits(advice.rtt());
         if (!limits.isEmpty()) {
-            warnings.add("An RTT of " + Numbers.duration(advice.rtt()) + " is beyond the vendor's limit. "
+            warnings.add("An RTT of " + Numbers.duration(advice.rtt()) + " is beyond a documented limit. "
                     + String.join(" ", limits));
         }
         return warnings;

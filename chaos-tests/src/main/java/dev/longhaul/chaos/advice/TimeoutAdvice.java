@@ -14,7 +14,6 @@ import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -56,8 +55,8 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
             return Optional.of("with " + Words.count(votes, "voting node", "voting nodes")
                     + ", no quorum remains when the leader fails");
         }
-        return Collections.frequency(world.roles(), NodeRole.VOTER) == 1
-                ? Optional.of("only one voting node serves clients")
+        return world.nodesWith(NodeRole.VOTER).size() == 1
+                ? Optional.of("only one node can become leader")
                 : Optional.empty();
     }
 
@@ -70,7 +69,7 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
         List<String> texts = new ArrayList<>(List.of("A setting passes if every leader kill ends in a failover, writes "
                 + "resume, no spurious election occurs, and the leader survives a " + Numbers.duration(Pauses.USUAL)
                 + " pause. The longest RTT between voting nodes is " + Numbers.duration(rtt(world)) + "."));
-        world.nodeLinks().stream().max(Comparator.comparingDouble(world::loss)).filter(link -> world.loss(link) > 0)
+        world.nodeLinks().stream().max(Comparator.comparingDouble(this::pingLoss)).filter(link -> pingLoss(link) > 0)
                 .ifPresent(link -> texts.add(loss(link)));
         List<String> missing = Stream.of(world.jitterShare() == 0 ? "jitter" : "",
                 world.episodes().perHour() == 0 ? "latency spikes" : "").filter(name -> !name.isEmpty()).toList();
@@ -81,10 +80,15 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
         return texts;
     }
 
+    /** A ping is lost if either of its two packets is. */
+    private double pingLoss(LinkId link) {
+        return 1 - (1 - world.loss(link)) * (1 - world.loss(link.reversed()));
+    }
+
     private String loss(LinkId worst) {
-        return "The simulation includes packet loss of up to " + Numbers.percent(world.loss(worst)) + " (from "
-                + world.region(worst.from()) + " to " + world.region(worst.to())
-                + "). Lost packets also delay writes, and no timeout setting changes that.";
+        return "The simulation includes packet loss of up to " + Numbers.percent(pingLoss(worst))
+                + " per round trip, between " + world.region(worst.from()) + " and " + world.region(worst.to())
+                + ". Lost packets also delay writes, and no timeout setting changes that.";
     }
 
     /** The heading and the advice, within the width of the console. */

@@ -1,0 +1,147 @@
+package dev.longhaul.chaos.advice;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.longhaul.chaos.advice.Screening.Effort;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.report.page.Document;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TimeoutAdviceTest {
+    private static final Effort LITTLE = new Effort(20, 5000);
+    private static final String TOWNS = "{a: {b: 41, c: 48}, b: {c: 44}}";
+    private static final String FAR = "{a: {b: 600, c: 600}, b: {c: 600}}";
+
+    @TempDir
+    private Path folder;
+
+    static World topology(Path folder, String nodes, String roundTrips) {
+        return Topologies.load(folder, "nodes: " + nodes + "\nroundTrips: " + roundTrips + "\n");
+    }
+
+    static TimeoutAdvice advice(World world, boolean aggressive) {
+        return TimeoutAdvice.of(world, new Screening(world, 1, LITTLE, LITTLE), aggressive);
+    }
+
+    private World threeSites(String roundTrips) {
+        return topology(folder, "[a, b, c]", roundTrips);
+    }
+
+    private static String text(TimeoutAdvice advice) {
+        advice.lines().forEach(line -> assertTrue(line.length() <= 120, line));
+        return String.join(" ", advice.lines()).replaceAll(" +", " ");
+    }
+
+    private static String recommended(TimeoutAdvice advice, int family) {
+        return advice.families().get(family).recommended().orElseThrow().choice().words();
+    }
+
+    private static void assertInOrder(String text, String... parts) {
+        int from = 0;
+        for (String part : parts) {
+            from = text.indexOf(part, from);
+            assertTrue(from >= 0, () -> "'" + part + "' is missing or too early in: " + text);
+        }
+    }
+
+    @Test
+    void theDefaultComesFirstAndOnlyADocumentedSettingGoesBelowIt() {
+        TimeoutAdvice advice = advice(threeSites(TOWNS), false);
+
+        assertInOrder(text(advice), "no jitter and no latency spikes",
+                "Default --heartbeat-interval=100 --election-timeout=1000 1.", "Recommended: keep the default.",
+                "Source: https://etcd.io/", "Default multiplier 5 ", "Vendor multiplier 1 ",
+                "beyond a documented limit. Vault's", "storage \"raft\" {", "performance_multiplier = 1 }",
+                "performance { raft_multiplier = 1 }", "below the default (1 s instead of 5 s)", "disk stalls");
+        assertFalse(text(advice).contains("Consul requires") || text(advice).contains("packet loss"));
+        Document page = new Document("", "");
+        advice.addTo(page.section("timeouts", "Timeouts"));
+        assertInOrder(page.html(), "--election-timeout=1000", "keep the default", "multiplier 5",
+                "  performance_multiplier = 1\n}", "performance { raft_multiplier = 1 }", "disk stalls");
+    }
+
+    @Test
+    void aggressiveAdviceStatesItsDepartureAndTheCostOfTheDefault() {
+        World world = threeSites(TOWNS);
+        Effort enoughForP99 = new Effort(300, 2000);
+
+        FamilyAdvice etcd = FamilyAdvice.of(new EtcdRules(), new Screening(world, 1, enoughForP99, LITTLE),
+                48_000_000, true);
+
+        assertInOrder(text(new TimeoutAdvice(world, List.of(etcd))), "Default --heartbeat-interval=100",
+                "Recommended --heartbeat-interval=25 --election-timeout=250", "departs from etcd's rule",
+                "only 5.2 RTTs", "With the default, the median time to leader would be 1.",
+                "(250 ms instead of 1 s)", "disk stalls");
+    }
+
+    @Test
+    void aLongRttRaisesTheTimeouts() {
+        TimeoutAdvice advice = advice(threeSites(FAR), false);
+
+        assertEquals("--heartbeat-interval=600 --election-timeout=6000", recommended(advice, 0));
+        assertInOrder(text(advice), "The default is too short for an RTT of 600 ms.",
+                "Consul requires an average RTT below 50 ms");
+    }
+
+    @Test
+    void distantNonVotersDoNotRaiseTheTimeouts() {
+        World world = Topologies.load(folder, "nodes: [a, a, a, b]\nnonVoters: [3]\nroundTrips: {a: {b: 300}}\n");
+
+        assertInOrder(text(advice(world, false)), "between voting nodes is 0.3 ms", "Recommended: keep the default.");
+    }
+
+    @Test
+    void twoNodesLackAQuorumWhateverTheirDistanceAndSetting() {
+        World world = topology(folder, "[virginia, mumbai]", "{virginia: {mumbai: 190}}");
+
+        assertEquals("Election timeouts (simulated) No timeout setting can give this layout a failover: with 2 voting "
+                + "nodes, no quorum remains when the leader fails. Change the layout first, then run 'longhaul advise' "
+                + "again.", text(advice(world, false)));
+    }
+
+    @Test
+    void aLayoutThatStopsWithItsLargerSiteStillGetsTimeouts() {
+        TimeoutAdvice advice = advice(topology(folder, "[a, a, b]", "{a: {b: 20}}"), false);
+
+        assertEquals("performance_multiplier = 1", recommended(advice, 1));
+    }
+
+    @Test
+    void packetLossIsBlamedWhereTheSettingPassesWithoutIt() throws IOException {
+        Files.writeString(folder.resolve("pings.csv"), """
+                from,to,sent,received,loss_pct,rtt_min,rtt_avg,rtt_max,mdev
+                fra,ams,1000,880,12,28,41,1900,160
+                fra,waw,1000,850,15,31,48,2400,210
+                ams,waw,1000,900,10,35,44,1700,140
+                """);
+        World world = Topologies.load(folder, "nodes: [fra, ams, waw]\nmatrix: pings.csv\n");
+
+        FamilyAdvice advice = FamilyAdvice.of(new HashicorpRules(), new Screening(world, 1, LITTLE, LITTLE),
+                48_000_000, false);
+
+        assertInOrder(text(new TimeoutAdvice(world, List.of(advice))),
+                "packet loss of up to 15% per round trip, between fra and waw", "The vendor's setting fails.",
+                "The problem is packet loss, not the setting: without the loss, the vendor's setting passes",
+                "Recommended until the links are fixed", "departs from the vendors' recommendation");
+    }
+
+    @Test
+    void whereNoSettingPassesNoneIsPrinted() {
+        World world = threeSites("{a: {b: 9000, c: 9000}, b: {c: 9000}}");
+        Effort least = new Effort(2, 100);
+
+        FamilyAdvice advice = FamilyAdvice.of(new HashicorpRules(), new Screening(world, 1, least, least),
+                9_000_000_000L, false);
+
+        String text = text(new TimeoutAdvice(world, List.of(advice)));
+        assertInOrder(text, "The default fails.", "beyond a documented limit", "No setting passes");
+        assertFalse(text.contains("multiplier 10") || text.contains("_multiplier") || text.contains("packet"), text);
+    }
+}
