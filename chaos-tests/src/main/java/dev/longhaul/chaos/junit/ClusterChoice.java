@@ -70,6 +70,9 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             if (service.isPresent()) {
                 words.put("cluster", Services.backend(words.get("cluster")));
             }
+            if (List.of("auto", "containers").contains(words.get("cluster"))) {
+                context.getConfigurationParameter(PREFIX + "proxy").ifPresent(value -> words.put("proxy", value));
+            }
             // the main job has other systems in containers alone
             boolean beside = !own && words.remove("cluster", PROCESSES);
             Selection read = new Properties(words).selection(asked.seed()).withRealProducts();

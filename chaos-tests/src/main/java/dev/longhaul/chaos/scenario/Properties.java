@@ -178,7 +178,8 @@ public final class Properties {
                                         + " that Longhaul knows how long to wait for a leader.")))));
         Set<TrialKind> faults = InstalledFaults.of(system,
                 given.has("faults") ? Optional.of(given.words("faults")) : Optional.empty());
-        return measuring(List.of(system.installation().world()), systems, INSTALLATION, images(List.of()), suites)
+        return measuring(List.of(system.installation().world()), systems, INSTALLATION, images(Optional.empty()),
+                suites)
                 .faults(faults, List.of()).installation(system).selection(seed, command);
     }
 
@@ -214,7 +215,7 @@ public final class Properties {
         if (suites.contains(Suite.REGION_LOSS)) {
             schedules.add(new ScheduleChoice.EachRegion(named));
         }
-        ImageNames images = images(systems);
+        ImageNames images = images(ProxyChoice.of(given, backend(), systems, worlds, schedules));
         if (given.direct()) {
             DirectLinks.check(worlds, FaultChoices.kinds(faults), schedules, suites);
         }
@@ -306,7 +307,8 @@ public final class Properties {
     /** What a run that only plays schedules takes. */
     private SelectionBuilder playing(List<World> worlds, List<SystemChoice> systems, String protection,
             List<ScheduleChoice> schedules) {
-        return new SelectionBuilder(worlds, systems, backend(systems), images(systems))
+        return new SelectionBuilder(worlds, systems, backend(systems),
+                images(ProxyChoice.of(given, backend(), systems, worlds, schedules)))
                 .nodes(protection, nodeFlags(systems, worlds))
                 .faults(Set.of(), schedules).clients(true, workload(systems)).twin(given.has("twin") ? twin() : 0)
                 .objectives(objectives());
@@ -519,20 +521,7 @@ public final class Properties {
                 systems.stream().allMatch(SystemChoice::own) ? given.value("budget") : PropertyWords.BUDGET_OF_OTHERS);
     }
 
-    /** Where another system stands, the same links stand between the nodes of all. */
-    private ImageNames images(List<SystemChoice> systems) {
-        Optional<LinkServer> links = Optional.empty();
-        if (given.has(PropertyWords.LINKS)) {
-            links = Optional.of(LinkServer
-                    .of(Choices.oneOf(PropertyWords.LINKS, given.value(PropertyWords.LINKS), LinkServer.names())));
-            if (!List.of("auto", CONTAINERS).contains(backend())) {
-                throw new BadChoice(PropertyWords.LINKS, given.value(PropertyWords.LINKS),
-                        "this property selects the proxy between containers. Use"
-                                + " -Dcluster=containers, or remove the property.");
-            }
-        } else if (systems.stream().anyMatch(system -> !system.isOwnNode())) {
-            links = Optional.of(given.has("image.toxiproxy") ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL);
-        }
+    private ImageNames images(Optional<LinkServer> links) {
         return new ImageNames(image("image.node"), image("image.toxiproxy"), image("image.jre"), links);
     }
 
