@@ -29,7 +29,7 @@ public record Property(String name, String label, String byDefault, String group
             sites | SITES | none | Cloud regions to test in place of --regions, as CLOUD:REGION with one entry for \
             each node, such as aws:eu-west-1,aws:eu-west-1,gcp:europe-west4. 'longhaul topologies --sites' lists them.
             systems | NAMES | longhaul | Systems to test: names from 'longhaul systems', or descriptor files. Products \
-            need containers.
+            need containers. A simulated run imitates only their election timers.
             options | NAMES | none | Deployments to compare: names, YAML files or 'all'. A deployment is a system with \
             specific settings and a specific placement of its nodes.
             installation | FILE | none | A YAML file that describes a running cluster to test.
@@ -77,7 +77,7 @@ public record Property(String name, String label, String byDefault, String group
             node.reads | MODE | log | How nodes serve reads: log, index, lease or follower.
             node.election-timer | MODE | reset | With 'reset', each heartbeat restarts a follower's election timer. \
             With 'last-contact', a follower checks for a recent heartbeat only when its timer expires, as in OpenBao, \
-            Vault and Consul.
+            Vault and Consul, and a leader without a quorum steps down after half the minimum timeout.
             node.timeouts | LIST | none | Election timeouts of individual nodes, as ID:MIN-MAX/HEARTBEAT in ms, such \
             as 0:1000-2000/100. Node IDs start at 0.
             node.preferred-leaders | IDS | none | IDs of the nodes that should be leader, such as 0,1.
