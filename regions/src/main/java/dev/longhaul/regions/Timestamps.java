@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** Reads the times of samples, in seconds: since 1970 if the date is unambiguous, and otherwise since midnight. */
 final class Timestamps {
     private static final String CLOCK = "(?<![\\d:])(\\d\\d?):(\\d\\d)(?::(\\d\\d(?:[.,]\\d+)?))?";
-    private static final String DATE = "\\d{1,4}[-/.]\\d\\d?[-/.]\\d{1,4}";
+    private static final String DATE = "(?:\\d{4}[-/.]\\d\\d?[-/.]\\d\\d?|\\d\\d?[-/.]\\d\\d?[-/.]\\d{2,4})";
     /** Unix time in seconds, milliseconds, microseconds or nanoseconds. */
     private static final Pattern UNIX = Pattern
             .compile("(?<![\\d.])([12]\\d{9})(?:((?:\\d{3}){1,3})|\\.(\\d+))?(?![\\d.])");

@@ -129,13 +129,7 @@ record TestSetup(Facts facts, boolean service) {
             all.add("A seed repeats the order and timing of faults, but real nodes can react differently.");
         }
         for (RunHeader.WorldRecord topology : facts.header().worlds()) {
-            List<String> assumed = new TreeMap<>(topology.sources()).entrySet().stream()
-                    .filter(source -> source.getValue().equals("assumed"))
-                    .map(source -> source.getKey().replace("episodes", "latency spikes")).toList();
-            if (!assumed.isEmpty()) {
-                all.add("The " + topology.name() + " topology uses assumed values, not measurements, for "
-                        + Words.list(assumed) + ".");
-            }
+            all.addAll(SourceNotes.of(topology.name(), topology.sources()));
         }
         return all;
     }
