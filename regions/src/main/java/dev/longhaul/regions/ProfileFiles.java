@@ -91,7 +91,8 @@ final class ProfileFiles {
             }
         }
         return packed("data/", name)
-                .or(() -> Optional.of(UserPaths.find(name)).filter(Files::isRegularFile).map(file -> file(file, MOST_MATRIX_BYTES)));
+                .or(() -> Optional.of(UserPaths.find(name)).filter(Files::isRegularFile)
+                        .map(file -> file(file, MOST_MATRIX_BYTES)));
     }
 
     /** A matrix that Longhaul ships, whatever files of that name the user has. */
