@@ -56,6 +56,7 @@ record TestSetup(Facts facts, boolean service) {
         if (!topology.links().isEmpty() || !topology.clientLinks().isEmpty()) {
             section.chart(map(topology));
         }
+        PacketLossTable.addTo(section, topology);
         Table sources = new Table("Parameter", "Source");
         new TreeMap<>(topology.sources()).forEach(sources::row);
         section.details("Data sources of " + topology.name(), sources);

@@ -1,0 +1,38 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.summary.SiteRtts;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.report.page.Section;
+import java.util.List;
+
+/** Lists the pairs of sites whose links lose packets. */
+final class PacketLossTable {
+    private PacketLossTable() {
+    }
+
+    /** Adds nothing if the topology has no packet loss. */
+    static void addTo(Section section, WorldRecord topology) {
+        SiteRtts links = new SiteRtts(topology);
+        List<String> sites = links.sites();
+        Table table = new Table("From", "To", "Outbound", "Return", "Round trip, as ping reports it");
+        for (int i = 0; i < sites.size(); i++) {
+            for (String to : sites.subList(i, sites.size())) {
+                double there = links.loss(sites.get(i), to);
+                double back = links.loss(to, sites.get(i));
+                if (there + back > 0) {
+                    table.row(sites.get(i), to, percent(there), percent(back), percent(there + back - there * back));
+                }
+            }
+        }
+        if (!table.rows().isEmpty()) {
+            section.heading("Packet loss in " + topology.name()).table("Packet loss in " + topology.name(), table)
+                    .note("A lost packet stalls its connection until TCP would retransmit it. No data is dropped.");
+        }
+    }
+
+    private static Table.Cell percent(double share) {
+        return Table.Cell.of(Numbers.significant(100 * share) + "%", share);
+    }
+}
