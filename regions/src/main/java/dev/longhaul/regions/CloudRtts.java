@@ -18,10 +18,10 @@ final class CloudRtts {
 
     /** Every matrix, the newest first. Azure's ID of a region is its display name in lower case, without spaces. */
     static final List<CloudRtts> ALL = List.of(
-            new CloudRtts("azure_p50_2026-07.csv", "RTT within Azure",
+            new CloudRtts("azure_p50_2026-07.csv", "RTT (Azure to Azure)",
                     "median of the 30 days to 2026-07-30, from Microsoft Learn.",
                     region -> "azure:" + region.replace(" ", "").toLowerCase(Locale.ROOT)),
-            new CloudRtts("aws_cloudping_p50_1y.csv", "RTT within AWS",
+            new CloudRtts("aws_cloudping_p50_1y.csv", "RTT (AWS to AWS)",
                     "median TCP connect time of the year to July 2025, from cloudping.co.",
                     region -> "aws:" + region),
             MULTICLOUD);

@@ -93,8 +93,8 @@ public final class CloudSites {
     }
 
     private static ProfileException unknown(String entry, List<String> known) {
-        String region = letters(entry.substring(entry.indexOf(':') + 1));
-        String sameRegion = known.stream().filter(site -> letters(site).equals(cloud(site) + region))
+        String region = entry.substring(entry.indexOf(':') + 1).strip();
+        String sameRegion = known.stream().filter(site -> site.equalsIgnoreCase(cloud(site) + ":" + region))
                 .collect(Collectors.joining("' or '"));
         String hint = sameRegion.isEmpty() ? Nearest.hint(entry, known) : "; did you mean '" + sameRegion + "'?";
         return new ProfileException("unknown site '" + entry + "'" + (hint.isEmpty() ? "." : hint)

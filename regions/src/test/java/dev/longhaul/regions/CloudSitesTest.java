@@ -31,10 +31,10 @@ class CloudSitesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            alibaba:ap-south-1,aws:ap-south-1       | 2.235   | RTT (2022)       | November 2022
-            alibaba:ap-south-1,tencent:ap-beijing   | 389.685 | RTT (2022)       | November 2022
-            aws:us-east-1,aws:eu-west-1             | 69.68   | RTT within AWS   | July 2025
-            azure:northeurope,azure:swedencentral   | 34.0    | RTT within Azure | 2026-07-30
+            alibaba:ap-south-1,aws:ap-south-1       | 2.235   | RTT (2022)           | November 2022
+            alibaba:ap-south-1,tencent:ap-beijing   | 389.685 | RTT (2022)           | November 2022
+            aws:us-east-1,aws:eu-west-1             | 69.68   | RTT (AWS to AWS)     | July 2025
+            azure:northeurope,azure:swedencentral   | 34.0    | RTT (Azure to Azure) | 2026-07-30
             """)
     void aPairTakesItsRttFromTheNewestMatrixThatHasIt(String sites, double rtt, String key, String date) {
         World world = World.load(sites);

@@ -211,7 +211,8 @@ public final class TopologyText {
 
     /** Keeps three digits below 10 ms, so that seconds that were taken for milliseconds do not print as zero. */
     private static String millis(long nanos) {
-        return nanos < 10_000_000 ? digits(nanos / 1e6) : String.format(Locale.ROOT, "%.1f", nanos / 1e6);
+        String digits = digits(nanos / 1e6);
+        return nanos < 10_000_000 && digits.contains(".") ? digits : String.format(Locale.ROOT, "%.1f", nanos / 1e6);
     }
 
     private static String percent(double share) {

@@ -6,6 +6,8 @@ import java.util.List;
 /** A world: regions placed so that distance on paper follows the round trip, nodes and clients in them, round trips on the edges. */
 public final class WorldDrawing {
     private static final int STEPS = 300;
+    /** How much wider bold text is than regular text. */
+    private static final double BOLD = 1.25;
 
     /** A region with what stands in it. */
     public record Region(String name, List<String> nodes, boolean client) {}
@@ -46,7 +48,9 @@ public final class WorldDrawing {
             svg.add("circle", "cx", cx, "cy", y, "r", 10, "fill", "var(--s1)").text(cx, y + 4, "middle", "s b on",
                     region.nodes.get(n));
         }
-        svg.text(x, y + 31, "middle", "b halo", region.name);
+        // A long name near an edge moves inward, so that the frame does not clip it.
+        double half = Math.min(ChartFrame.NARROW, BOLD * ChartFrame.textWidth(region.name)) / 2;
+        svg.text(Math.max(half, Math.min(ChartFrame.NARROW - half, x)), y + 31, "middle", "b halo", region.name);
         if (region.client) {
             svg.text(x, y + 45, "middle", "s m halo", nodes == 0 ? "clients only" : "clients");
         }
