@@ -76,7 +76,8 @@ class PagesTest {
         Path page = ROOT.resolve("docs/guides/define-a-topology.md");
         List<String> worlds = blocks(page, "yaml");
         List<String> matrices = blocks(page, "csv");
-        Path world = Files.writeString(directory.resolve("three-cities.yaml"), worlds.get(0) + block(worlds, "jitter"));
+        Path world = Files.writeString(directory.resolve("three-cities.yaml"),
+                worlds.get(0) + block(worlds, "jitter") + block(worlds, "loss"));
         for (String matrix : matrices) {
             Files.writeString(directory.resolve("pings.csv"), matrix);
             assertEquals(3, World.load(world.toString()).nodes().size(), matrix);
