@@ -70,6 +70,7 @@ class DrawnScheduleTest {
             }
         }
         assertEquals(new TreeSet<>(FaultForm.ALL.keySet()), words);
+        assertTrue(targets.add(Target.Between.class), "drawing two sites would change the schedule of every seed");
         assertEquals(Set.of(Target.class.getPermittedSubclasses()), targets);
         assertEquals(EnumSet.allOf(Which.class), links);
         assertTrue(spans && together, "moments within a span, and two at once");
