@@ -56,10 +56,21 @@ record TestSetup(Facts facts, boolean service) {
         if (!topology.links().isEmpty() || !topology.clientLinks().isEmpty()) {
             section.chart(map(topology));
         }
+        if (!topology.nonVoters().isEmpty() || !topology.witnesses().isEmpty()) {
+            section.text("A quorum in " + topology.name() + " is " + topology.quorum() + " of its "
+                    + Words.count(topology.votingNodes().size(), "voting node", "voting nodes") + "."
+                    + role(topology, topology.nonVoters(), "Non-voters store the data but count toward no quorum")
+                    + role(topology, topology.witnesses(), "Witnesses vote but serve no clients"));
+        }
         PacketLossTable.addTo(section, topology);
         Table sources = new Table("Parameter", "Source");
         new TreeMap<>(topology.sources()).forEach(sources::row);
         section.details("Data sources of " + topology.name(), sources);
+    }
+
+    private static String role(RunHeader.WorldRecord topology, List<Integer> nodes, String meaning) {
+        List<String> named = nodes.stream().map(node -> "node " + node + " in " + topology.nodes().get(node)).toList();
+        return nodes.isEmpty() ? "" : " " + meaning + ": " + String.join(", ", named) + ".";
     }
 
     private static Picture map(RunHeader.WorldRecord topology) {
