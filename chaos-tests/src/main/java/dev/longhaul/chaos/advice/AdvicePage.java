@@ -28,7 +28,7 @@ final class AdvicePage {
         page.section("sites", "Sites").chart(diagram(survival)).note(world.title());
         if (!survival.linkOutcomes().isEmpty()) {
             page.section("links", "Links").text(text.linkSummary()).grid(grid(text.links()))
-                    .note(text.legend(survival.linkOutcomes())).note(text.linkNote());
+                    .note(text.linkLegend()).note(text.linkNote());
         }
         timeouts.addTo(page.section("timeouts", "Timeouts"));
         page.section("placement", "Placement").text(new LayoutText(survival.layout()).conditions())
@@ -47,7 +47,7 @@ final class AdvicePage {
         top.text(layout.reason());
         text.warnings().forEach(warning -> top.error(Prose.of(warning)));
         network.warning().ifPresent(warning -> top.warning(Prose.of(warning)));
-        top.grid(grid(text.sites())).note((text.legend(survival.siteOutcomes()) + " " + network.summary()).strip());
+        top.grid(grid(text.sites())).note((text.siteLegend() + " " + network.summary()).strip());
         List<String> changes = layout.changes();
         if (!changes.isEmpty()) {
             top.text(new Prose().strong(changes.get(0))

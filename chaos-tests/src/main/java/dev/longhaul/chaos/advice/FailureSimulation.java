@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 
 /** Simulates one failure with each product family's default timers, and with the leader where it matters most. */
 final class FailureSimulation {
-    /** Trials with a leader that should outlast the failure. Each measures the latency of some dozen writes. */
-    private static final int STEADY_TRIALS = 3;
+    /** One trial with a leader that stays measures the latency of dozens of writes, so such trials are fewer. */
+    private static final int FAILOVERS_PER_STEADY_TRIAL = 40;
     private static final long LEAST_WATCH = 3_000_000_000L;
     /** If none of so many first trials restores writes, the rest are skipped. */
     private static final int HOPELESS = 6;
@@ -105,7 +105,7 @@ final class FailureSimulation {
         long watch = steady ? Math.max(LEAST_WATCH, timers.timeouts().max()) : 0;
         List<Result> results = new ArrayList<>();
         for (int i = 0; i < trials; i++) {
-            if (steady && i == STEADY_TRIALS && !results.isEmpty() && !interrupted(results)
+            if (steady && i == 1 + trials / FAILOVERS_PER_STEADY_TRIAL && !results.isEmpty() && !interrupted(results)
                     || i == HOPELESS && results.stream().allMatch(result -> result.leader().isEmpty())) {
                 break;
             }

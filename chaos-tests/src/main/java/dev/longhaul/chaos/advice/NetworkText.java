@@ -18,7 +18,8 @@ record NetworkText(World world) {
 
     /** Returns, for example, "Network model: RTTs (assumed), no jitter, no latency spikes, no packet loss." */
     String summary() {
-        return "Network model: RTTs (" + basis("matrix", "profile") + "), "
+        String rtts = Layout.of(world).sites().size() == 1 ? basis("local") : basis("matrix", "profile");
+        return "Network model: RTTs (" + rtts + "), "
                 + part("jitter", "jitter", world.jitterShare() > 0) + ", "
                 + part("latency spikes", "episodes", world.episodes().perHour() > 0) + ", "
                 + part(worstLink().map(link -> "packet loss of up to " + pingLoss(link)).orElse("packet loss"), "loss",

@@ -24,7 +24,7 @@ record Survival(World world, Layout layout, List<Outcome> outcomes) {
     private static final int MOST_TRIALS = 100;
     private static final int LEAST_TRIALS = 10;
     /** The cost of all failovers of one product family, in trials times nodes times client sites. */
-    private static final int WORK = 15_000;
+    private static final int WORK = 12_500;
 
     /** The write latency of the slowest client site while one site has the leader. */
     record Latency(String leader, Sample sample) {}

@@ -26,7 +26,7 @@ final class SurvivalConsole {
         text.warnings().forEach(warning -> out.line("Warning: " + warning));
         network.warning().ifPresent(warning -> out.line("Warning: " + warning));
         out.table(text.sites());
-        out.indented(text.legend(survival.siteOutcomes()));
+        out.indented(text.siteLegend());
         if (!layout.reason().isEmpty()) {
             out.heading(layout.reason());
             layout.changes().forEach(out::indented);
@@ -39,7 +39,7 @@ final class SurvivalConsole {
         if (!survival.linkOutcomes().isEmpty()) {
             out.heading(text.linkSummary());
             out.table(text.links());
-            out.indented(text.legend(survival.linkOutcomes()));
+            out.indented(text.linkLegend());
             out.indented(text.linkNote());
         }
         out.heading("How to read the figures");

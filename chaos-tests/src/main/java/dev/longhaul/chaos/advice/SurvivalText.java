@@ -169,8 +169,26 @@ record SurvivalText(Survival survival) {
                         + (cuts ? ", but clients at one end can lose access to the leader." : ".");
     }
 
+    String siteLegend() {
+        return (omitted(Survival.MOST_SITES, layout().sites().size(), "sites") + legend(survival.siteOutcomes()))
+                .strip();
+    }
+
+    String linkLegend() {
+        return (omitted(Survival.MOST_LINKS, Survival.links(layout()).size(), "links")
+                + legend(survival.linkOutcomes()))
+                .strip();
+    }
+
+    private static String omitted(int most, int all, String noun) {
+        return all <= most
+                ? ""
+                : "The table shows " + most + " of " + Numbers.count(all) + " " + noun
+                        + ", those that involve the most votes. ";
+    }
+
     /** Returns what the figures of a table are; empty if it has none. */
-    String legend(List<Outcome> outcomes) {
+    private static String legend(List<Outcome> outcomes) {
         String failovers = size(outcomes.stream().flatMap(one -> one.downtimes().stream()).flatMap(Optional::stream));
         String writes = size(outcomes.stream().flatMap(one -> one.latencies().stream()).map(Latency::sample));
         if (failovers.isEmpty() && writes.isEmpty()) {
@@ -212,21 +230,13 @@ record SurvivalText(Survival survival) {
                 + "a lost site do not count. If no client is left, the figures are for a client beside the leader.",
                 "The simulation runs the built-in node with each product's timers. It includes a fast disk sync, but "
                         + "no processing time and no work that a product does after an election."));
-        limit(texts, "The table shows", Survival.MOST_SITES, layout().sites().size(),
-                "sites, those with the most votes");
-        limit(texts, "The table shows", Survival.MOST_LINKS, Survival.links(layout()).size(),
-                "links, those between the sites with the most votes");
-        limit(texts, "The simulation has clients in", Survival.MOST_CLIENTS,
-                survival.world().clients().stream().distinct().count(), "client sites, the farthest");
+        long clients = survival.world().clients().stream().distinct().count();
+        if (clients > Survival.MOST_CLIENTS) {
+            texts.add("The simulation has the " + Survival.MOST_CLIENTS + " farthest of " + clients + " client sites.");
+        }
         if (layout().nodes().size() > Survival.MOST_NODES) {
             texts.add("Failures are not simulated for more than " + Survival.MOST_NODES + " nodes.");
         }
         return texts;
-    }
-
-    private static void limit(List<String> texts, String start, int most, long all, String what) {
-        if (all > most) {
-            texts.add(start + " " + most + " of the " + Numbers.count(all) + " " + what + ".");
-        }
     }
 }
