@@ -25,7 +25,7 @@ final class AdvicePage {
                 "Advice for " + world.name() + " · " + new LayoutText(survival.layout()).summary(), text.headline());
         firstScreen(page.top(), survival);
         page.top().text(recommended(timeouts));
-        page.section("sites", "Sites").chart(diagram(survival)).note(world.title());
+        page.section("sites", "Sites").chart(diagram(survival));
         if (!survival.linkOutcomes().isEmpty()) {
             page.section("links", "Links").text(text.linkSummary()).grid(grid(text.links()))
                     .note(text.linkLegend()).note(text.linkNote());
@@ -36,7 +36,8 @@ final class AdvicePage {
                 .note("These figures assume " + PlacementText.BASIS + ".");
         Section method = page.section("method", "Method");
         text.method().forEach(method::text);
-        method.text("Seed: " + seed + ".").heading("Sources of the network model").facts(world.sources());
+        method.text("Topology: " + world.title() + ". Seed: " + seed + ".").heading("Sources of the network model")
+                .facts(world.sources());
         return page;
     }
 
@@ -54,7 +55,7 @@ final class AdvicePage {
                     .text(" " + String.join(" ", changes.subList(1, changes.size()))));
         }
         if (!layout.manual().isEmpty()) {
-            top.text(Prose.of(layout.manual()).code(LayoutText.MANUAL));
+            top.text(layout.manual()).code(LayoutText.MANUAL);
         }
         top.text(text.linkSummary());
     }

@@ -11,6 +11,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.invariant.Invariants;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Operation;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
 final class FailureSimulation {
     /** One trial with a leader that stays measures the latency of dozens of writes, so such trials are fewer. */
     private static final int FAILOVERS_PER_STEADY_TRIAL = 40;
+    /** Packet loss delays writes in bursts, so their median needs more trials. */
+    private static final int FAILOVERS_PER_LOSSY_TRIAL = 8;
     private static final long LEAST_WATCH = 3_000_000_000L;
     /** If none of so many first trials restores writes, the rest are skipped. */
     private static final int HOPELESS = 6;
@@ -77,11 +80,14 @@ final class FailureSimulation {
             series.forEach(all::addAll);
             downtimes.add(downtime(series));
         }
-        return new Outcome(failure, true, downtimes, extremes.stream().map(leader -> latency(leader, all)).toList());
+        return new Outcome(failure, true, downtimes, extremes.stream().map(leader -> latency(leader, all))
+                .sorted(Comparator
+                        .comparingLong(one -> one.sample().median().map(Quantile::value).orElse(Long.MAX_VALUE)))
+                .toList());
     }
 
     /** Returns the sites that can lead during the failure, from the lowest write latency to the highest. */
-    List<String> rankedLeaders() {
+    private List<String> rankedLeaders() {
         List<String> all = layout.leaders(failure);
         List<String> reached = all.stream().filter(site -> clients.containsAll(clients(site))).toList();
         return (reached.isEmpty() ? all : reached).stream().sorted(Comparator.comparingLong(this::slowestWrite))
@@ -103,9 +109,10 @@ final class FailureSimulation {
     /** A leader that keeps its quorum needs few trials, unless RTT or packet loss deposes it all the same. */
     private List<Result> series(Choice timers, String leader, boolean steady, int trials) {
         long watch = steady ? Math.max(LEAST_WATCH, timers.timeouts().max()) : 0;
+        int enough = 1 + trials / (world.loss().isEmpty() ? FAILOVERS_PER_STEADY_TRIAL : FAILOVERS_PER_LOSSY_TRIAL);
         List<Result> results = new ArrayList<>();
         for (int i = 0; i < trials; i++) {
-            if (steady && i == 1 + trials / FAILOVERS_PER_STEADY_TRIAL && !results.isEmpty() && !interrupted(results)
+            if (steady && i == enough && !results.isEmpty() && !interrupted(results)
                     || i == HOPELESS && results.stream().allMatch(result -> result.leader().isEmpty())) {
                 break;
             }

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Places the leader of a cluster, injects one failure, and measures what the clients see while the failure lasts. */
 final class FailureTrial {
@@ -81,7 +82,7 @@ final class FailureTrial {
         try (Load load = cluster.start(Workload.writes(RATE, "t" + started + "-").withOpTimeout(timeout))) {
             boolean ready = cluster.await(deadline(), view -> load.everyClientAcknowledgedSince(started));
             cluster.advanceTo(cluster.now() + random.nextLong(timeouts.heartbeat()));
-            return ready && leads(leader, cluster.view()) ? Optional.of(fail(load, leader, watch)) : Optional.empty();
+            return ready && leads(leader, cluster.view()) ? Optional.of(fail(load, watch)) : Optional.empty();
         }
     }
 
@@ -101,7 +102,7 @@ final class FailureTrial {
         return leads(site, cluster.view());
     }
 
-    private Result fail(Load load, String before, long watch) {
+    private Result fail(Load load, long watch) {
         long term = cluster.view().recognisedTerm();
         effect = failure.fault(world).map(cluster::apply);
         effect.filter(applied -> !applied.tookEffect()).ifPresent(applied -> {
@@ -111,16 +112,19 @@ final class FailureTrial {
         boolean served = cluster.await(deadline(), view -> served(view, load, from));
         Optional<String> leader = leader(cluster.view()).filter(any -> served);
         long resumed = cluster.now();
-        cluster.advanceTo(served ? resumed + watch : resumed);
+        if (leader.isEmpty()) {
+            return new Result(true, Sample.of(LongStream.empty(), LongStream.of(resumed - from)), leader, Map.of());
+        }
+        cluster.advanceTo(resumed + watch);
         long end = cluster.now();
-        boolean interrupted = !served || cluster.view().recognisedTerm() != term;
+        boolean interrupted = cluster.view().recognisedTerm() != term;
         if (watch > 0) {
             load.stop();
         }
         load.close();
         Map<String, Sample> latency = new LinkedHashMap<>();
         Sample downtime = Sample.EMPTY;
-        for (String client : clients.apply(leader.orElse(before))) {
+        for (String client : clients.apply(leader.get())) {
             List<Operation> writes = writes(client, from, end);
             latency.put(client, Sample.of(writes.stream()
                     .filter(write -> write.t() >= resumed && write.outcome() == Operation.Outcome.OK)

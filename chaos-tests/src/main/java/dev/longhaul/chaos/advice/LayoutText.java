@@ -68,7 +68,7 @@ record LayoutText(Layout layout) {
     /** Returns the sentence that introduces {@link #MANUAL}; empty if the cluster has three sites. */
     String manual() {
         return layout.sitesWithNodes().size() <= 2
-                ? "Without a third site, an operator must fail over by hand. Compare such OpenBao deployments: "
+                ? "Without a third site, an operator must fail over by hand. Compare such OpenBao deployments:"
                 : "";
     }
 }

@@ -60,7 +60,13 @@ public final class Screening {
 
     /** @param seed of the search; what comes after it has another */
     public Screening(World world, long seed) {
-        this(world, seed, new Effort(1000, 200_000), new Effort(1000, 8_000_000));
+        this(world, seed, effort(world, 200_000), effort(world, 8_000_000));
+    }
+
+    /** The links grow with the square of the nodes, so a cluster of more than five gets a shorter simulation. */
+    private static Effort effort(World world, long heartbeats) {
+        double share = Math.min(1, Math.pow(5.0 / world.nodes().size(), 2));
+        return new Effort(Math.max(Sample.MIN_FOR_P99 + 1, (int) (1000 * share)), (long) (heartbeats * share));
     }
 
     Screening(World world, long seed, Effort search, Effort check) {

@@ -32,7 +32,7 @@ final class SurvivalConsole {
             layout.changes().forEach(out::indented);
             out.indented(layout.conditions());
             if (!layout.manual().isEmpty()) {
-                out.indented(layout.manual().strip());
+                out.indented(layout.manual());
                 out.indented(INDENT + LayoutText.MANUAL);
             }
         }

@@ -22,10 +22,12 @@ import java.util.stream.Stream;
 /**
  * The election timeouts that {@code longhaul advise} recommends for a topology, for the console and for the page.
  *
- * @param families empty if the layout cannot fail over with any setting
+ * @param families empty if the layout cannot fail over with any setting, or is too large to simulate
  */
 record TimeoutAdvice(World world, List<FamilyAdvice> families) {
     private static final int LEAST_VOTES = 3;
+    /** The simulation starts its nodes one by one, and gives up after a minute. */
+    private static final int MOST_NODES = 60;
     private static final String INDENT = "  ";
 
     /** Simulates the settings of every product family. The same seed gives the same advice. */
@@ -35,7 +37,7 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
 
     /** The same with a screening of this topology that has its own effort. */
     static TimeoutAdvice of(World world, Screening screening, boolean aggressive) {
-        return new TimeoutAdvice(world, noFailover(world).isPresent()
+        return new TimeoutAdvice(world, noFailover(world).isPresent() || world.nodes().size() > MOST_NODES
                 ? List.of()
                 : ProductFamily.all().parallelStream()
                         .map(family -> FamilyAdvice.of(family, screening, rtt(world), aggressive)).toList());
@@ -65,6 +67,9 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
         if (noFailover.isPresent()) {
             return List.of("No timeout setting can give this layout a failover: " + noFailover.get()
                     + ". Change the layout first, then run 'longhaul advise' again.");
+        }
+        if (world.nodes().size() > MOST_NODES) {
+            return List.of("Timeouts are not simulated for more than " + MOST_NODES + " nodes.");
         }
         List<String> texts = new ArrayList<>(List.of("A setting passes if every leader kill ends in a failover, writes "
                 + "resume, no spurious election occurs, and the leader survives a " + Numbers.duration(Pauses.USUAL)

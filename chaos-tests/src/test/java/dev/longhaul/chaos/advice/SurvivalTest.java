@@ -135,16 +135,18 @@ class SurvivalTest {
                 "nodes: [a, b, c]\nclients: [a]\nroundTrips: {a: {b: 5, c: 4000}, b: {c: 4000}}\n");
 
         assertThat(console(survival)).startsWith("A quorum survives the loss of any one site, but")
-                .contains("Warning: With the default timeouts of etcd");
+                .contains("Warning: With the default timeouts of etcd", "a yes over 19 s");
     }
 
     @Test
     void aHugeClusterGetsTheArithmeticAlone() {
-        Survival survival = survival("nodes: [" + String.join(", ", Collections.nCopies(50, "a, b"))
+        World world = Topologies.load(directory, "nodes: [" + String.join(", ", Collections.nCopies(50, "a, b"))
                 + ", c]\nroundTrips: {a: {b: 9, c: 5}, b: {c: 7}}\n");
 
-        assertThat(console(survival)).startsWith("The cluster survives").contains("quorum 51 of 101 votes",
-                "a yes not simulated", "not simulated for more than 25 nodes");
+        assertThat(String.join(" ", Advice.of(world, 1)).replaceAll("\\s+", " ")).startsWith("The cluster survives")
+                .contains("quorum 51 of 101 votes", "a yes not simulated",
+                        "Failures are not simulated for more than 25",
+                        "Timeouts are not simulated for more than 60");
     }
 
     @Test
