@@ -60,7 +60,8 @@ public final class Screening {
 
     /** @param seed of the search; what comes after it has another */
     public Screening(World world, long seed) {
-        this(world, seed, effort(world, 200_000), effort(world, 8_000_000));
+        // The simulator skips over uneventful heartbeats. With packet loss it rarely can, so it gets fewer.
+        this(world, seed, effort(world, 200_000), effort(world, lossy(world) ? 2_000_000 : 8_000_000));
     }
 
     /** The links grow with the square of the nodes, so a cluster of more than five gets a shorter simulation. */
@@ -149,10 +150,14 @@ public final class Screening {
 
     /** Repeats a simulation without packet loss; empty if the topology has none. */
     Optional<Result> withoutLoss(Result result) {
-        return world.loss().values().stream().allMatch(share -> share == 0)
-                ? Optional.empty()
-                : Optional.of(new Screening(world.withLoss(Map.of()), seed, search, check).simulate(result.choice(),
-                        result.confirmation()));
+        return lossy(world)
+                ? Optional.of(new Screening(world.withLoss(Map.of()), seed, search, check).simulate(result.choice(),
+                        result.confirmation()))
+                : Optional.empty();
+    }
+
+    private static boolean lossy(World world) {
+        return world.loss().values().stream().anyMatch(share -> share > 0);
     }
 
     private Result screened(Choice choice) {
