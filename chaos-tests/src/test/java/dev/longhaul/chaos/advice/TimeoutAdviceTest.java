@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class TimeoutAdviceTest {
     }
 
     @Test
+    @Tag("long")
     void aggressiveAdviceStatesItsDepartureAndTheCostOfTheDefault() {
         World world = threeSites(TOWNS);
         Effort enoughForP99 = new Effort(300, 2000);
