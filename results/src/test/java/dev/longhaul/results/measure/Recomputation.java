@@ -15,7 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 /**
- * Figures computed from the files by what docs/explanation/methodology.md says and by nothing else: no record, no fold. The state at a moment is found by
+ * Figures computed from the files without the main code: no record, no fold. The state at a moment is found by
  * reading all events up to it again; every moment at which it can change is looked at.
  */
 final class Recomputation {

@@ -5,7 +5,7 @@ import java.util.List;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** A twin's figures from its line by what docs/explanation/methodology.md says and by nothing else: no record, no library of distributions. */
+/** A twin's figures from its line without the main code: no record, no library of distributions. */
 final class TwinRecomputation {
     private static final double DAY = 86_400e9;
 
