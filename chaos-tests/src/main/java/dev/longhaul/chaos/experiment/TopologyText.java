@@ -174,9 +174,14 @@ public final class TopologyText {
         Map<String, String> labels = new LinkedHashMap<>();
         world.sources().forEach((key, source) -> labels.merge(source, label(key), (a, b) -> a + ", " + b));
         List<List<String>> rows = new ArrayList<>(List.of(List.of("Parameter", "Source")));
-        labels.forEach((source, label) -> rows.add(List.of(label, shortened(source, mostSource))));
+        labels.forEach((source, label) -> rows.add(List.of(label, shortened(readable(source), mostSource))));
         lines.add("");
         table(rows);
+    }
+
+    /** The stored texts cannot change, because sweep directories are named after them. */
+    private static String readable(String source) {
+        return source.replace("off: not in the profile", "off: not in the topology file").replaceFirst(": $", "");
     }
 
     private String label(String key) {
