@@ -24,6 +24,11 @@ import java.util.stream.Stream;
 
 /** Simulates one failure with each product family's default timers, and with the leader where it matters most. */
 final class FailureSimulation {
+    /**
+     * What a real write takes beyond a simulated one, ns. The simulation has almost no disk or processing time, which
+     * dominates within one site. The built-in node and etcd took 3 and 5 ms more on the host of docs/benchmarks.md.
+     */
+    static final long PROCESSING = 4_000_000;
     /** One trial with a leader that stays measures the latency of dozens of writes, so such trials are fewer. */
     private static final int FAILOVERS_PER_STEADY_TRIAL = 40;
     /** Packet loss delays writes in bursts, so their median needs more trials. */
@@ -80,10 +85,15 @@ final class FailureSimulation {
             series.forEach(all::addAll);
             downtimes.add(downtime(series));
         }
-        return new Outcome(failure, true, downtimes, extremes.stream().map(leader -> latency(leader, all))
+        return new Outcome(failure, true, downtimes, extremes.stream()
+                .map(leader -> withProcessing(latency(leader, all)))
                 .sorted(Comparator
                         .comparingLong(one -> one.sample().median().map(Quantile::value).orElse(Long.MAX_VALUE)))
                 .toList());
+    }
+
+    private static Latency withProcessing(Latency simulated) {
+        return new Latency(simulated.leader(), Sample.of(simulated.sample().observed().map(time -> time + PROCESSING)));
     }
 
     /** Returns the sites that can lead during the failure, from the lowest write latency to the highest. */

@@ -228,8 +228,10 @@ record SurvivalText(Survival survival) {
         List<String> texts = new ArrayList<>(List.of("Write downtime lasts from the failure until every client site "
                 + "that reaches the leader has a write acknowledged. \"None\" means that the leader stays. Clients in "
                 + "a lost site do not count. If no client is left, the figures are for a client beside the leader.",
-                "The simulation runs the built-in node with each product's timers. It includes a fast disk sync, but "
-                        + "no processing time and no work that a product does after an election."));
+                "The simulation runs the built-in node with each product's timers, and omits the work that a product "
+                        + "does after an election. Each write latency includes an assumed "
+                        + Numbers.duration(FailureSimulation.PROCESSING)
+                        + " for disk syncs and processing. Slow disks add more."));
         long clients = survival.world().clients().stream().distinct().count();
         if (clients > Survival.MOST_CLIENTS) {
             texts.add("The simulation has the " + Survival.MOST_CLIENTS + " farthest of " + clients + " client sites.");

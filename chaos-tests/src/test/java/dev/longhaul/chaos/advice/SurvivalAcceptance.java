@@ -8,6 +8,7 @@ import dev.longhaul.chaos.advice.Survival.Outcome;
 import dev.longhaul.chaos.advice.TunedProduct.Choice;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.cluster.SharedBackend;
@@ -15,7 +16,6 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.Quantile;
@@ -88,7 +88,7 @@ class SurvivalAcceptance {
             }
         };
         return "etcd".equals(system)
-                ? SharedBackend.ofContainers().cluster(world, DescribedSystem.load(system),
+                ? SharedBackend.ofContainers().cluster(world, Containers.system(system),
                         new NodeOptions(SystemFiles.load(system).timing().orElseThrow().usual(), "all"), new Streams(1),
                         sink)
                 : SharedBackend.ofProcesses().cluster(world,

@@ -65,11 +65,11 @@ class SurvivalTest {
     void writesWaitForTheSatelliteWhileADataCenterIsDown() {
         Survival survival = survival(Topologies.SATELLITE);
 
-        assertThat(millis(outcome(survival, Failure.NONE).latencies().get(0).sample())).isBetween(16.0, 18.0);
+        assertThat(millis(outcome(survival, Failure.NONE).latencies().get(0).sample())).isBetween(20.0, 22.0);
         Outcome lost = outcome(survival, Failure.site("dc1"));
         assertThat(lost.latencies()).extracting(Survival.Latency::leader).containsExactly("dc2", "ship");
-        assertThat(millis(lost.latencies().get(0).sample())).isBetween(590.0, 592.0);
-        assertThat(millis(lost.latencies().get(1).sample())).isBetween(1180.0, 1182.0);
+        assertThat(millis(lost.latencies().get(0).sample())).isBetween(594.0, 596.0);
+        assertThat(millis(lost.latencies().get(1).sample())).isBetween(1184.0, 1186.0);
         assertThat(console(survival)).startsWith("The cluster survives the loss of any one site.")
                 .contains("dc1 / dc2 dc1 or dc2").doesNotContainIgnoringCase("without dc1");
     }
@@ -88,7 +88,7 @@ class SurvivalTest {
     void nonVotersNeitherDelayWritesNorStopThem() {
         Survival survival = survival(Topologies.DISTANT_NON_VOTERS + "clients: [main]\n");
 
-        assertThat(millis(outcome(survival, Failure.NONE).latencies().get(0).sample())).isLessThan(3);
+        assertThat(millis(outcome(survival, Failure.NONE).latencies().get(0).sample())).isBetween(4.0, 7.0);
         assertThat(outcome(survival, Failure.site("spare")).downtimes()).hasSize(2).allMatch(Optional::isEmpty);
         assertThat(console(survival)).startsWith("Writes stop if main is lost.")
                 .contains("quorum 2 of 3 votes", "Non-voters do not count.").doesNotContain("leader in spare");
