@@ -9,15 +9,13 @@ import dev.longhaul.results.record.FaultRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What virtual time cannot show: an incident of a product, with that product. */
-@Tag("long")
+/** Reproduces an incident that needs the real product, and therefore cannot be simulated. */
 @Timeout(480)
-class IncidentsIT {
+class IncidentsAcceptance {
     private static final double SECOND = 1e9;
 
     @TempDir
