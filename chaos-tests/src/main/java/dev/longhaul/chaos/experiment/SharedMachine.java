@@ -45,7 +45,7 @@ final class SharedMachine implements AutoCloseable {
     }
 
     private int limit() {
-        return plan.cells().stream().allMatch(cell -> cell.cell().own())
+        return plan.cells().stream().allMatch(cell -> cell.cell().yardstick())
                 ? Integer.MAX_VALUE
                 : (int) Math.max(1, Runtime.getRuntime().availableProcessors() / CORES_PER_PRODUCT);
     }
