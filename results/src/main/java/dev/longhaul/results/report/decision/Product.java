@@ -156,7 +156,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             boolean local = slowest.thing().equals("local");
             if (!when.isEmpty() && (local ? delay.longest() == 0 : slowest.honoured().longest() == delay.longest())) {
                 answer.brief(local
-                        ? "by default; " + delay(slowest.honoured()) + when + " if you enable local reads"
+                        ? "by default; local reads: " + delay(slowest.honoured()) + when
                         : what + when);
             }
         }
@@ -195,7 +195,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                 + (served.writes() == 0 && !requests.isEmpty() ? " and no write" : "");
         boolean harmless = assessment.passes() && served.writes() == 0 && seen.lost() == 0;
         return Answer.of(Numbers.duration(two.stale().longest())).figure("split-brain")
-                .brief(harmless ? "harmless: the old leader completed no write" : note)
+                .brief(harmless ? "no violation: the old leader completed no write" : note)
                 .detail("The " + note)
                 .detail(some(seen.lost(), "lost write")).detail(some(seen.staleReads(), "stale read"));
     }
