@@ -70,7 +70,7 @@ record SurvivalText(Survival survival) {
 
     /** Returns the head and a row for each link. */
     List<List<Cell>> links() {
-        return table(survival.linkOutcomes(), "Lost link", Cell.of("Clients that can write", "worst case"));
+        return table(survival.linkOutcomes(), "Lost link", Cell.of("Who can write", "worst case"));
     }
 
     private List<List<Cell>> table(List<Outcome> outcomes, String lost, Cell verdict) {
