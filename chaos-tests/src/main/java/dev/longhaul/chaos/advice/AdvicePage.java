@@ -33,7 +33,7 @@ final class AdvicePage {
         timeouts.addTo(page.section("timeouts", "Timeouts"));
         page.section("placement", "Placement").text(new LayoutText(survival.layout()).conditions())
                 .list(new PlacementText(world).sentences().stream().map(Prose::of).toList())
-                .note("These figures assume " + PlacementText.BASIS + ".");
+                .note("Write latencies are " + PlacementText.BASIS + ".");
         Section method = page.section("method", "Method");
         text.method().forEach(method::text);
         method.text("Topology: " + world.title() + ". Seed: " + seed + ".").heading("Sources of the network model")

@@ -87,7 +87,7 @@ final class FamilyText {
                 + ". Fix the links first."));
         List<String> limits = family.exceededLimits(advice.rtt());
         if (!limits.isEmpty()) {
-            warnings.add("An RTT of " + Numbers.duration(advice.rtt()) + " is beyond a documented limit. "
+            warnings.add("An RTT of " + Numbers.duration(advice.rtt()) + " exceeds a vendor's documented limit. "
                     + String.join(" ", limits));
         }
         return warnings;

@@ -69,7 +69,7 @@ final class HashicorpRules implements ProductFamily {
         List<String> limits = new ArrayList<>();
         if (rtt >= VAULT_RTT) {
             limits.add("Vault's reference architecture asks for less than " + Numbers.duration(VAULT_RTT)
-                    + " between zones. OpenBao, a fork of Vault, has no known limit of its own.");
+                    + " between zones. OpenBao, a fork of Vault, has no known RTT limit of its own.");
         }
         if (rtt >= CONSUL_RTT) {
             limits.add("Consul requires an average RTT below " + Numbers.duration(CONSUL_RTT) + ".");

@@ -48,7 +48,7 @@ record LayoutText(Layout layout) {
     List<String> changes() {
         List<String> texts = new ArrayList<>();
         Proposal.of(layout).forEach(proposal -> texts
-                .add((texts.isEmpty() ? "Smallest fix: " : "Or keep every node in place: ") + proposal.text() + "."));
+                .add((texts.isEmpty() ? "Smallest fix: " : "Fix that moves no node: ") + proposal.text() + "."));
         return texts;
     }
 
@@ -56,11 +56,12 @@ record LayoutText(Layout layout) {
     String conditions() {
         List<Proposal> proposals = Proposal.of(layout);
         String site = proposals.stream().anyMatch(Proposal::needsNewSite)
-                ? "A new site must fail independently and have its own link to each other site. Writes can wait for it "
-                        + "during an outage, so choose a near one. "
+                ? "A new site must fail independently and have its own link to each other site. Choose a nearby site, "
+                        + "because writes may have to wait for the new site during an outage. "
                 : "";
         String witness = proposals.stream().limit(1).anyMatch(Proposal::allowsWitness)
-                ? "The tie-breaker can be a witness. etcd, OpenBao, Vault and Consul lack that role and need a voter."
+                ? "The node in the new site can be a witness, which votes but serves no clients. etcd, OpenBao, Vault "
+                        + "and Consul have no witnesses, so they need a full voter there."
                 : "";
         return (site + witness).strip();
     }

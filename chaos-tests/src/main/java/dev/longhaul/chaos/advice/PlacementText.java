@@ -10,7 +10,8 @@ import java.util.List;
 
 /** Says where the leader serves writes fastest, and what other sound layouts would change. All nodes are running. */
 record PlacementText(World world) {
-    static final String BASIS = "all nodes running; estimated from RTTs, from the nearest client to the farthest";
+    static final String BASIS = "estimated from RTTs with all nodes running; ranges run from the nearest client to the "
+            + "farthest";
     /** The search for other layouts grows with the square of the sites. */
     private static final int MOST_NODES = 9;
 
@@ -23,7 +24,7 @@ record PlacementText(World world) {
         texts.add("The quorum tolerates " + Words.count(tolerated, "failed node", "failed nodes") + ". "
                 + (layout.votes() % 2 == 0
                         ? "One voter fewer would tolerate as many, and one more would tolerate " + (tolerated + 1) + "."
-                        : "Tolerating " + (tolerated + 1) + " takes two more voters."));
+                        : "Two more voters would let the quorum tolerate " + (tolerated + 1) + "."));
         if (layout.criticalSites().isEmpty() && !world.hasRoles() && world.nodes().size() <= MOST_NODES) {
             Places.withTwoMore(world).filter(Placed::survives).ifPresent(placed -> texts.add(other(
                     "Another layout with two more voters", placed)));

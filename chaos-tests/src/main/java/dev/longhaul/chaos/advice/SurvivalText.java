@@ -194,13 +194,13 @@ record SurvivalText(Survival survival) {
         if (failovers.isEmpty() && writes.isEmpty()) {
             return "";
         }
-        return "Simulated medians (95% CI, if wider than 1%) for the slowest client site, with the products' default "
-                + "timeouts."
+        return "Times are simulated medians for the slowest client site, with vendors' default timeouts. "
+                + "Parentheses show 95% CIs wider than 1%."
                 + (failovers.isEmpty()
                         ? ""
-                        : " Downtime is the worst case: the failure hits the leader (" + failovers
+                        : " Downtime assumes that the failure hits the leader (" + failovers
                                 + ").")
-                + (writes.isEmpty() ? "" : " Each latency names the leader's site (" + writes + " writes).");
+                + (writes.isEmpty() ? "" : " Latencies are labeled with the leader's site (" + writes + " writes).");
     }
 
     private static String size(Stream<Sample> samples) {
@@ -215,8 +215,8 @@ record SurvivalText(Survival survival) {
     String linkNote() {
         return survival.linkOutcomes().stream().allMatch(link -> cutOff(link.failure()).isEmpty())
                 ? ""
-                : "Clients at one end of a lost link cannot reach a leader at the other end, and the figures leave "
-                        + "them out."
+                : "Clients at one end of a lost link cannot reach a leader at the other end. The times in the table "
+                        + "exclude these clients."
                         + (layout().sitesWithNodes().size() > 2
                                 ? " They can still write if the leader is in a third site, or through a node there if "
                                         + "the product forwards writes."
@@ -226,8 +226,9 @@ record SurvivalText(Survival survival) {
     /** Returns how the figures came about, and what a large topology leaves out. */
     List<String> method() {
         List<String> texts = new ArrayList<>(List.of("Write downtime lasts from the failure until every client site "
-                + "that reaches the leader has a write acknowledged. \"None\" means that the leader stays. Clients in "
-                + "a lost site do not count. If no client is left, the figures are for a client beside the leader.",
+                + "can write again. Sites that cannot reach the leader are excluded. \"None\" means that the leader "
+                + "stays. Clients in a lost site do not count. If all clients were in the lost site, the times are for "
+                + "a client in the leader's site.",
                 "The simulation runs the built-in node with each product's timers, and omits the work that a product "
                         + "does after an election. Each write latency includes an assumed "
                         + Numbers.duration(FailureSimulation.PROCESSING)

@@ -46,8 +46,8 @@ final class FuzzCommand implements Callable<Integer> {
     @Option(names = "--protocol", paramLabel = "NAME", defaultValue = "raft", description = "The consensus protocol: raft or paxos. Default: ${DEFAULT-VALUE}")
     private String protocol;
 
-    @Option(names = "--from", paramLabel = "S", description = "The first seed. Seeds below the default test fewer "
-            + "kinds of faults, so use the default or a higher seed. Default: "
+    @Option(names = "--from", paramLabel = "S", description = "The first seed. Use the default or a higher seed: lower "
+            + "seeds inject fewer kinds of faults. Default: "
             + Fuzzer.FIRST_SEED + " for raft, " + Fuzzer.FIRST_PAXOS_SEED + " for paxos")
     private Long given;
 

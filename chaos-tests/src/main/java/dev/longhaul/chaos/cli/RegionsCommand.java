@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
                 "  longhaul topologies --sites",
                 "  longhaul topologies --sites aws:eu-central-1,gcp:europe-west4,azure:northeurope"})
 final class RegionsCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "TOPOLOGY", arity = "0..*", description = "Names or YAML files. Shows their sites, nodes,"
-            + " RTTs and sources.")
+    @Parameters(paramLabel = "TOPOLOGY", arity = "0..*", description = "Topology names or YAML files. Shows each "
+            + "topology's sites, nodes and RTTs, and the sources of the RTTs.")
     private List<String> named = List.of();
 
     @Option(names = "--sites", paramLabel = "SITES", arity = "0..1", description = "Shows the RTTs between these cloud"

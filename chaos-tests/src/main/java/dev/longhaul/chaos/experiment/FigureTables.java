@@ -30,10 +30,12 @@ final class FigureTables {
             new Column("Time to\nleader", "Time to leader: median time until a quorum follows a new leader, over all "
                     + "leader kills and leader partitions.",
                     figures -> median(figures.timeToLeader())),
-            new Column("Write\ndowntime", "Write downtime: median after a kill.",
+            new Column("Write\ndowntime", "Write downtime: median time for which clients cannot write after a leader "
+                    + "kill.",
                     figures -> median(figures.writeDowntime(TrialKind.KILL))),
             new Column("Write\nlatency",
-                    "Write latency: median, with the client and the leader in the slowest pair of regions.",
+                    "Write latency: median time that a write takes, for the client region and leader region where "
+                            + "writes are slowest.",
                     figures -> median(figures.writeLatency())),
             new Column("Spurious\nelections", "", FigureTables::spurious),
             new Column("Split-\nbrain", "Split-brain: longest time for which a stale leader kept its role.",

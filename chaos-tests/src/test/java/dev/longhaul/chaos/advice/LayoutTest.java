@@ -84,7 +84,7 @@ class LayoutTest {
 
         assertThat(text.reason()).startsWith("Losing a leaves 2 of 5 votes, and a quorum needs 3.")
                 .contains("no number of nodes helps");
-        assertThat(text.changes().get(1)).startsWith("Or keep every node in place: add ");
+        assertThat(text.changes().get(1)).startsWith("Fix that moves no node: add ");
         assertThat(text.manual()).contains("by hand");
     }
 

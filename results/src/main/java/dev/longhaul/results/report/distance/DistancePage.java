@@ -103,15 +103,15 @@ public final class DistancePage {
     private static void method(Section section) {
         section.list(Stream.of(
                 "Write downtime runs from the leader kill to a client’s next acknowledged write. Each trial on real "
-                        + "nodes reports the downtime of the client region that waited longest. The simulation reports "
-                        + "the median downtime of the client region whose median is longest.",
+                        + "nodes reports the downtime of the client region that waited longest. The simulation "
+                        + "computes a median downtime for each client region, and reports the longest median.",
                 "A local client is in the leader’s region. A remote client is in one of the two regions without the "
                         + "leader.",
                 "The simulation runs the built-in Raft node with each product’s election timers. Simulated results "
                         + "omit the time that a product needs to process a write, or to start serving after an "
-                        + "election. Results from real nodes include both of these delays.",
-                "A simulated OpenBao or Vault leader that loses its quorum steps down after the minimum election "
-                        + "timeout. A real OpenBao or Vault leader steps down after half the minimum election timeout.",
+                        + "election. Results from real nodes include all of the product’s own delays.",
+                "An OpenBao or Vault leader that loses its quorum steps down after half the minimum election timeout. "
+                        + "The simulation follows the same rule.",
                 "When no fault is injected, elections are caused by latency spikes. The frequency of latency spikes is "
                         + "assumed, not measured, so your network may give different results.",
                 "A lost packet blocks its connection until TCP retransmits it, after one RTT plus 0.2 s at most. "

@@ -30,7 +30,7 @@ record VendorLimit(double rtt, String label, String explanation, String source, 
         return Optional.of(new VendorLimit(VAULT_RTT, vault ? "HashiCorp’s limit" : "HashiCorp’s limit for Vault",
                 "HashiCorp requires less than 8 ms of latency between the zones of a Vault cluster, and advises "
                         + "against clusters that span regions."
-                        + (vault ? "" : " OpenBao is a fork of Vault and has no known limit of its own."),
+                        + (vault ? "" : " OpenBao is a fork of Vault and has no known RTT limit of its own."),
                 "HashiCorp, Vault with Integrated Storage Reference Architecture",
                 "https://learn.hashicorp.com/vault/operations/raft-reference-architecture"));
     }

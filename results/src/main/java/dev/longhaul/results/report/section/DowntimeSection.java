@@ -47,8 +47,8 @@ record DowntimeSection(Configurations run) {
         String victim = run.facts().nobodyLeads() ? "the failed node" : "the leader";
         Tables.collapsed(section, "first-writes", "Time to first write", "Time to first write runs from the fault "
                 + "until a write sent after the fault is acknowledged. A partition can isolate both a client and "
-                + victim + " from the quorum. Without a quorum, no cluster can accept that client’s writes. Such "
-                + "clients are left out of these times and of the verdicts.", firstWrites());
+                + victim + " from the quorum. No cluster can accept writes from a client that cannot reach a quorum. "
+                + "The table and the verdicts leave out isolated clients.", firstWrites());
         Tables.collapsed(section, "availability-table", "Availability", "Longhaul splits the time from the fault to "
                 + "the end of the measurement into 100 ms windows. A window is unavailable if no write was "
                 + "acknowledged in it and a client was kept waiting by a failed or unusually slow write. Availability "
@@ -56,8 +56,7 @@ record DowntimeSection(Configurations run) {
                 + "before an outage to the first one after it.", availability());
         Tables.collapsed(section, "healing-table", "Recovery after healing", "Recovery runs from the moment the fault "
                 + "is healed until a new write is acknowledged. Longhaul stops measuring as soon as one region can "
-                + "write again. Clients in the remaining regions may therefore have recovered later than the table "
-                + "shows.", healing());
+                + "write again. Clients in other regions may have recovered later than the table shows.", healing());
     }
 
     private Grid grid() {

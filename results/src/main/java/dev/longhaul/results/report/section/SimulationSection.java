@@ -32,7 +32,7 @@ record SimulationSection(Configurations run) {
         }
         chart().ifPresent(section::chart);
         section.text("The simulation runs the built-in node’s code over modeled links and disks, so it can run enough "
-                + "trials to find rare events. A few real trials would miss those events. " + comparisons());
+                + "trials to find rare events that a few real trials would miss. " + comparisons());
         List<String> distrusted = simulated.stream().filter(one -> simulation(one).disagrees())
                 .map(one -> run.name(one.cell())).toList();
         if (!distrusted.isEmpty()) {
@@ -42,11 +42,12 @@ record SimulationSection(Configurations run) {
         }
         Tables.collapsed(section, "simulation-agreement", "Real and simulated figures compared", "Longhaul divides "
                 + "each simulated figure by the real one and computes the 95% CI of this ratio. The figures match if "
-                + "the whole CI is between 0.9 and 1.1. If the CI contains 1, the allowed range widens to between 0.8 "
-                + "and 1.2. Any other CI that excludes 1 is reported as a difference. Even with an accurate "
-                + "simulation, about one figure in 20 differs by chance. A verdict therefore ignores the simulation "
-                + "only if a difference passes a stricter test. The more figures Longhaul compares, the stricter that "
-                + "test is.", agreement(simulated));
+                + "the whole CI is between 0.9 and 1.1. The figures also match if the CI contains 1 and lies between "
+                + "0.8 and 1.2. The figures differ if the CI excludes 1 and reaches below 0.9 or above 1.1. Even with "
+                + "an accurate simulation, about one comparison in 20 shows a difference by chance. To allow for "
+                + "chance, Longhaul widens each CI according to the number of comparisons (Bonferroni correction). If "
+                + "a widened CI still shows a difference, the verdict uses only the real "
+                + "trials.", agreement(simulated));
         section.details("simulated-failover", "Simulated failover").table("Simulated failover", failovers(simulated))
                 .table("Simulated node failures", nodeFailures(simulated));
         section.details("simulated-steady-state", "Simulated steady state").table("Simulated steady state",

@@ -131,12 +131,12 @@ record TestSetup(Facts facts, boolean service) {
             return all;
         }
         if (!"simulated".equals(facts.header().backend())) {
-            all.add("All nodes shared one host’s clock, CPUs and disk. The run therefore does not test clock drift "
-                    + "between nodes. A stall of the host pauses all nodes at once.");
+            all.add("All nodes shared one host’s clock, CPUs and disk. With a single clock, the run does not test "
+                    + "clock drift between nodes. A stall of the host pauses all nodes at once.");
             all.add("The proxy adds latency by delaying the bytes of each TCP stream, not individual packets. The "
                     + "proxy does not emulate congestion, limited bandwidth or dropped packets.");
-            all.add("Longhaul checks that the latency between nodes matches its target. It does not check the latency "
-                    + "between clients and nodes.");
+            all.add("Longhaul checks that the latency between nodes matches its target. The latency between clients "
+                    + "and nodes is not checked.");
             all.add("Bytes in flight are still delivered after their sender is killed.");
             all.add("A seed repeats the order and timing of faults, but real nodes can react differently.");
         }

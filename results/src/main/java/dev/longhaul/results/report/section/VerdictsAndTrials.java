@@ -57,8 +57,8 @@ record VerdictsAndTrials(Configurations run) {
                             : "")
                     + "Process pauses of up "
                     + "to " + Numbers.duration(Pauses.USUAL) + " are common: Linux throttles a container for up to 100 "
-                    + "ms, and Java’s default garbage collector aims for pauses of at most 200 ms. Longhaul therefore "
-                    + "prefers election timeouts that tolerate common leader pauses, even if shorter timeouts fail "
+                    + "ms, and Java’s default garbage collector aims for pauses of at most 200 ms. Longhaul prefers "
+                    + "election timeouts that let the leader survive a common pause, even if shorter timeouts fail "
                     + "over faster.");
         }
         if (run.all().stream().anyMatch(CellResult::leaderless)) {
@@ -109,8 +109,8 @@ record VerdictsAndTrials(Configurations run) {
                     + "the length of any host stall, and three times the error in the emulated RTT. Longhaul excludes "
                     + "a trial from a metric if the trial’s measurement error "
                     + "exceeds " + Numbers.percent(TrialError.SMALL) + " of that metric’s median. A steady-state "
-                    + "measurement is discarded if the emulated RTT was too far from its target. The largest error "
-                    + "allowed is "
+                    + "measurement is discarded if the emulated RTT was too far from its target. The RTT is allowed "
+                    + "to miss its target by up to "
                     + Numbers.percent(TrialError.SMALL) + " of the minimum election timeout.")
                     .table("Excluded trials", table);
         }

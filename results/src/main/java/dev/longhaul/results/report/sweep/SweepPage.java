@@ -53,7 +53,8 @@ public final class SweepPage {
         maps("elections", "Elections", "In steady state, the cluster runs without injected faults.",
                 Metric.ELECTIONS_PER_DAY, Metric.LEADERLESS_PER_YEAR);
         maps("latency", "Write latency", "Write latency depends on the regions of the client and the leader. Each "
-                + "value is the median latency for the slowest combination of client region and leader region.",
+                + "combination of client region and leader region has its own median latency. The heat map shows the "
+                + "highest of these medians.",
                 Metric.WRITE_LATENCY);
         safety(page.section("safety", "Safety"));
         Section method = page.section("method", "Method");
@@ -161,19 +162,18 @@ public final class SweepPage {
                 "A dash marks a value that was not measured or had too few trials. Estimating a p99 takes at least "
                         + Sample.MIN_FOR_P99 + " trials.",
                 "In a heat map, " + Status.FAIL.symbol() + " marks a configuration that fails and "
-                        + Status.UNSAFE.symbol() + " marks one that violated safety. A configuration can have either "
-                        + "mark even if its value in that heat map looks good.",
+                        + Status.UNSAFE.symbol() + " marks one that violated safety. These marks judge the whole "
+                        + "configuration, so they can appear beside a value that looks good.",
                 "Write downtime is the median over all trials, for the client region that waited longest.",
                 "Some faults may or may not cause a failover. For such a fault, Longhaul reports the total time "
                         + "without a leader, from the start of the fault to the end of the trial. Each trial continues "
                         + "for a while after its fault is healed.",
                 "Longhaul estimates how much time per year the cluster has no leader. The CI of this estimate uses Fay "
-                        + "and Feuer’s method, which assumes that outages occur at random times. Even if the "
-                        + "simulation had no outage, a longer one might have some. The upper limit of the CI then "
-                        + "assumes 3.69 outages in the simulated time (the Poisson bound for zero events). It also "
-                        + "assumes that each outage lasts as long as the slowest failover. If that failover time is "
-                        + "unknown, the estimate has no CI. The estimate also has no CI if the cluster was leaderless "
-                        + "for more than 5% of the simulated time in a single outage.")
+                        + "and Feuer’s method, which assumes that outages occur at random times. A simulation without "
+                        + "outages may just have been too short. For a simulation without outages, the upper limit of "
+                        + "the CI assumes 3.69 outages (the Poisson bound for zero events). Each assumed outage lasts "
+                        + "as long as the slowest failover. If no failover time is known, the estimate has no CI. The "
+                        + "estimate also has no CI if a single outage took more than 5% of the simulated time.")
                 .map(Prose::of).toList());
     }
 
