@@ -195,7 +195,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                 + (served.writes() == 0 && !requests.isEmpty() ? " and no write" : "");
         boolean harmless = assessment.passes() && served.writes() == 0 && seen.lost() == 0;
         return Answer.of(Numbers.duration(two.stale().longest())).figure("split-brain")
-                .brief(harmless ? "no violation: the old leader completed no write" : note)
+                .brief(harmless ? "no violation: old leader completed no write" : note)
                 .detail("The " + note)
                 .detail(some(seen.lost(), "lost write")).detail(some(seen.staleReads(), "stale read"));
     }
