@@ -122,7 +122,7 @@ record TestSetup(Facts facts, boolean service) {
     private List<String> limitations() {
         List<String> all = new ArrayList<>();
         if (!service) {
-            all.add("A few trials can miss a rare slow failover. " + (facts.twins().isEmpty()
+            all.add("A short run may never see a rare slow failover. " + (facts.twins().isEmpty()
                     ? "Run more trials to estimate the p99."
                     : "The p99 of time to leader and the daily election rates come from the simulation, which runs far "
                             + "more trials."));
