@@ -75,6 +75,8 @@ final class SharedMachine implements AutoCloseable {
             if (limit() < plan.inTurn().size()) {
                 console.line("Each product cluster needs " + CORES_PER_PRODUCT + " cores, so at most " + limit()
                         + " of " + plan.inTurn().size() + " topologies can be tested at a time.");
+                console.line("Waiting clusters also use CPU time and can inflate write latency. For reliable latency"
+                        + " figures, test one topology per run.");
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
