@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether an election timeout fits the distance. A leader needs the answers of a majority within its quorum timeout, or CheckQuorum deposes
- * it, and a candidate needs them before it asks anew: where a round trip takes as long, no leader stays.
+ * Checks whether an election timeout suits the RTTs. A leader steps down if a quorum does not reply within its quorum
+ * timeout, and a candidate starts a new election. A cluster whose RTT reaches that timeout cannot keep a leader.
  */
 final class TimeoutFit {
     /** A range that fits begins at so many round trips, and ends at twice as many. */

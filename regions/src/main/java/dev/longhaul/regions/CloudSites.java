@@ -54,7 +54,7 @@ public final class CloudSites {
         }
         noteDisagreements(sites, sources);
         sources.put("local", "assumed: each node and client of a site is in its own zone. The RTT between two zones of"
-                + " AWS us-east-1 in June 2019 (aws_interaz_2019-06.csv) stands in for every site.");
+                + " AWS us-east-1 in June 2019 (aws_interaz_2019-06.csv) is used for every site.");
         for (String key : List.of("jitter", "drift", "episodes")) {
             sources.put(key, model.sources().get(key));
         }

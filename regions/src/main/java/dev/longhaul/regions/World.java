@@ -162,6 +162,12 @@ public record World(String name, String title, List<String> nodes, List<String> 
         return loss.getOrDefault(new RegionPair(region(link.from()), region(link.to())), 0.0);
     }
 
+    /** The share of round trips between two regions that lose a packet, which is the loss that ping reports. */
+    public double roundTripLoss(RegionPair pair) {
+        RegionPair back = new RegionPair(pair.to(), pair.from());
+        return 1 - (1 - loss.getOrDefault(pair, 0.0)) * (1 - loss.getOrDefault(back, 0.0));
+    }
+
     /**
      * A region of its nodes.
      *

@@ -64,7 +64,7 @@ final class FailureSimulation {
                 world.drift(), world.episodes(), world.sources(), world.roles(), world.loss());
     }
 
-    /** Returns the client sites that reach a leader. If there are none, a client beside the leader stands in. */
+    /** Returns the client sites that reach a leader. If there are none, returns the leader's own site. */
     List<String> clients(String leader) {
         List<String> reaching = clients.stream().filter(client -> failure.connects(client, leader)).toList();
         return reaching.isEmpty() ? List.of(leader) : reaching;

@@ -57,9 +57,7 @@ record NetworkText(World world) {
                 .map(Map.Entry::getKey);
     }
 
-    /** Returns the loss of both directions together, which is the figure that users know from ping. */
     private String pingLoss(RegionPair link) {
-        double back = world.loss().getOrDefault(new RegionPair(link.to(), link.from()), 0.0);
-        return Numbers.percent(1 - (1 - world.loss().get(link)) * (1 - back));
+        return Numbers.percent(world.roundTripLoss(link));
     }
 }

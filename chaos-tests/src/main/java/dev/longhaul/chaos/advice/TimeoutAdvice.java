@@ -4,6 +4,7 @@ import dev.longhaul.chaos.advice.FamilyText.Row;
 import dev.longhaul.chaos.advice.ProductFamily.Snippet;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.Pauses;
@@ -85,9 +86,8 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
         return texts;
     }
 
-    /** A ping is lost if either of its two packets is. */
     private double pingLoss(LinkId link) {
-        return 1 - (1 - world.loss(link)) * (1 - world.loss(link.reversed()));
+        return world.roundTripLoss(new RegionPair(world.region(link.from()), world.region(link.to())));
     }
 
     private String loss(LinkId worst) {

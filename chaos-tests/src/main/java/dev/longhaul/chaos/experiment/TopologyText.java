@@ -128,9 +128,9 @@ public final class TopologyText {
             return "-";
         }
         String text = millis(roundTrip(pair)) + (2 * there == roundTrip(pair) ? "" : oneWay(millis(there)));
-        return roundTripLoss(pair) == 0
+        return world.roundTripLoss(pair) == 0
                 ? text
-                : text + ", loss " + percent(roundTripLoss(pair))
+                : text + ", loss " + percent(world.roundTripLoss(pair))
                         + (loss(pair) == loss(back(pair)) ? "" : oneWay(percent(loss(pair))));
     }
 
@@ -146,10 +146,6 @@ public final class TopologyText {
         return world.loss().getOrDefault(pair, 0.0);
     }
 
-    private double roundTripLoss(RegionPair pair) {
-        return 1 - (1 - loss(pair)) * (1 - loss(back(pair)));
-    }
-
     private long roundTrip(RegionPair pair) {
         return world.oneWay().get(pair) + world.oneWay().get(back(pair));
     }
@@ -158,7 +154,7 @@ public final class TopologyText {
     private void remainder(int omitted) {
         List<RegionPair> pairs = world.oneWay().keySet().stream().filter(pair -> !pair.from().equals(pair.to()))
                 .sorted(Comparator.comparingLong(this::roundTrip)).toList();
-        double loss = pairs.stream().mapToDouble(this::roundTripLoss).max().orElse(0);
+        double loss = pairs.stream().mapToDouble(world::roundTripLoss).max().orElse(0);
         paragraph("Not shown: " + TrialWords.count(omitted, "more site") + ". The RTTs between all sites range from "
                 + between(pairs.get(0)) + " to " + between(pairs.get(pairs.size() - 1)) + "."
                 + (loss > 0 ? " The highest packet loss is " + percent(loss) + "." : "")
