@@ -2,80 +2,67 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.results.record.Timeouts;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * What all nodes of a cluster are started with.
- *
- * @param protection {@code all}, {@code none}, or a list of prevote, checkquorum, stickiness
- * @param flags further ones of Longhaul's own nodes
+ * The configuration of a cluster's nodes. Third-party systems use only the timeouts. A real built-in node receives the
+ * configuration as arguments ({@code own.OwnDeployment}), and a simulated one as Raft options
+ * ({@code simulated.RaftNodes}).
  */
-public record NodeOptions(Timeouts timeouts, String protection, List<String> flags) {
-    /** Among the flags, timeouts of single nodes as {@code NUMBER:MIN-MAX/HEARTBEAT}, with commas between them. A node is told its own alone. */
+public record NodeOptions(Timeouts timeouts, Protections protections, NodeTuning tuning) {
+    /** The flag for the timeouts of individual nodes, as a comma-separated list of {@code ID:MIN-MAX/HEARTBEAT}. */
     public static final String NODE_TIMEOUTS = "--node-timeouts";
-    private static final String ELECTION_TIMER = "--election-timer";
-    private static final String PREFERRED_LEADERS = "--preferred-leaders";
     private static final long SENSITIVE_UP_TO = 100_000_000L;
 
-    public NodeOptions {
-        flags = List.copyOf(flags);
-    }
-
-    /** Without further flags. */
+    /** @param protection {@code all}, {@code none}, or a list of prevote, checkquorum and stickiness */
     public NodeOptions(Timeouts timeouts, String protection) {
-        this(timeouts, protection, List.of());
+        this(timeouts, Protections.parse(protection), NodeTuning.NONE);
     }
 
-    /** What sets the election timers of nodes with these flags: the one of them that simulated nodes have, too. */
+    /** @param flags further command-line arguments for the built-in node */
+    public NodeOptions(Timeouts timeouts, String protection, List<String> flags) {
+        this(timeouts, Protections.parse(protection), NodeFlags.parse(flags));
+    }
+
+    /** Returns the election timer that these command-line arguments select. */
     public static ElectionTimer timer(List<String> flags) {
-        int at = flags.indexOf(ELECTION_TIMER);
-        return at < 0 ? ElectionTimer.RESET : ElectionTimer.named(flags.get(at + 1));
+        return NodeFlags.parse(flags).timer();
     }
 
-    /** What one node of the cluster is started with. */
+    /** Returns {@code all}, {@code none}, or a list of prevote, checkquorum and stickiness. */
+    public String protection() {
+        return protections.text();
+    }
+
+    /** Returns the optional settings as command-line arguments. */
+    public List<String> flags() {
+        return tuning.arguments();
+    }
+
+    /** Returns the configuration of one node, with that node's own timeouts. */
     public NodeOptions of(int node) {
-        int at = flags.indexOf(NODE_TIMEOUTS);
-        if (at < 0) {
-            return this;
-        }
-        List<String> others = new ArrayList<>(flags);
-        others.subList(at, at + 2).clear();
-        return new NodeOptions(apart().getOrDefault(Integer.toString(node), timeouts), protection, others);
+        return new NodeOptions(tuning.nodeTimeouts().getOrDefault(node, timeouts), protections,
+                tuning.without(NodeParameter.NodeTimeouts.class::isInstance));
     }
 
-    /** Timeouts of single nodes, by their numbers. */
-    private Map<String, Timeouts> apart() {
-        int at = flags.indexOf(NODE_TIMEOUTS);
-        return at < 0
-                ? Map.of()
-                : Stream.of(flags.get(at + 1).split(",")).map(text -> text.split(":"))
-                        .collect(Collectors.toMap(text -> text[0], text -> Timeouts.of(text[1])));
-    }
-
-    /** By how much something may be late and still be small beside the least timeout of any node, ns. */
+    /** Returns the longest delay, in nanoseconds, that is negligible compared with the shortest timeout of any node. */
     public long smear() {
-        return Stream.concat(Stream.of(timeouts), apart().values().stream()).mapToLong(Timeouts::smear).min()
-                .orElseThrow();
+        return tuning.nodeTimeouts().values().stream().mapToLong(Timeouts::smear).reduce(timeouts.smear(), Math::min);
     }
 
-    /** Numbers of the nodes that are to lead when they can; none: whoever is elected leads on. */
+    /** Returns the IDs of the preferred leaders. If there are none, the elected node stays leader. */
     public List<Integer> preferredLeaders() {
-        int at = flags.indexOf(PREFERRED_LEADERS);
-        return at < 0 ? List.of() : Stream.of(flags.get(at + 1).split(",")).map(Integer::valueOf).toList();
+        return tuning.preferredLeaders();
     }
 
-    /** The same with these timers, and no other flags. */
+    /** Returns a copy with this election timer as its only optional setting. */
     public NodeOptions timedBy(ElectionTimer timer) {
-        return new NodeOptions(timeouts, protection, List.of(ELECTION_TIMER, timer.text()));
+        return new NodeOptions(timeouts, protections, new NodeTuning(List.of(new NodeParameter.Timer(timer))));
     }
 
     /**
-     * Whether the start of another process on the machine could shake the election that follows a fault: a longest timeout of at most
-     * 100 ms. No process of another cluster is started between such a fault and the next recognised leader ({@code real.StartGate} sees to that).
+     * Returns whether a process that starts on the host could disturb an election, because no timeout exceeds 100 ms.
+     * {@code real.StartGate} then keeps other clusters from starting processes until the failover has ended.
      */
     public boolean sensitive() {
         return timeouts.max() <= SENSITIVE_UP_TO;

@@ -3,7 +3,11 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.NodeFlags;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.NodeParameter;
+import dev.longhaul.chaos.cluster.NodeTuning;
+import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images.Image;
@@ -35,8 +39,8 @@ public final class RunSystems {
     static final String OWN_TITLE = "Built-in Raft node";
 
     private final Backend backend;
-    private final List<String> nodeFlags;
-    private final String chosenProtection;
+    private final NodeTuning tuning;
+    private final Protections chosenProtections;
     private final Map<String, DescribedSystem> others = new HashMap<>();
     /** The election timer of each system that is the built-in node with a product's timers. */
     private final Map<String, ElectionTimer> imitated = new HashMap<>();
@@ -47,8 +51,8 @@ public final class RunSystems {
     /** @throws BadChoice if there is no system that can be started */
     public RunSystems(Selection selection, Backend backend) {
         this.backend = backend;
-        nodeFlags = selection.nodeFlags();
-        chosenProtection = selection.protection();
+        tuning = NodeFlags.parse(selection.nodeFlags());
+        chosenProtections = Protections.parse(selection.protection());
         if (selection.installation().isPresent()) {
             installed(selection.installation().get().described());
             return;
@@ -68,8 +72,8 @@ public final class RunSystems {
     }
 
     private void own() {
-        records.add(builtIn(Cell.OWN, nodeFlags.isEmpty() ? "" : ", with " + String.join(" ", nodeFlags),
-                NodeOptions.timer(nodeFlags), Map.of()));
+        String variant = tuning.equals(NodeTuning.NONE) ? "" : ", with " + String.join(" ", tuning.arguments());
+        records.add(builtIn(Cell.OWN, variant, tuning.timer(), Map.of()));
     }
 
     private void imitated(SystemChoice system) {
@@ -141,23 +145,18 @@ public final class RunSystems {
         if (missing.containsKey(cell.system())) {
             throw new ClusterFailure(missing.get(cell.system()));
         }
-        NodeOptions options = imitated.containsKey(cell.system())
-                ? new NodeOptions(cell.timeouts(), cell.protection()).timedBy(imitated.get(cell.system()))
-                : new NodeOptions(cell.timeouts(), cell.protection(),
-                        cell.protection().equals(chosenProtection) ? nodeFlags : withoutLeases(nodeFlags));
+        NodeOptions options = options(cell);
         return cell.own()
                 ? Cluster.open(backend, world, options, random, sink)
                 : backend.cluster(world, others.get(cell.system()), options, random, sink);
     }
 
-    /** Leases rest on the protections: the cell that a run adds to show what is without them reads as usual. */
-    static List<String> withoutLeases(List<String> flags) {
-        int lease = flags.indexOf(ReadKind.LEASE.text());
-        if (lease < 0) {
-            return flags;
-        }
-        List<String> others = new ArrayList<>(flags);
-        others.subList(lease - 1, lease + 1).clear();
-        return others;
+    NodeOptions options(Cell cell) {
+        Protections protections = Protections.parse(cell.protection());
+        // Lease reads need stickiness, so the unprotected configuration that a run adds uses the default reads.
+        NodeOptions options = new NodeOptions(cell.timeouts(), protections, protections.equals(chosenProtections)
+                ? tuning
+                : tuning.without(new NodeParameter.Reads(ReadKind.LEASE)::equals));
+        return imitated.containsKey(cell.system()) ? options.timedBy(imitated.get(cell.system())) : options;
     }
 }

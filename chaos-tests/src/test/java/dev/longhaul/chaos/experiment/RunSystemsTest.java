@@ -14,6 +14,7 @@ import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.Selection;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.Timeouts;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,16 @@ import org.junit.jupiter.api.Test;
 
 class RunSystemsTest {
     private static List<String> without(Map<String, String> properties) {
-        return RunSystems.withoutLeases(new Properties(properties).selection(1).nodeFlags());
+        return new RunSystems(new Properties(properties).selection(1), BACKEND)
+                .options(new Cell("single-zone", new Timeouts(4, 8, 1), "none")).tuning().arguments();
     }
 
     /** Has the image of etcd alone. */
     private static final Backend BACKEND = (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(),
             new Class<?>[]{Backend.class}, (backend, method, arguments) -> {
+                if (method.getName().equals("facts")) {
+                    return Map.of();
+                }
                 if (!method.getName().equals("image")) {
                     return method.getReturnType() == String.class ? "none" : null;
                 }

@@ -30,7 +30,7 @@ record OwnDeployment(OwnSystem system, Ground ground, NodeOptions options, Strea
     @Override
     public Launch launch(int node) {
         List<String> arguments = new ArrayList<>(List.of(Integer.toString(node), "--peers", peers(node),
-                "--protection", options.protection(),
+                "--protection", options.protections().text(),
                 "--follower",
                 "redirect", "--fault-injection", "on", "--seed",
                 Long.toString(random.named("node " + node).seed() >>> 1), "--listen",
@@ -40,7 +40,7 @@ record OwnDeployment(OwnSystem system, Ground ground, NodeOptions options, Strea
         arguments.addAll(members("--witnesses", NodeRole.WITNESS));
         NodeOptions own = options.of(node);
         arguments.addAll(timeouts(own.timeouts()));
-        arguments.addAll(own.flags());
+        arguments.addAll(own.tuning().arguments());
         return system.start().with(arguments);
     }
 

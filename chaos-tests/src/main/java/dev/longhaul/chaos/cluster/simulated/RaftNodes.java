@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cluster.simulated;
 
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.simulation.DiskModel;
 import dev.longhaul.chaos.simulation.LinkMode;
 import dev.longhaul.chaos.simulation.Node;
@@ -10,12 +11,14 @@ import dev.longhaul.chaos.simulation.invariant.Invariant;
 import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.raft.Options;
 import dev.longhaul.raft.ServerId;
+import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 
 /** Longhaul's own nodes as they are without any setting: on Raft. */
 record RaftNodes(NodeOptions options) implements SimulatedNodes {
     private static final int MAX_APPEND_BYTES = 256 << 10;
     private static final int MAX_IN_FLIGHT = 64;
+    private static final long NO_LEASE = 0;
 
     @Override
     public boolean isLeaderless() {
@@ -38,15 +41,12 @@ record RaftNodes(NodeOptions options) implements SimulatedNodes {
     }
 
     private static Options core(NodeOptions options) {
-        String protection = options.protection();
-        boolean all = protection.equals("all");
-        List<String> named = List.of(protection.split(","));
-        Options core = new Options(options.timeouts().min(), options.timeouts().max(), options.timeouts().heartbeat(),
-                all || named.contains("prevote"), all || named.contains("checkquorum"),
-                all || named.contains("stickiness"), MAX_APPEND_BYTES, MAX_IN_FLIGHT)
-                .timedBy(NodeOptions.timer(options.flags()))
-                .preferring(options.preferredLeaders().stream().map(ServerId::new).toList());
-        return options.timeouts().adaptive() ? core.adapting() : core;
+        Timeouts timeouts = options.timeouts();
+        Protections protections = options.protections();
+        return new Options(timeouts.min(), timeouts.max(), timeouts.heartbeat(), protections.preVote(),
+                protections.checkQuorum(), protections.stickiness(), MAX_APPEND_BYTES, MAX_IN_FLIGHT,
+                options.preferredLeaders().stream().map(ServerId::new).toList(), NO_LEASE, options.tuning().timer(),
+                timeouts.adaptive());
     }
 
     @Override
