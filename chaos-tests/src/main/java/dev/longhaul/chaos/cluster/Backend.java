@@ -13,6 +13,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.invariant.Invariant;
 import dev.longhaul.chaos.simulation.invariant.Invariants;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.BackendDescription;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -112,6 +113,11 @@ public interface Backend extends AutoCloseable {
 
     /** {@code processes}, {@code containers} or {@code simulated}. */
     String name();
+
+    /** Returns what {@code run.json} says about this backend. Callers ask the description and do not compare names. */
+    default BackendDescription description() {
+        return BackendDescription.implied(name(), facts());
+    }
 
     /** Why it is this one. */
     String reason();

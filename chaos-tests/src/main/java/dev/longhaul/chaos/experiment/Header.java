@@ -50,7 +50,7 @@ final class Header {
         this.id = id;
         this.startedAt = DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(started.atZone(ZoneId.of("UTC")));
         this.worlds = plan.worlds().stream().map(WorldPlan::world)
-                .map(selection.installation().isPresent() ? WorldRecords::withoutLinks : WorldRecords::of).toList();
+                .map(backend.description().existingCluster() ? WorldRecords::withoutLinks : WorldRecords::of).toList();
     }
 
     /** From now on it speaks of the earlier trials, too. */
@@ -103,11 +103,9 @@ final class Header {
                         leftOut.getOrDefault(cell.cell(), List.of()).stream()).toList()))
                 .toList();
         RunHeader own = new RunHeader(RunHeader.FORMAT, id, startedAt, selection.command(), selection.seed(),
-                backend.name(),
-                backend.reason(), backend.facts(), worlds, systems, cells, selection.objectives(), Machine.facts(),
-                Machine.versions(), status,
-                exitCode,
-                wall, insideTrials, List.of(), failures);
+                backend.name(), backend.reason(), backend.facts(), worlds, systems, cells, selection.objectives(),
+                Machine.facts(), Machine.versions(), status, exitCode, wall, insideTrials, List.of(), failures,
+                backend.description());
         return earlier.map(before -> before.with(own)).orElse(own);
     }
 
@@ -119,7 +117,7 @@ final class Header {
     String told(boolean verbose) {
         List<String> lines = new ArrayList<>(List.of(backendLine(), "Seed: " + selection.seed()));
         long seconds = selection.budget() / 1_000_000_000L;
-        boolean simulated = backend.name().equals("simulated");
+        boolean simulated = backend.description().simulated();
         if (plan.endless()) {
             lines.add("Duration: " + seconds + " s" + (simulated ? " of simulated time" : ""));
         } else if (selection.budget() != Selection.NO_BUDGET && !simulated) {
@@ -141,18 +139,14 @@ final class Header {
 
     /** The reason matters only where Longhaul chose the backend. */
     private String backendLine() {
-        String name = switch (backend.name()) {
-            case "processes" -> "local processes";
-            case "simulated" -> "simulation";
-            case "installation" -> "existing cluster";
-            default -> backend.name();
-        };
+        String line = "Backend: " + backend.description().label();
         if (!selection.backend().equals("auto")) {
-            return "Backend: " + name;
+            return line;
         }
-        return "Backend: " + name + (name.equals("containers")
-                ? " (" + backend.reason() + ")"
-                : System.lineSeparator()
-                        + TerminalText.paragraph(Words.sentence(backend.reason().replaceFirst("[.]?$", "."))));
+        String withReason = line + " (" + backend.reason() + ")";
+        return withReason.length() <= TerminalText.WIDTH
+                ? withReason
+                : line + System.lineSeparator()
+                        + TerminalText.paragraph(Words.sentence(backend.reason().replaceFirst("[.]?$", ".")));
     }
 }

@@ -166,9 +166,8 @@ public final class Twin {
         return new RunHeader(RunHeader.FORMAT, "twin", "", "", seed, backend.name(), backend.reason(),
                 backend.facts(), List.of(WorldRecords.of(world)),
                 system.map(one -> record(one.name())).stream().toList(),
-                List.of(new PlannedCell(cell, planned, List.of())),
-                Map.of(),
-                Map.of(), Map.of(), "running", -1, 0, 0);
+                List.of(new PlannedCell(cell, planned, List.of())), Map.of(), Map.of(), Map.of(), "running", -1, 0, 0,
+                List.of(), List.of(), backend.description());
     }
 
     /** What its measures ask: whether anybody ever leads. */

@@ -16,14 +16,11 @@ import java.util.function.Predicate;
  * system, and are told, not judged. In a cluster that the run has made there is nobody else: there such a value is a violation.
  */
 public final class ForeignValues {
-    /** {@link dev.longhaul.results.record.RunHeader#backend()} of such a run. */
-    private static final String INSTALLATION = "installation";
-
     private final List<KeyHistory> own = new ArrayList<>();
     private long found;
 
     private ForeignValues(Run run, List<KeyHistory> keys) {
-        boolean others = run.header() != null && INSTALLATION.equals(run.header().backend());
+        boolean others = run.header() != null && run.header().backendDescription().existingCluster();
         keys.forEach(key -> own(key, others).ifPresent(own::add));
     }
 

@@ -7,7 +7,6 @@ import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunEvent.InvariantBroken;
-import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TwinRecord;
 
 /** What the simulator found from inside, in trials in virtual time and in twins. */
@@ -20,10 +19,7 @@ final class SimulatorInvariants {
     /** Examines every trial in virtual time and every simulated failover. */
     static CheckResult check(Run run) {
         List<Violation> violations = new ArrayList<>();
-        long examined = 0;
-        for (TrialRecord trial : run.trials()) {
-            examined += trial.backend().equals("simulated") ? 1 : 0;
-        }
+        long examined = run.header() != null && run.header().backendDescription().simulated() ? run.trials().size() : 0;
         for (RunEvent event : run.events()) {
             if (event instanceof InvariantBroken broken) {
                 violations.add(new Violation(broken.t(), broken.t(), broken.cluster(), broken.trial(),

@@ -107,6 +107,9 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
 
     /** Median of a system's nodes: what another one's disks take says nothing of its own. */
     private static long sync(Run run, String system) {
+        if (run.header().backendDescription().simulated()) {
+            return WorldWrites.UNMEASURED;
+        }
         List<TrialRecord> trials = run.trials().stream().filter(trial -> trial.cell().system().equals(system)).toList();
         Set<String> clusters = trials.stream().map(TrialRecord::cluster).collect(Collectors.toSet());
         List<Long> syncs = MeasuredSyncs.of(trials,

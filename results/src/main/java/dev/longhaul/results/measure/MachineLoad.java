@@ -19,12 +19,13 @@ import dev.longhaul.results.record.TrialRecord.PairProbe;
  */
 public record MachineLoad(int trials, int late, long worst, boolean leftOut) {
     static MachineLoad of(Run run) {
-        return of(run.trials(), run.header().cells().stream().flatMap(cell -> cell.leftOut().stream())
+        List<TrialRecord> real = run.header().backendDescription().simulated() ? List.of() : run.trials();
+        return of(real, run.header().cells().stream().flatMap(cell -> cell.leftOut().stream())
                 .anyMatch(left -> left.why().equals(LeftOut.BUSY)));
     }
 
     private static MachineLoad of(List<TrialRecord> all, boolean leftOut) {
-        List<List<PairProbe>> measured = all.stream().filter(trial -> !trial.backend().equals("simulated"))
+        List<List<PairProbe>> measured = all.stream()
                 .map(trial -> Stream.concat(trial.before().stream(), trial.after().stream())
                         .filter(pair -> pair.measured() >= 0).toList())
                 .filter(pairs -> !pairs.isEmpty()).toList();

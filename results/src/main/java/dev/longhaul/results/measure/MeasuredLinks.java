@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.PairProbe;
 
@@ -37,7 +38,9 @@ public final class MeasuredLinks {
     public static SortedMap<Pair, Long> roundTrips(List<TrialRecord> trials, String world) {
         SortedMap<Pair, List<Long>> measured = new TreeMap<>();
         for (TrialRecord trial : trials) {
-            if (trial.valid() && trial.cell().world().equals(world) && !trial.backend().equals("simulated")) {
+            // No header is at hand. A caller that has one leaves out the trials of any other simulated backend.
+            if (trial.valid() && trial.cell().world().equals(world)
+                    && !BackendDescription.implied(trial.backend(), Map.of()).simulated()) {
                 for (List<PairProbe> probes : List.of(trial.before(), trial.after())) {
                     probes.stream().filter(PairProbe::ok).forEach(
                             p -> measured.computeIfAbsent(Pair.of(p), pair -> new ArrayList<>()).add(p.measured()));

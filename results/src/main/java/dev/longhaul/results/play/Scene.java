@@ -32,6 +32,7 @@ final class Scene {
     /** Whether Longhaul's own nodes stood there, whose protocol is known to the letter. */
     final boolean own;
     final boolean leaderless;
+    final boolean simulated;
     final FollowerTimer timer;
     final Names names;
     final Standings nodes;
@@ -54,6 +55,7 @@ final class Scene {
                         + trial.cell().world() + ", which is missing from run.json."));
         own = trial.cell().own();
         leaderless = run.header().leaderless(trial.cell());
+        simulated = run.header().backendDescription().simulated();
         timer = FollowerTimer.of(run.header(), trial.cell());
         names = new Names(world.nodes());
         Predicate<RunLine> cluster = line -> line.cluster().equals(trial.cluster());

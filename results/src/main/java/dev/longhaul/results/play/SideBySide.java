@@ -226,7 +226,7 @@ final class SideBySide implements Reel {
         Drawing drawing = drawing();
         return new WatchPage(this, drawing, json(drawing)).page(trial.cell().world() + ", trials "
                 + led.scene().trial.trial() + " and " + trial.trial()
-                + ("simulated".equals(trial.backend()) ? ", simulated" : ""), TITLE, LESSON, Legend.ofWrites(),
+                + (free.scene().simulated ? ", simulated" : ""), TITLE, LESSON, Legend.ofWrites(),
                 "<p>Both clusters have the same nodes, disks and links. The two writes were recorded separately and "
                         + "are shown as if they had started together. Longhaul does not record messages between "
                         + "nodes, so the animation infers them from the protocols. The Paxos message that announces "

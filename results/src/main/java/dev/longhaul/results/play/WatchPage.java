@@ -36,7 +36,7 @@ final class WatchPage {
         TrialRecord trial = film.scene().trial;
         return new WatchPage(film, new Drawing(film, layout), FilmJson.of(film, layout)).page(
                 cell(trial.cell()) + ", trial " + trial.trial()
-                        + ("simulated".equals(trial.backend()) ? ", simulated" : ""),
+                        + (film.scene().simulated ? ", simulated" : ""),
                 title, lesson, Legend.of(film), notes(film));
     }
 

@@ -2,7 +2,9 @@ package dev.longhaul.results.record;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Adds to what older formats wrote the fields that they did not have, with what was true then. */
 final class OlderLines {
@@ -12,6 +14,7 @@ final class OlderLines {
     private static final String SYSTEMS = "systems";
     private static final String EARLIER_RUNS = "earlier_runs";
     private static final String HARNESS_FAILURES = "harness_failures";
+    private static final String BACKEND_DESCRIPTION = "backend_description";
 
     private static final String ALONE = "alone";
     private static final String TIMER = "timer";
@@ -64,8 +67,18 @@ final class OlderLines {
             if (type == RunHeader.class && !older.has(HARNESS_FAILURES)) {
                 older.putArray(HARNESS_FAILURES);
             }
+            if (type == RunHeader.class && !older.has(BACKEND_DESCRIPTION)) {
+                older.set(BACKEND_DESCRIPTION, RunFormat.MAPPER.valueToTree(backend(older)));
+            }
         }
         return header;
+    }
+
+    private static BackendDescription backend(JsonNode header) {
+        Map<String, String> facts = new HashMap<>();
+        JsonNode recorded = header.path("backend_facts");
+        recorded.fieldNames().forEachRemaining(key -> facts.put(key, recorded.path(key).asText()));
+        return OlderBackends.describe(header.path("backend").asText(), facts);
     }
 
     /** Roles are written only where a node has one. */

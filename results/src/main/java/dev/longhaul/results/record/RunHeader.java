@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * @param startedAt wall-clock time of the origin, ISO-8601 with zone
  * @param command the line that repeats the run
  * @param seed of all streams
- * @param backend "processes", "containers" or "simulated"
+ * @param backend the name of the backend; its meaning is in {@code backendDescription}
  * @param backendReason why it is this one
  * @param backendFacts what that was, name to value, for example engine -> "Docker 20.10.24"; sorted by name
  * @param worlds the worlds of the run as they were resolved
@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
  * @param insideTrials share of the wall time that was inside a trial of at least one cluster, 0 to 1
  * @param earlierRuns whose trials it has beside its own, the first one first
  * @param harnessFailures in the order in which they occurred
+ * @param backendDescription what the backend says about itself
  */
 public record RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
         String backendReason, Map<String, String> backendFacts,
@@ -38,7 +39,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
         Map<String, String> machine,
         Map<String, String> versions, String status, int exitCode, long wall, double insideTrials,
         List<EarlierRun> earlierRuns,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HarnessFailure> harnessFailures) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HarnessFailure> harnessFailures,
+        BackendDescription backendDescription) {
     /** The format that is written. */
     public static final int FORMAT = 6;
     /** The oldest format that is read. */
@@ -49,6 +51,17 @@ public record RunHeader(int format, String id, String startedAt, String command,
         systems = List.copyOf(systems);
         earlierRuns = List.copyOf(earlierRuns);
         harnessFailures = List.copyOf(harnessFailures);
+    }
+
+    /** Creates the header of a run whose backend supplied no description. */
+    public RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
+            String backendReason, Map<String, String> backendFacts, List<WorldRecord> worlds,
+            List<SystemRecord> systems, List<PlannedCell> cells, Map<String, Long> objectives,
+            Map<String, String> machine, Map<String, String> versions, String status, int exitCode, long wall,
+            double insideTrials, List<EarlierRun> earlierRuns, List<HarnessFailure> harnessFailures) {
+        this(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds, systems, cells,
+                objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns, harnessFailures,
+                BackendDescription.implied(backend, backendFacts));
     }
 
     /** Of a run without failures of the harness. */

@@ -48,7 +48,7 @@ final class TrialTraces {
             struck.merge(fault.trial(), fault.t(), Math::min);
             // an installation is asked now and then, and may be back before it is missed
             if (fault.nature().leader() == FaultNature.Leader.ENDS && fault.healed() > 0
-                    && !"installation".equals(run.header().backend())) {
+                    && !run.header().backendDescription().existingCluster()) {
                 killed.merge(fault.trial(), fault.t(), Math::max);
             }
         }

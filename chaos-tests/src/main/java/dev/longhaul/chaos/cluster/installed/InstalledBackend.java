@@ -12,6 +12,7 @@ import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.BackendDescription;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +21,11 @@ import java.util.UUID;
 /** An installation as the place of a run: nothing is started there, and nothing ended. */
 public final class InstalledBackend extends RealTimeBackend<InstalledCluster> {
     static final String NAME = "installation";
+    private static final BackendDescription DESCRIPTION = new BackendDescription(BackendDescription.Kind.EXISTING,
+            "existing cluster", "on an existing cluster", "Longhaul tested an existing cluster with its own network,"
+                    + " disks and settings. Commands from the cluster’s file, or an operator, injected the faults."
+                    + " Longhaul polled the nodes 20 times a second to find the leader.",
+            List.of());
 
     private final Installation installation;
     private final Operator operator;
@@ -34,6 +40,11 @@ public final class InstalledBackend extends RealTimeBackend<InstalledCluster> {
     @Override
     public String name() {
         return NAME;
+    }
+
+    @Override
+    public BackendDescription description() {
+        return DESCRIPTION;
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.invariant.Invariant;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.BackendDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,10 @@ import java.util.function.IntFunction;
 /** Clusters in virtual time: one begins where the one before it ended, so that a run's lines are in order. Used by one thread. */
 public final class SimulatedBackend implements Backend {
     public static final String NAME = "simulated";
+    private static final BackendDescription DESCRIPTION = new BackendDescription(BackendDescription.Kind.SIMULATED,
+            "simulation", "in simulation", "The node’s code ran in a simulation of time, network and disks. The same"
+                    + " seed gives exactly the same figures.",
+            List.of());
 
     private final IntFunction<List<Invariant>> invariants;
     private final Map<String, Measured> measured;
@@ -58,6 +63,11 @@ public final class SimulatedBackend implements Backend {
     @Override
     public String name() {
         return NAME;
+    }
+
+    @Override
+    public BackendDescription description() {
+        return DESCRIPTION;
     }
 
     @Override

@@ -14,7 +14,6 @@ import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -116,7 +115,7 @@ public final class KeyFigures {
     /** Returns the write latency of each pair of client region and leader region, by rising median. */
     public List<WriteLatency> writeLatencies() {
         Stream<WriteLatency> pairs = result.writes().stream();
-        if (existingCluster(analysis.run().header())) {
+        if (analysis.run().header().backendDescription().existingCluster()) {
             pairs = pairs.map(pair -> new WriteLatency(TEST_HOST, pair.leader(), pair.bound(), pair.latency(),
                     pair.refused(), pair.unknown(), pair.moved()));
         }
@@ -166,10 +165,5 @@ public final class KeyFigures {
 
     private static LostWrites lost(CheckResult check) {
         return new LostWrites(check.violations().size(), check.examined() - check.undecided());
-    }
-
-    /** Returns whether the run tested a cluster that Longhaul did not start. */
-    public static boolean existingCluster(RunHeader run) {
-        return run.backend().equals("installation");
     }
 }

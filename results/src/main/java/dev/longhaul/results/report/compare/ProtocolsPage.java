@@ -12,7 +12,6 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
-import dev.longhaul.results.report.page.Backends;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
@@ -53,8 +52,8 @@ public final class ProtocolsPage {
     }
 
     public Document document() {
-        Document page = new Document("Longhaul protocol comparison · measured " + Backends.phrase(first) + " · "
-                + RunNotes.date(first), title());
+        Document page = new Document("Longhaul protocol comparison · measured " + first.backendDescription().phrase()
+                + " · " + RunNotes.date(first), title());
         ImitatedTimers.addTo(page.top(), first);
         page.top().text("With shared keys, all regions write the same keys. With per-region keys, no two regions "
                 + "write the same key.");

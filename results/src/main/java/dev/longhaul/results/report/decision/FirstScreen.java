@@ -6,7 +6,6 @@ import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.measure.Difference;
 import dev.longhaul.results.measure.Proportion;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -140,7 +139,7 @@ final class FirstScreen {
                 .compact();
         columns.forEach(column -> grid.row(line(head(column), products,
                 product -> column.answer.apply(product).brief(product.cell()).link(column.section))));
-        if (!facts.nobodyLeads() && !KeyFigures.existingCluster(facts.header())) {
+        if (!facts.nobodyLeads() && !facts.backend().existingCluster()) {
             grid.row(line(Product.timeoutsHead(), products,
                     product -> product.timeouts().brief(product.cell()).link("verdicts")));
         }

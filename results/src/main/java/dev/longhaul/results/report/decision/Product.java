@@ -88,7 +88,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             choice().interruptions().worst(fault, false).filter(reads -> !worst.get().equals(reads.nodes()))
                     .ifPresent(reads -> notes.add("Worst for reads: " + nodes(reads.nodes())));
         }
-        if (fault == TrialKind.REGION_LOSS && !KeyFigures.existingCluster(facts.header())) {
+        if (fault == TrialKind.REGION_LOSS && !facts.backend().existingCluster()) {
             choice().returned(true).ifPresent(gap -> notes.add("Clients in the lost region could write "
                     + Answer.typical(gap.writes()) + " after the region returned"));
         }
@@ -253,7 +253,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         if (facts.header().leaderless(cell())) {
             return Answer.missing("Leaderless");
         }
-        if (KeyFigures.existingCluster(facts.header())) {
+        if (facts.backend().existingCluster()) {
             return Answer.missing("As configured in the cluster");
         }
         Timeouts used = cell().timeouts();

@@ -5,11 +5,9 @@ import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Ranking;
 import dev.longhaul.results.measure.Proportion;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
 import dev.longhaul.results.report.Report;
-import dev.longhaul.results.report.page.Backends;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -36,9 +34,11 @@ final class TestRecord {
                 ? run.worlds().get(0).nodes().stream().distinct().collect(Collectors.joining(", "))
                 : rankings.size() + " topologies";
         String rtt = rankings.size() == 1 ? RunNotes.roundTrips(run.worlds().get(0)) : "";
-        String how = KeyFigures.existingCluster(run)
-                ? "existing cluster"
-                : run.backend().equals("simulated") ? "simulated" : "emulated on one host";
+        String how = switch (run.backendDescription().kind()) {
+            case EMULATED -> "emulated on one host";
+            case SIMULATED -> "simulated";
+            case EXISTING -> "existing cluster";
+        };
         return Stream.of("Longhaul product comparison", where, rtt, how, RunNotes.date(run))
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
     }
@@ -57,7 +57,7 @@ final class TestRecord {
                         + "in " + Assessment.CONCLUSIVE_TRIALS
                         + " trials without missing an objective.",
                 "Longhaul does not assess price, support or certifications."));
-        if (KeyFigures.existingCluster(facts.header())) {
+        if (facts.backend().existingCluster()) {
             limits.add("All clients ran on the test host, so the figures do not show what clients elsewhere would see."
                     + " Longhaul added no latency to the cluster’s own network.");
             long injection = Assessment.slowestInjection(facts.analysis.run());
@@ -84,13 +84,13 @@ final class TestRecord {
         section.text(Prose.of("The ").link("full report", Report.PAGE)
                 .text(" has every confidence interval and the source of every RTT."));
         Table systems = new Table("Product", "Version", "License", "Image", "Proxy");
-        run.systems().forEach(system -> systems.row(
-                KeyFigures.existingCluster(run) ? system.title() : ChoiceNames.of(system), system.version(),
-                system.licence(), system.image(), KeyFigures.existingCluster(run) ? "none" : system.links()));
+        boolean existing = facts.backend().existingCluster();
+        run.systems().forEach(system -> systems.row(existing ? system.title() : ChoiceNames.of(system),
+                system.version(), system.licence(), system.image(), existing ? "none" : system.links()));
         Table worlds = new Table("Topology", "Description", "Node regions", "Added latency");
         run.worlds().forEach(world -> worlds.row(world.name(), world.title(), String.join(", ", world.nodesWithRoles()),
                 RunNotes.roundTrips(world)));
-        section.details("", "Versions and topologies").text("The trials ran " + Backends.phrase(run) + ".")
+        section.details("", "Versions and topologies").text("The trials ran " + facts.backend().phrase() + ".")
                 .table("Products", systems)
                 .table("Topologies", worlds);
         section.details("", "Repeat run " + run.id())

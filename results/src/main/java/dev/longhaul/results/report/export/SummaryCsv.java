@@ -105,7 +105,7 @@ public final class SummaryCsv {
         row.add(worst(cell.recoveries().stream().filter(r -> KeyFigures.LEADER_FAILURES.contains(r.kind()))
                 .flatMap(r -> r.firstWrite().values().stream()).toList()));
         // KeyFigures pools the clients of an existing cluster; this column has always kept them apart.
-        row.add(worst(KeyFigures.existingCluster(facts.header())
+        row.add(worst(facts.backend().existingCluster()
                 ? cell.writes().stream().map(WriteLatency::latency).toList()
                 : List.of(figures.writeLatency())));
         KeyFigures.TwoLeaders twoLeaders = figures.twoLeaders();

@@ -2,31 +2,13 @@ package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.summary.KeyFigures;
-import dev.longhaul.results.record.RunHeader;
 import java.util.OptionalLong;
 import org.apiguardian.api.API;
 
-/** Describes the backend of a run. */
+/** Wording for the clocks of a run, and for the facts about its backend and host. */
 @API(status = API.Status.INTERNAL)
 public final class Backends {
     private Backends() {
-    }
-
-    /** Returns whether the run tested an existing cluster. */
-    public static boolean installation(RunHeader run) {
-        return KeyFigures.existingCluster(run);
-    }
-
-    /** Returns where the trials ran, as part of a sentence: "in containers". */
-    public static String phrase(RunHeader run) {
-        return switch (run.backend()) {
-            case "processes" -> "on local processes";
-            case "containers" -> "in containers";
-            case "simulated" -> "in simulation";
-            case "installation" -> "on an existing cluster";
-            default -> "on " + run.backend();
-        };
     }
 
     /** Returns a sentence on the accuracy of the nodes' timestamps. */
@@ -35,7 +17,7 @@ public final class Backends {
         if (error.isEmpty()) {
             return "All timestamps come from one clock.";
         }
-        return (installation(analysis.run().header())
+        return (analysis.run().header().backendDescription().existingCluster()
                 ? "The time of a leader change is accurate to ± "
                 : "The nodes used another kernel’s clock, so their timestamps are accurate to ± ")
                 + Numbers.duration(error.getAsLong()) + ".";

@@ -19,14 +19,15 @@ public final class ChoiceNames {
 
     /** Returns "OpenBao" for default settings, and "etcd at 5000-10000 ms" for other timeouts. */
     public String of(Cell cell) {
-        boolean defaults = Backends.installation(run) || run.leaderless(cell) || !cell.own()
-                && run.system(cell).map(SystemRecord::shipped).filter(cell.timeouts()::equals).isPresent();
+        boolean defaults = run.backendDescription().existingCluster() || run.leaderless(cell)
+                || !cell.own()
+                        && run.system(cell).map(SystemRecord::shipped).filter(cell.timeouts()::equals).isPresent();
         return system(cell) + (defaults ? "" : " at " + cell.timeouts().text());
     }
 
     /** Returns the name without timeouts. An existing cluster has the title that its file gives it. */
     public String system(Cell cell) {
-        if (Backends.installation(run)) {
+        if (run.backendDescription().existingCluster()) {
             return run.system(cell).map(SystemRecord::title).orElse(cell.system());
         }
         return cell.yardstick() ? builtIn(cell.system()) : run.system(cell).map(ChoiceNames::of).orElse(cell.system());
@@ -54,7 +55,7 @@ public final class ChoiceNames {
 
     /** Returns a short description of a configuration's system. */
     public Optional<String> title(Cell cell) {
-        if (Backends.installation(run)) {
+        if (run.backendDescription().existingCluster()) {
             return Optional.of("existing cluster");
         }
         return cell.yardstick()

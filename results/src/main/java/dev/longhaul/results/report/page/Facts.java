@@ -10,6 +10,7 @@ import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
@@ -58,6 +59,10 @@ public final class Facts {
 
     public RunHeader header() {
         return analysis.run().header();
+    }
+
+    public BackendDescription backend() {
+        return header().backendDescription();
     }
 
     public List<String> worlds() {

@@ -19,7 +19,7 @@ public final class RunNotes {
     /** Returns "136 trials in containers · 2026-12-26". */
     public static String context(Facts facts) {
         long invalid = facts.analysis.trials().stream().filter(trial -> !trial.trial().valid()).count();
-        return Words.count(facts.analysis.trials().size(), "trial", "trials") + " " + Backends.phrase(facts.header())
+        return Words.count(facts.analysis.trials().size(), "trial", "trials") + " " + facts.backend().phrase()
                 + (invalid == 0 ? "" : " (" + invalid + " invalid)") + " · " + date(facts.header());
     }
 

@@ -10,7 +10,6 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Healing;
 import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Section;
@@ -36,7 +35,7 @@ record DowntimeSection(Configurations run) {
         if (!grid.isEmpty()) {
             section.text("Write downtime is the longest time that a region’s clients are unable to write after a "
                     + "fault. The table gives the median write downtime over all trials. Clients that the fault "
-                    + "isolated from the quorum are excluded." + (KeyFigures.existingCluster(run.facts().header())
+                    + "isolated from the quorum are excluded." + (run.facts().backend().existingCluster()
                             ? " All clients ran on the test host, whichever region they are named after."
                             : ""));
         }

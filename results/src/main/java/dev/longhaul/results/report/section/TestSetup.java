@@ -6,8 +6,8 @@ import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.chart.WorldDrawing;
 import dev.longhaul.results.check.ForeignValues;
 import dev.longhaul.results.measure.LinkCheck;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.measure.summary.SiteRtts;
+import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.Backends;
@@ -36,8 +36,8 @@ record TestSetup(Facts facts, boolean service) {
         run.worlds().forEach(topology -> topology(topologies, topology));
         calibration(method);
         method.details("limits", "Limitations").list(limitations().stream().map(Prose::of).toList());
-        method.details("backend", "Host, images and versions").text(backend() + " " + Backends.clocks(facts.analysis))
-                .facts(environment());
+        method.details("backend", "Host, images and versions")
+                .text(facts.backend().setup() + " " + Backends.clocks(facts.analysis)).facts(environment());
         Map<String, String> summary = new LinkedHashMap<>();
         summary.put("Seed", Long.toString(run.seed()));
         summary.put("Started", run.startedAt());
@@ -127,46 +127,27 @@ record TestSetup(Facts facts, boolean service) {
                     : "The p99 of time to leader and the daily election rates come from the simulation, which runs far "
                             + "more trials."));
         }
-        if (KeyFigures.existingCluster(facts.header())) {
-            return all;
-        }
-        if (!"simulated".equals(facts.header().backend())) {
+        boolean emulated = facts.backend().kind() == BackendDescription.Kind.EMULATED;
+        if (emulated) {
             all.add("All nodes shared one host’s clock, CPUs and disk. With a single clock, the run does not test "
                     + "clock drift between nodes. A stall of the host pauses all nodes at once.");
-            all.add("The proxy adds latency by delaying the bytes of each TCP stream, not individual packets. The "
-                    + "proxy does not emulate congestion, limited bandwidth or dropped packets.");
-            all.add("Longhaul checks that the latency between nodes matches its target. The latency between clients "
-                    + "and nodes is not checked.");
-            all.add("Bytes in flight are still delivered after their sender is killed.");
+        }
+        all.addAll(facts.backend().limitations());
+        if (emulated) {
             all.add("A seed repeats the order and timing of faults, but real nodes can react differently.");
         }
-        for (RunHeader.WorldRecord topology : facts.header().worlds()) {
-            all.addAll(SourceNotes.of(topology.name(), topology.sources()));
+        if (!facts.backend().existingCluster()) {
+            facts.header().worlds()
+                    .forEach(topology -> all.addAll(SourceNotes.of(topology.name(), topology.sources())));
         }
         return all;
-    }
-
-    private String backend() {
-        RunHeader run = facts.header();
-        return switch (run.backend()) {
-            case "processes" -> "The nodes ran on one host, each with its own data directory. A proxy on that host "
-                    + "added the latency between regions to all traffic.";
-            case "containers" -> "Each node ran in its own container on one host. "
-                    + (run.backendFacts().containsKey("links_image") ? "Longhaul’s proxy" : "Toxiproxy")
-                    + " added the latency between regions to all traffic.";
-            case "simulated" -> "The node’s code ran in a simulation of time, network and disks. The same seed gives "
-                    + "exactly the same figures.";
-            case "installation" -> "Longhaul tested an existing cluster with its own network, disks and settings. "
-                    + "Commands from the cluster’s file, or an operator, injected the faults. Longhaul polled the "
-                    + "nodes 20 times a second to find the leader.";
-            default -> "The backend was " + run.backend() + ".";
-        };
     }
 
     private Map<String, String> environment() {
         RunHeader run = facts.header();
         Map<String, String> all = new LinkedHashMap<>();
-        all.put("Backend", run.backend().replace("installation", "existing cluster")
+        // The name is the value of -Dcluster, which does not select an existing cluster.
+        all.put("Backend", (facts.backend().existingCluster() ? facts.backend().label() : run.backend())
                 + (run.backendReason().isEmpty() ? "" : " (" + run.backendReason() + ")"));
         for (SystemRecord system : run.systems()) {
             all.put("System " + system.name(), (system.title() + (system.version().isEmpty() ? "" : ", version ")
