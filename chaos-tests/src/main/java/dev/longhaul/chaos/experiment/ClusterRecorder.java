@@ -18,6 +18,7 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -168,10 +169,10 @@ final class ClusterRecorder implements RunSink {
                 case WITHDRAWAL -> withdrawn(result);
                 case BRIDGE -> result.elections().size() + " elections";
                 case SCHEDULE -> faults + " faults, " + result.elections().size() + " elections";
-                case COLD_START, KILL, CUT_OFF, DEAF, MUTE, PAUSE, POWER_CUT, REGION_LOSS, REFUSE ->
-                    isLeaderless(trial)
-                            ? served(trial, result.fault(), own)
-                            : result.takeover().map(ClusterRecorder::takeover).orElse("no failover") + error(result);
+                default -> trial.kind().takesTheLeader() || trial.kind() == TrialKind.COLD_START
+                        ? failover(result, own)
+                        : "took " + Console.time(trial.phases().to() - trial.phases().from()) + ", "
+                                + TrialWords.count(result.elections().size(), "election");
             });
         }
         result.dualLeaders().stream().mapToLong(DualLeader::length).max()
@@ -180,6 +181,12 @@ final class ClusterRecorder implements RunSink {
             parts.add(trial.reason());
         }
         return String.join(", ", parts);
+    }
+
+    private String failover(TrialResult result, List<Write> own) {
+        return isLeaderless(result.trial())
+                ? served(result.trial(), result.fault(), own)
+                : result.takeover().map(ClusterRecorder::takeover).orElse("no failover") + error(result);
     }
 
     /** What was honoured for longest. */

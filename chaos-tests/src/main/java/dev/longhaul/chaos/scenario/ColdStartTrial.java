@@ -2,22 +2,23 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialType.Need;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.results.record.TrialKind;
+import java.util.Optional;
+import java.util.Set;
 
-/** A cluster whose nodes have all just been started, with data or without: from the last one up to a recognised leader. */
-final class ColdStartTrial implements Trial {
-    private final TrialLimits limits;
-    private final long begun;
-    private final long lastUp;
-
-    /**
-     * @param begun when the first node was started, ns since the run's origin
-     * @param lastUp when the last one answered its first request
-     */
-    ColdStartTrial(TrialLimits limits, long begun, long lastUp) {
-        this.limits = limits;
-        this.begun = begun;
-        this.lastUp = lastUp;
-    }
+/**
+ * Measures the first election of a cluster, from the moment its last node is up until a leader is recognized.
+ *
+ * @param begun when the first node was started, ns since the run's origin
+ * @param lastUp when the last node answered its first request
+ */
+record ColdStartTrial(TrialLimits limits, long begun, long lastUp) implements Trial {
+    static final TrialType TYPE = new TrialType(TrialKind.COLD_START, Stage.START, Set.of(Suite.TIME_TO_LEADER),
+            Optional.of("cold-start"), Set.of(Need.LEADER, Need.COLD_START), configuration -> 1,
+            trials -> 3 * Trials.SECOND + trials.timeouts().max(),
+            request -> new ColdStartTrial(request.trials().limits(), request.opened(), request.lastUp()));
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {

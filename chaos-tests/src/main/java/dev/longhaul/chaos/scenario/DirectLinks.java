@@ -4,7 +4,6 @@ import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.TrialKind;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +15,6 @@ final class DirectLinks {
     static final Map<String, String> DEFAULTS = Map.of("regions", "single-zone", "faults", "cold-start,kill");
     /** A machine adds about as much by itself, one way, ns. */
     private static final long NO_DISTANCE = 500_000;
-    private static final Set<TrialKind> POSSIBLE = EnumSet.of(TrialKind.COLD_START, TrialKind.KILL);
     private static final String WITHOUT = "-Dproxy=" + LinkServer.NONE.text()
             + " connects the nodes directly, so Longhaul cannot ";
 
@@ -31,15 +29,20 @@ final class DirectLinks {
                         WITHOUT + "add latency. Use -Dregions=single-zone.");
             }
         }
-        faults.stream().filter(kind -> !POSSIBLE.contains(kind)).findFirst().ifPresent(kind -> {
+        faults.stream().filter(kind -> needsProxy(TrialTypes.of(kind))).findFirst().ifPresent(kind -> {
             throw new BadChoice("faults", kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
                     WITHOUT + "inject network faults. Use -Dfaults=kill.");
         });
         if (!schedules.isEmpty()) {
             throw new BadChoice("faults", "SCHEDULE", WITHOUT + "inject network faults. Use -Dfaults=kill.");
         }
-        if (suites.contains(Suite.REVOCATION)) {
-            throw new BadChoice("suites", Suite.REVOCATION.text(), WITHOUT + "partition a region. Remove this suite.");
-        }
+        TrialTypes.all().stream().filter(type -> type.fault().isEmpty() && needsProxy(type))
+                .flatMap(type -> suites.stream().filter(type.suites()::contains)).findFirst().ifPresent(suite -> {
+                    throw new BadChoice("suites", suite.text(), WITHOUT + "inject network faults. Remove this suite.");
+                });
+    }
+
+    private static boolean needsProxy(TrialType type) {
+        return type.needs().contains(TrialType.Need.NETWORK_FAULTS);
     }
 }

@@ -26,12 +26,10 @@ final class FaultChoices {
 
     private static Map<String, Set<TrialKind>> kinds() {
         Map<String, Set<TrialKind>> faults = new LinkedHashMap<>();
-        faults.put("cold-start", EnumSet.of(TrialKind.COLD_START));
-        faults.put("kill", EnumSet.of(TrialKind.KILL));
-        faults.put("cut-off", EnumSet.of(TrialKind.CUT_OFF));
-        faults.put("region", EnumSet.of(TrialKind.REGION_LOSS));
-        faults.put("one-way", EnumSet.of(TrialKind.DEAF, TrialKind.MUTE));
-        faults.put("bridge", EnumSet.of(TrialKind.BRIDGE));
+        for (TrialType type : TrialTypes.all()) {
+            type.fault().ifPresent(
+                    word -> faults.computeIfAbsent(word, first -> EnumSet.noneOf(TrialKind.class)).add(type.kind()));
+        }
         return faults;
     }
 

@@ -4,15 +4,17 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
-import dev.longhaul.chaos.fault.Trouble;
-import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialType.Request;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.TrialKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -24,19 +26,53 @@ import java.util.random.RandomGenerator;
  */
 final class FaultTrial implements Trial {
     private final TrialKind kind;
+    private final Function<Target, Fault> fault;
     private final Target target;
     private final TrialLimits limits;
     private final Workload load;
     private final Clients clients;
     private final Traits traits;
 
-    FaultTrial(TrialKind kind, Target target, TrialLimits limits, Workload load, Clients clients, Traits traits) {
+    FaultTrial(TrialKind kind, Function<Target, Fault> fault, Request request) {
+        Trials trials = request.trials();
         this.kind = kind;
-        this.target = target;
-        this.limits = limits;
-        this.load = load;
-        this.clients = clients;
-        this.traits = traits;
+        this.fault = fault;
+        target = target(kind, trials, request.index());
+        limits = trials.limits();
+        clients = trials.clients();
+        traits = trials.traits();
+        Workload own = trials.workload().withKeyPrefix(request.name() + "-");
+        load = kind == TrialKind.KILL ? own : trials.withLocalReads(own);
+    }
+
+    /** In a leaderless system, each node or region fails in turn, because any of them may be the worst to lose. */
+    static Target target(TrialKind kind, Trials trials, int index) {
+        if (!trials.traits().leaderless()) {
+            return Target.LEADER;
+        }
+        List<String> nodes = trials.world().nodes();
+        List<String> regions = nodes.stream().distinct().toList();
+        return Target.node(kind == TrialKind.REGION_LOSS
+                ? nodes.indexOf(regions.get(index % regions.size()))
+                : index % nodes.size());
+    }
+
+    /** Estimates one trial in nanoseconds: the wait for the fault, the failover and the restart of a killed node. */
+    static long estimate(TrialKind kind, Trials trials) {
+        long timeout = trials.timeouts().max();
+        long phase = trials.traits().timersRunOn() ? timeout / 2 : 0;
+        long failover = kind == TrialKind.KILL && losesQuorum(trials)
+                ? trials.cap(kind)
+                : Math.min(trials.cap(kind), 2 * trials.election());
+        boolean slowRestart = kind.nature().leader() == FaultNature.Leader.ENDS && trials.traits().steadiesLate();
+        return Trials.OVERHEAD + trials.limits().measures() + phase + 8 * trials.longestRtt() + failover
+                + (slowRestart ? 2 * timeout : 0);
+    }
+
+    /** Whether the two nodes furthest apart cannot keep a leader between them: after a kill their clients are waited for in vain. */
+    private static boolean losesQuorum(Trials trials) {
+        return trials.traits().equals(Traits.OWN) && trials.clients() == Clients.WORKING
+                && trials.world().votingNodes().size() == 3 && trials.longestRtt() > trials.timeouts().min();
     }
 
     @Override
@@ -99,7 +135,7 @@ final class FaultTrial implements Trial {
     }
 
     private void breakAndMend(Cluster cluster, TrialSteps course, Optional<Load> running) {
-        Optional<ClusterView> before = course.inject(fault(cluster));
+        Optional<ClusterView> before = course.inject(fault.apply(aim(cluster)));
         if (kind == TrialKind.BRIDGE) {
             // With PreVote and stickiness nothing is to happen here: watch for as long as an election would take.
             cluster.advanceTo(cluster.now() + Math.max(limits.settle(), 1_000_000_000L));
@@ -154,26 +190,12 @@ final class FaultTrial implements Trial {
         course.settle(before);
     }
 
-    private Fault fault(Cluster cluster) {
-        return switch (kind) {
-            case KILL -> new Fault.Kill(target);
-            case CUT_OFF -> new Fault.CutOff(traits.isCutByRegion() ? region(cluster).orElse(target) : target);
-            case DEAF -> new Fault.Deaf(target);
-            case MUTE -> new Fault.Mute(target);
-            case PAUSE -> new Fault.Pause(target);
-            case POWER_CUT -> new Fault.PowerCut(target);
-            case REGION_LOSS -> new Fault.RegionLoss(target);
-            case REFUSE -> new Fault.OnLinks(Which.AROUND, target, new Trouble.Refuse());
-            case BRIDGE -> new Fault.Bridge(target);
-            case COLD_START, QUIET, WRITES, SCHEDULE, WITHDRAWAL ->
-                throw new AssertionError(kind + " is no fault of the leader");
-        };
-    }
-
-    private static Optional<Target> region(Cluster cluster) {
+    /** Some systems are partitioned together with the leader's whole region. */
+    private Target aim(Cluster cluster) {
+        if (kind != TrialKind.CUT_OFF || !traits.isCutByRegion()) {
+            return target;
+        }
         OptionalInt leader = cluster.view().recognisedLeader();
-        return leader.isPresent()
-                ? Optional.of(new Target.Region(cluster.world().nodes().get(leader.getAsInt())))
-                : Optional.empty();
+        return leader.isPresent() ? new Target.Region(cluster.world().nodes().get(leader.getAsInt())) : target;
     }
 }

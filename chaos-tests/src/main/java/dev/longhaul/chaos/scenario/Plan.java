@@ -2,9 +2,11 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialType.Configuration;
+import dev.longhaul.chaos.scenario.TrialType.Need;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.workload.Workload;
-import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader.LeftOut;
@@ -16,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -25,14 +26,9 @@ import java.util.stream.Collectors;
  * @param worlds one entry per world, run side by side; the cells of a world run one after another
  */
 public record Plan(List<WorldPlan> worlds) {
-    private static final int DEFAULT_TRIALS = 10;
-    /** Where there are products: they need longer to be back. */
-    private static final int WITH_OTHERS = 6;
-    /** The ways of losing the active node that are tried in turn, so that a run cut short has some of each. */
-    public static final List<TrialKind> LOSSES = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS);
-    /** One in quiet, one with a region cut off; and one more where a copy elsewhere takes over, which may know nothing of it. */
-    private static final int WITHDRAWALS = 2;
-    private static final long SECOND = 1_000_000_000L;
+    /** The leader failures that a run can plan. They take turns, so that a short run has some trials of each. */
+    public static final List<TrialKind> LOSSES = TrialTypes.in(Stage.FAILOVER).stream()
+            .filter(type -> !type.suites().isEmpty()).map(TrialType::kind).toList();
 
     /** One world with its cells. */
     public record WorldPlan(World world, List<CellPlan> cells) {}
@@ -60,6 +56,16 @@ public record Plan(List<WorldPlan> worlds) {
             return trials.getOrDefault(kind, 0);
         }
 
+        /** Returns the number of planned trials in a stage. */
+        public int count(Stage stage) {
+            return types(stage).stream().mapToInt(type -> count(type.kind())).sum();
+        }
+
+        /** Returns the types of a stage that have planned trials. */
+        public List<TrialType> types(Stage stage) {
+            return TrialTypes.in(stage).stream().filter(type -> count(type.kind()) > 0).toList();
+        }
+
         /** The same with other numbers of trials. */
         public CellPlan with(Map<TrialKind, Integer> others) {
             return new CellPlan(cell, system, others, rounds, underLoad, workload, never);
@@ -73,10 +79,12 @@ public record Plan(List<WorldPlan> worlds) {
         /** Nanoseconds of what no deadline leaves out: the start, some quiet time and the first trials with a fault. */
         public long least(World world) {
             Trials lengths = in(world);
-            long faults = LOSSES.stream().filter(kind -> count(kind) > 0)
-                    .mapToLong(lengths::estimate).sum();
-            return lengths.opening() + count(TrialKind.COLD_START) * lengths.estimate(TrialKind.COLD_START) + faults
-                    + (count(TrialKind.QUIET) > 0 ? Trials.LEAST_QUIET : 0);
+            return lengths.opening() + oneOfEach(Stage.START, lengths) + oneOfEach(Stage.FAILOVER, lengths)
+                    + Math.min(1, count(Stage.STEADY_STATE)) * Trials.LEAST_QUIET;
+        }
+
+        private long oneOfEach(Stage stage, Trials lengths) {
+            return types(stage).stream().mapToLong(type -> type.estimate(lengths)).sum();
         }
 
         /**
@@ -85,20 +93,19 @@ public record Plan(List<WorldPlan> worlds) {
          */
         public long extras(World world) {
             Trials lengths = in(world);
-            if (!cell.own() || LOSSES.stream().allMatch(kind -> count(kind) == 0)) {
+            if (!cell.own() || count(Stage.FAILOVER) == 0) {
                 return 0;
             }
-            int windows = lengths.nodesAreNear() ? Math.max(0, count(TrialKind.WRITES) - 1) : 0;
-            return count(TrialKind.QUIET) * (lengths.estimate(TrialKind.QUIET) - Trials.LEAST_QUIET)
-                    + windows * lengths.estimate(TrialKind.WRITES);
+            int windows = lengths.nodesAreNear() ? Math.max(0, count(Stage.WRITE_LATENCY) - 1) : 0;
+            return count(Stage.STEADY_STATE) * (oneOfEach(Stage.STEADY_STATE, lengths) - Trials.LEAST_QUIET)
+                    + windows * oneOfEach(Stage.WRITE_LATENCY, lengths);
         }
 
         /** Nanoseconds of all that is planned. */
         public long whole(World world) {
             Trials lengths = in(world);
-            return lengths.opening() + trials.entrySet().stream()
-                    .mapToLong(entry -> lengths.likely(entry.getKey(), entry.getValue())
-                            * lengths.estimate(entry.getKey()))
+            return lengths.opening() + TrialTypes.all().stream()
+                    .mapToLong(type -> lengths.likely(type.kind(), count(type.kind())) * type.estimate(lengths))
                     .sum();
         }
     }
@@ -130,9 +137,9 @@ public record Plan(List<WorldPlan> worlds) {
                 .max().orElse(0);
         return least <= selection.budget()
                 ? Optional.empty()
-                : Optional.of("-Dbudget=" + selection.budget() / SECOND + "s is too short: the first trials"
+                : Optional.of("-Dbudget=" + selection.budget() / Trials.SECOND + "s is too short: the first trials"
                         + (plan.cells().size() == 1 ? "" : " of all " + plan.cells().size() + " configurations")
-                        + " take about " + least / SECOND
+                        + " take about " + least / Trials.SECOND
                         + " s. Increase -Dbudget, or select fewer systems, topologies or timeouts.");
     }
 
@@ -162,143 +169,78 @@ public record Plan(List<WorldPlan> worlds) {
 
     private static List<WorldPlan> placed(Selection selection, World world) {
         Map<World, List<CellPlan>> places = new LinkedHashMap<>();
-        for (SystemChoice system : selection.systems()) {
+        for (SystemChoice chosen : selection.systems()) {
+            SystemChoice system = chosen.own() ? chosen.timedBy(NodeOptions.timer(selection.nodeFlags())) : chosen;
             World place = system.place(world);
             List<CellPlan> cells = places.computeIfAbsent(place, first -> new ArrayList<>());
-            for (Timeouts timeouts : system.timeouts()) {
-                if (system.own()) {
-                    own(cells, selection, place, system.timedBy(NodeOptions.timer(selection.nodeFlags())), timeouts);
-                } else if (system.timersOnly()) {
-                    imitated(cells, selection, place, system, timeouts);
-                } else {
-                    described(cells, selection, place, system, timeouts);
-                }
+            for (Timeouts setting : system.timeouts()) {
+                Configuration configuration = new Configuration(selection, place, system,
+                        setting.equals(system.middle()));
+                CellPlan cell = cell(configuration, system.nodeTimeouts(setting));
+                cells.add(cell);
+                unprotected(configuration, cell).ifPresent(cells::add);
             }
+            cells.removeIf(cell -> cell.trials().isEmpty());
         }
         return places.entrySet().stream().map(place -> new WorldPlan(place.getKey(), place.getValue())).toList();
     }
 
-    private static void own(List<CellPlan> cells, Selection selection, World world, SystemChoice system,
-            Timeouts timeouts) {
-        boolean middle = timeouts.equals(system.middle());
-        Map<TrialKind, Integer> counts = counts(selection, world, middle);
-        List<LeftOut> never = withoutClients(selection, world, counts);
-        add(cells, selection, new Cell(world.name(), timeouts, selection.protection()), system, counts,
-                rounds(selection, world, timeouts, selection.rounds()), never);
-        if (middle && selection.systems().size() == 1 && !selection.protection().equals("none")
-                && selection.suites().contains(Suite.SPLIT_BRAIN)) {
-            // The risk beside its cure: what an unprotected leader does when it is cut off.
-            Map<TrialKind, Integer> unprotected = new EnumMap<>(TrialKind.class);
-            unprotected.put(TrialKind.CUT_OFF, Math.min(2, selection.trials().orElse(2)));
-            add(cells, selection, new Cell(world.name(), timeouts, "none"), system, unprotected,
-                    rounds(selection, world, timeouts, 0), List.of());
+    /** Plans the selected trial types and schedules, and records why the configuration cannot run some of them. */
+    private static CellPlan cell(Configuration configuration, Timeouts timeouts) {
+        Selection selection = configuration.selection();
+        SystemChoice system = configuration.system();
+        Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
+        TrialTypes.all().stream().filter(type -> type.isSelected(selection))
+                .forEach(type -> counts.put(type.kind(), type.count().applyAsInt(configuration)));
+        counts.values().removeIf(count -> count == 0);
+        List<LeftOut> never = new ArrayList<>();
+        for (Need need : Need.values()) {
+            for (TrialType type : TrialTypes.all()) {
+                if (counts.containsKey(type.kind()) && type.needs().contains(need) && !need.isMet(configuration)) {
+                    int count = counts.remove(type.kind());
+                    need.reason(system).ifPresent(why -> never.add(new LeftOut(type.kind(), count, why)));
+                }
+            }
         }
+        Rounds rounds = rounds(configuration, timeouts, never);
+        if (!rounds.none()) {
+            counts.put(ScheduleTrial.TYPE.kind(), rounds.planned());
+        }
+        Cell cell = new Cell(configuration.world().name(), system.name(), timeouts,
+                system.own() ? selection.protection() : "all");
+        return new CellPlan(cell, system, counts, rounds, selection.underLoad(), selection.workload(), never);
     }
 
-    private static void imitated(List<CellPlan> cells, Selection selection, World world, SystemChoice system,
-            Timeouts setting) {
-        Timeouts timeouts = system.nodeTimeouts(setting);
-        Map<TrialKind, Integer> counts = counts(selection, world, setting.equals(system.middle()));
-        List<LeftOut> never = withoutClients(selection, world, counts);
-        add(cells, selection, new Cell(world.name(), system.name(), timeouts, "all"), system, counts,
-                rounds(selection, world, timeouts, selection.rounds()), never);
-    }
-
-    /** Of another system: without what it cannot have, and what would say nothing of it. */
-    private static void described(List<CellPlan> cells, Selection selection, World world, SystemChoice system,
-            Timeouts timeouts) {
-        Map<TrialKind, Integer> counts = counts(selection, world, timeouts.equals(system.middle()));
-        if (system.traits().isCutByRegion() && counts.get(TrialKind.REGION_LOSS) > 0
-                && counts.get(TrialKind.WITHDRAWAL) == WITHDRAWALS) {
-            counts.merge(TrialKind.WITHDRAWAL, 1, Integer::sum);
+    /** Returns the schedules that the system can run, and adds the other schedules to {@code never}. */
+    private static Rounds rounds(Configuration configuration, Timeouts timeouts, List<LeftOut> never) {
+        Selection selection = configuration.selection();
+        World world = configuration.world();
+        List<ScheduleChoice> choices = selection.schedules().stream().filter(choice -> choice.isFor(world)).toList();
+        Rounds all = new Rounds(selection.rounds(), choices, world, timeouts, new Streams(selection.seed()),
+                selection.backend());
+        if (all.none() || configuration.system().running().isEmpty()) {
+            return all;
         }
-        List<LeftOut> never = withoutClients(selection, world, counts);
-        if (system.traits().leaderless()) {
-            withoutLeader(selection, world, system, counts, never);
-        } else if (selection.wants(TrialKind.COLD_START)) {
-            never.add(new LeftOut(TrialKind.COLD_START, counts.get(TrialKind.COLD_START),
-                    system.name() + " elects a leader during setup, so its cold start cannot be timed"));
-        }
-        counts.remove(TrialKind.COLD_START);
-        Rounds all = rounds(selection, world, timeouts, selection.rounds());
         List<ScheduleChoice> possible = new ArrayList<>();
-        for (ScheduleChoice choice : all.none() ? List.<ScheduleChoice>of() : all.choices()) {
-            Optional<String> refusal = system.refusal(choice, all.first(choice));
-            refusal.ifPresentOrElse(why -> never.add(new LeftOut(TrialKind.SCHEDULE, all.count(), why)),
+        for (ScheduleChoice choice : choices) {
+            configuration.system().refusal(choice, all.first(choice)).ifPresentOrElse(
+                    why -> never.add(new LeftOut(ScheduleTrial.TYPE.kind(), all.count(), why)),
                     () -> possible.add(choice));
         }
-        add(cells, selection, new Cell(world.name(), system.name(), timeouts, "all"), system, counts,
-                all.with(possible), never);
+        return all.with(possible);
     }
 
-    /**
-     * Takes away what is about elections, and what only a leader does; writes need one window, for nobody else can lead in another. Unless people say how
-     * many trials they want each node has its turn.
-     */
-    private static void withoutLeader(Selection selection, World world, SystemChoice system,
-            Map<TrialKind, Integer> counts, List<LeftOut> never) {
-        for (TrialKind kind : List.of(TrialKind.COLD_START, TrialKind.QUIET, TrialKind.WITHDRAWAL, TrialKind.BRIDGE)) {
-            Integer count = counts.remove(kind);
-            if (count != null && count > 0 && selection.wants(kind)) {
-                never.add(new LeftOut(kind, count, system.name() + " has no leader"));
-            }
+    /** Repeats the split-brain suite's failovers without the built-in node's protections, to show what they prevent. */
+    private static Optional<CellPlan> unprotected(Configuration configuration, CellPlan plan) {
+        Selection selection = configuration.selection();
+        if (!configuration.system().own() || !configuration.middle() || selection.systems().size() > 1
+                || selection.protection().equals("none") || !selection.suites().contains(Suite.SPLIT_BRAIN)) {
+            return Optional.empty();
         }
-        counts.computeIfPresent(TrialKind.WRITES, (kind, count) -> 1);
-        if (selection.trials().isEmpty()) {
-            LOSSES.forEach(loss -> counts.computeIfPresent(loss,
-                    (kind, count) -> count == 0 ? 0 : Math.max(count, world.nodes().size())));
-        }
-    }
-
-    /** Takes away what clients alone can try, where the world has none. */
-    private static List<LeftOut> withoutClients(Selection selection, World world, Map<TrialKind, Integer> counts) {
-        List<LeftOut> never = new ArrayList<>();
-        for (TrialKind kind : world.clients().isEmpty()
-                ? List.of(TrialKind.WRITES, TrialKind.WITHDRAWAL)
-                : List.<TrialKind>of()) {
-            int count = counts.remove(kind);
-            if (selection.wants(kind)) {
-                never.add(new LeftOut(kind, count, "the topology has no clients"));
-            }
-        }
-        return never;
-    }
-
-    private static Rounds rounds(Selection selection, World world, Timeouts timeouts, int count) {
-        List<ScheduleChoice> schedules = selection.schedules().stream().filter(choice -> choice.isFor(world)).toList();
-        return new Rounds(count, schedules, world, timeouts, new Streams(selection.seed()),
-                selection.backend());
-    }
-
-    private static Map<TrialKind, Integer> counts(Selection selection, World world, boolean middle) {
-        int trials = selection.trials().orElse(selection.others().isEmpty() ? DEFAULT_TRIALS : WITH_OTHERS);
         Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
-        counts.put(TrialKind.COLD_START, 1);
-        boolean quietOnly = selection.suites().equals(Set.of(Suite.ELECTION_FREQUENCY));
-        counts.put(TrialKind.QUIET, quietOnly ? selection.trials().orElse(1) : 1);
-        boolean installed = selection.installation().isPresent();
-        counts.put(TrialKind.WRITES, installed ? 1 : world.nodesWith(NodeRole.VOTER).size());
-        counts.put(TrialKind.WITHDRAWAL,
-                installed && !selection.faults().contains(TrialKind.CUT_OFF) ? 1 : WITHDRAWALS);
-        counts.put(TrialKind.KILL, trials);
-        counts.put(TrialKind.CUT_OFF, trials);
-        counts.put(TrialKind.REGION_LOSS, world.nodes().stream().distinct().count() > 1 ? trials : 0);
-        if (middle) {
-            counts.put(TrialKind.DEAF, 1);
-            counts.put(TrialKind.MUTE, 1);
-            counts.put(TrialKind.BRIDGE, 2);
-        }
-        return counts;
-    }
-
-    private static void add(List<CellPlan> cells, Selection selection, Cell cell, SystemChoice system,
-            Map<TrialKind, Integer> counts, Rounds rounds, List<LeftOut> never) {
-        counts.entrySet().removeIf(entry -> entry.getValue() == 0 || !selection.wants(entry.getKey()));
-        if (!rounds.none()) {
-            counts.put(TrialKind.SCHEDULE, rounds.planned());
-        }
-        if (!counts.isEmpty()) {
-            cells.add(new CellPlan(cell, system, counts, rounds, selection.underLoad(), selection.workload(), never));
-        }
+        plan.types(Stage.FAILOVER).stream().filter(type -> type.suites().contains(Suite.SPLIT_BRAIN))
+                .forEach(type -> counts.put(type.kind(), Math.min(2, plan.count(type.kind()))));
+        return Optional.of(new CellPlan(new Cell(plan.cell().world(), plan.cell().timeouts(), "none"), plan.system(),
+                counts, plan.rounds().with(List.of()), plan.underLoad(), plan.workload(), List.of()));
     }
 }

@@ -3,25 +3,36 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialType.Need;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
+import java.util.Set;
 
-/** Nothing is broken and nobody writes: what the world's own latency, jitter and slow episodes do to the cluster. */
-final class QuietTrial implements Trial {
-    private final TrialLimits limits;
-    /** Nanoseconds until all follow the first leader: its election is no quiet operation. */
-    private final long first;
-    private final long length;
-    private final long patience;
+/**
+ * Observes a cluster without faults or load, to see what the topology's own latency, jitter and slow episodes do.
+ *
+ * @param first the longest wait for the first election, which is not part of the steady state, in nanoseconds
+ * @param patience the longest extension if no node leads at the end, so that an election is not cut in two
+ */
+record QuietTrial(TrialLimits limits, long first, long length, long patience) implements Trial {
+    private static final long LENGTH = 15 * Trials.SECOND;
+    /** The first election may take this many maximum election timeouts. */
+    private static final long FIRST_ELECTIONS = 10;
 
-    /**
-     * @param first nanoseconds that it waits at most for all to follow a leader before it begins
-     * @param patience nanoseconds that it goes on at most when nobody leads at its end, so that an election is not cut in two
-     */
-    QuietTrial(TrialLimits limits, long first, long length, long patience) {
-        this.limits = limits;
-        this.first = first;
-        this.length = length;
-        this.patience = patience;
+    static final TrialType TYPE = new TrialType(TrialKind.QUIET, Stage.STEADY_STATE, Set.of(Suite.ELECTION_FREQUENCY),
+            Optional.empty(), Set.of(Need.LEADER), configuration -> count(configuration.selection()),
+            trials -> LENGTH + Trials.SECOND, request -> within(request.trials(), request.deadline() - request.now()));
+
+    /** {@code -Dtrials} applies to these trials only if the run measures nothing else. */
+    private static int count(Selection selection) {
+        return selection.suites().equals(TYPE.suites()) ? selection.trials().orElse(1) : 1;
+    }
+
+    /** Creates a trial that is shortened to fit {@code available} nanoseconds, but not below a useful length. */
+    static Trial within(Trials trials, long available) {
+        return new QuietTrial(trials.limits(), FIRST_ELECTIONS * trials.timeouts().max(),
+                Math.min(LENGTH, Math.max(Trials.LEAST_QUIET, available) - Trials.SECOND), 0);
     }
 
     /** A setting that never elects is watched as well: its leaderless share is the result. */

@@ -3,28 +3,32 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
+import java.util.Set;
 
 /** Plays a schedule under its load, if it has one. At the end all that is left is healed, and a leader and a write must come. */
-final class ScheduleTrial implements Trial {
-    private final Schedule schedule;
-    private final TrialLimits limits;
-    private final Optional<Workload> load;
+record ScheduleTrial(Trials trials, Schedule schedule, String name) implements Trial {
+    /** The length of a typical schedule. {@link Trials#estimate(Schedule)} uses the actual length. */
+    private static final long USUAL_LENGTH = 10 * Trials.SECOND;
 
-    ScheduleTrial(Schedule schedule, TrialLimits limits, Optional<Workload> load) {
-        this.schedule = schedule;
-        this.limits = limits;
-        this.load = load;
-    }
+    static final TrialType TYPE = new TrialType(TrialKind.SCHEDULE, Stage.SCHEDULE,
+            Set.of(Suite.SAFETY, Suite.REGION_LOSS), Optional.empty(), Set.of(), configuration -> 0,
+            trials -> Trials.OVERHEAD + USUAL_LENGTH,
+            request -> new ScheduleTrial(request.trials(), request.schedule().orElseThrow(), request.name()));
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = new TrialSteps(cluster, limits);
+        TrialSteps course = new TrialSteps(cluster, trials.limits());
         course.calibrateBefore();
-        Optional<Load> running = load.map(cluster::start);
+        Workload load = schedule.workload().orElseGet(() -> trials.withLocalReads(trials.workload()));
+        Optional<Load> running = trials.clients() == Clients.NONE
+                ? Optional.empty()
+                : Optional.of(cluster.start(load.withKeyPrefix(name + "-")));
         try {
             if (running.map(course::warm).orElseGet(course::warm)) {
                 play(cluster, course, random);
@@ -42,7 +46,7 @@ final class ScheduleTrial implements Trial {
 
     private void play(Cluster cluster, TrialSteps course, Streams random) {
         course.begin();
-        SchedulePlayer.play(schedule, cluster, limits.heartbeat(), random.named("schedule").generator(),
+        SchedulePlayer.play(schedule, cluster, trials.timeouts().heartbeat(), random.named("schedule").generator(),
                 new SchedulePlayer.Hands() {
                     @Override
                     public int apply(Fault fault, long planned) {

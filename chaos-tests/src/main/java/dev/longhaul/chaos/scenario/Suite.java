@@ -2,35 +2,31 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.results.record.TrialKind;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The questions a run answers. A suite chooses trials; one trial may feed several suites. */
+/** The questions a run answers. Each {@link TrialType} names the suites that use its trials. */
 public enum Suite {
     /** How often does a quiet cluster change its leader? */
-    ELECTION_FREQUENCY("ElectionFrequency", EnumSet.of(TrialKind.QUIET)),
+    ELECTION_FREQUENCY("ElectionFrequency"),
     /** How long is the cluster without a leader when it loses one? */
-    TIME_TO_LEADER("TimeToLeader", EnumSet.of(TrialKind.COLD_START, TrialKind.KILL, TrialKind.CUT_OFF,
-            TrialKind.REGION_LOSS)),
+    TIME_TO_LEADER("TimeToLeader"),
     /** For how long do two nodes believe that they lead, and what do clients see of it? */
-    SPLIT_BRAIN("SplitBrain", EnumSet.of(TrialKind.CUT_OFF, TrialKind.DEAF, TrialKind.MUTE, TrialKind.BRIDGE)),
+    SPLIT_BRAIN("SplitBrain"),
     /** What does a write cost from each region? */
-    WRITE_LATENCY("WriteLatency", EnumSet.of(TrialKind.WRITES)),
+    WRITE_LATENCY("WriteLatency"),
     /** Does a cluster keep its word under the faults of a schedule? Chosen by any schedule. */
-    SAFETY("Safety", EnumSet.of(TrialKind.SCHEDULE)),
+    SAFETY("Safety"),
     /** What does each region see of the loss of a region, and of its return? Schedules that lose regions and do nothing else; by name alone. */
-    REGION_LOSS("RegionLoss", EnumSet.of(TrialKind.SCHEDULE)),
+    REGION_LOSS("RegionLoss"),
     /** For how long does what was withdrawn in one region still open doors in another? By name, and of the decision page. */
-    REVOCATION("Revocation", EnumSet.of(TrialKind.WITHDRAWAL));
+    REVOCATION("Revocation");
 
     private final String text;
-    private final Set<TrialKind> kinds;
 
-    Suite(String text, Set<TrialKind> kinds) {
+    Suite(String text) {
         this.text = text;
-        this.kinds = kinds;
     }
 
     /** As files, flags and reports spell it, for example "TimeToLeader". */
@@ -40,7 +36,7 @@ public enum Suite {
 
     /** The kinds of trials whose numbers it uses. */
     public boolean uses(TrialKind kind) {
-        return kinds.contains(kind);
+        return TrialTypes.of(kind).suites().contains(this);
     }
 
     /**

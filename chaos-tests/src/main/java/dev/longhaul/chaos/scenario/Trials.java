@@ -1,23 +1,22 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.scenario.TrialType.Request;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.LinkId;
-import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
 import dev.longhaul.results.measure.RaftTheory;
-import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Makes the trials of one cell, and knows how long they take: the lengths are orientation for the default run on two cores.
+ * What all trials of one configuration share. Each {@link TrialType} creates its trials and estimates their duration
+ * from these values. The estimates are for the default run on two cores.
  *
  * @param timeouts of the cell
  * @param world where it is
@@ -26,28 +25,13 @@ import java.util.stream.Stream;
  * @param traits of the system
  */
 public record Trials(Timeouts timeouts, World world, Clients clients, Workload workload, Traits traits) {
-    private static final long SECOND = 1_000_000_000L;
-    /** Kinds after which products start again. */
-    private static final long QUIET_LENGTH = 15 * SECOND;
+    static final long SECOND = 1_000_000_000L;
     /** Less quiet time would decide nothing. */
     public static final long LEAST_QUIET = 6 * SECOND;
-    /** Longest election timeouts that the first election may take. */
-    private static final long FIRST_ELECTIONS = 10;
-    private static final long WRITES_LENGTH = 10 * SECOND;
-    /** A schedule says itself how long it is; this is one of the usual ones. */
-    private static final long SCHEDULE_LENGTH = 10 * SECOND;
-    /** On the average of one in quiet, which ends when all refuse, and one with a region cut off. */
-    private static final long WITHDRAWAL_LENGTH = 20 * SECOND;
-    /** How long writes run before they count: a process just started is slow for reasons that are not distance. */
-    private static final long WARM_UP = SECOND;
-    /** Operations a second of all clients together while warming up. */
-    private static final double WARM_UP_RATE = 300;
-    /** So few that most of them have been written when the warm-up ends. */
-    private static final int KEYS_OF_A_REGION = 10;
     /** Share of the reads of a cut that ask the believed leader without the log: what local reads would have told. */
     private static final double LOCAL_READS = 0.5;
     /** Calibration, warm-up, restart of a JVM and liveness, without the election itself. */
-    private static final long FRAME = 3 * SECOND / 2;
+    static final long OVERHEAD = 3 * SECOND / 2;
     /** A round trip between the zones of a region takes less. */
     private static final long NEAR = 5_000_000;
     /** Start of a cell's nodes. */
@@ -99,7 +83,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     }
 
     /** Some of the reads ask the believed leader without the log, if the system can do that. */
-    private Workload withLocalReads(Workload load) {
+    Workload withLocalReads(Workload load) {
         return traits.readsLocally() ? load.withStaleReads(LOCAL_READS) : load;
     }
 
@@ -114,28 +98,13 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
      * @param before how many trials of this kind have counted
      */
     public Trial fault(TrialKind kind, String name, int before) {
-        Workload load = clients == Clients.NONE ? workload : workload.withKeyPrefix(name + "-");
-        return new FaultTrial(kind, target(kind, before), TrialLimits.of(timeouts),
-                kind == TrialKind.KILL ? load : withLocalReads(load), clients, traits);
-    }
-
-    /** Where nobody leads the node, or region, that hurts most is known only when each was hit. */
-    Target target(TrialKind kind, int before) {
-        if (!traits.leaderless()) {
-            return Target.LEADER;
-        }
-        List<String> regions = world.nodes().stream().distinct().toList();
-        return Target.node(kind == TrialKind.REGION_LOSS
-                ? world.nodes().indexOf(regions.get(before % regions.size()))
-                : before % world.nodes().size());
+        return TrialTypes.of(kind)
+                .create(new Request(this, name, before, 0, Long.MAX_VALUE, 0, 0, 0, Optional.empty()));
     }
 
     /** A trial of several faults; {@code name} as of {@link #fault}. Its clients work throughout, unless there are none. */
     public Trial schedule(Schedule schedule, String name) {
-        Workload load = schedule.workload()
-                .orElseGet(() -> withLocalReads(workload));
-        return new ScheduleTrial(schedule, TrialLimits.of(timeouts),
-                clients == Clients.NONE ? Optional.empty() : Optional.of(load.withKeyPrefix(name + "-")));
+        return new ScheduleTrial(this, schedule, name);
     }
 
     /**
@@ -145,7 +114,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
      * @param length nanoseconds for which it goes on at most
      */
     public Trial withdrawal(String name, Meanwhile meanwhile, long length) {
-        return new WithdrawalTrial(TrialLimits.of(timeouts), name, meanwhile, length);
+        return new WithdrawalTrial(limits(), name, meanwhile, length);
     }
 
     /** A trial that watches. */
@@ -155,15 +124,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** A trial that watches: for the usual time, or for less where {@code deadline} is near, but for long enough to decide something. */
     public Trial quietUntil(long now, long deadline) {
-        long left = deadline - now - SECOND;
-        return new QuietTrial(TrialLimits.of(timeouts), FIRST_ELECTIONS * timeouts.max(),
-                Math.min(QUIET_LENGTH, Math.max(LEAST_QUIET - SECOND, left)), 0);
+        return QuietTrial.within(this, deadline - now);
     }
 
     /** A trial that watches for {@code length} nanoseconds, and on until somebody leads: one of many that make a long watch. */
     public Trial quiet(long length) {
-        TrialLimits limits = TrialLimits.of(timeouts);
-        return new QuietTrial(limits, 0, length, limits.cap());
+        return new QuietTrial(limits(), 0, length, leaderWait());
     }
 
     /** One window of writes while {@code leader} leads. */
@@ -173,36 +139,26 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** The same; {@code until} that, ns since the run's origin, it may be tried to make the node leader. */
     public Trial writes(int leader, String name, long until) {
-        Workload usual = writes(workload.rate(), name + "-");
-        Workload counted = usual.withOpTimeout(Math.max(usual.opTimeout(), workload.opTimeout()));
-        // what is set up has been at work already, and may take minutes for what it cannot stand in a second
-        double warming = traits.isSetUp() ? workload.rate() : WARM_UP_RATE / world.clients().size();
-        Workload warmUp = writes(warming, name + (workload.distribution().isOwn() ? "-" : "-warm-"));
-        return new WritesTrial(TrialLimits.of(timeouts), warmUp, WARM_UP, counted, writesLength(),
-                leader, until);
-    }
-
-    /** The voters share the time for writes: each is leader once. */
-    private long writesLength() {
-        return WRITES_LENGTH / world.nodesWith(NodeRole.VOTER).size();
-    }
-
-    /** Keys that a region has for itself are those that it has written before: where nobody leads the first write of a key takes longer. */
-    private Workload writes(double rate, String prefix) {
-        Workload writes = Workload.writes(rate, prefix);
-        return workload.distribution().isOwn()
-                ? writes.onKeys(KEYS_OF_A_REGION).spread(workload.distribution())
-                : writes;
+        return new WritesTrial(this, name, leader, until);
     }
 
     /** The start of the cluster itself; {@code begun} is when its first node was started, {@code lastUp} when its last one answered. */
     public Trial coldStart(long begun, long lastUp) {
-        return new ColdStartTrial(TrialLimits.of(timeouts), begun, lastUp);
+        return new ColdStartTrial(limits(), begun, lastUp);
+    }
+
+    TrialLimits limits() {
+        return TrialLimits.of(timeouts);
+    }
+
+    /** Returns the longest time that a trial waits for a leader, in nanoseconds. */
+    public long leaderWait() {
+        return limits().cap();
     }
 
     /** Most nanoseconds from the fault until a leader must be recognised; 0 for kinds that wait for none. */
     public long cap(TrialKind kind) {
-        return kind == TrialKind.COLD_START || kind.takesTheLeader() ? TrialLimits.of(timeouts).cap() : 0;
+        return TrialTypes.of(kind).stage() == Stage.START || kind.takesTheLeader() ? leaderWait() : 0;
     }
 
     /** How many of {@code planned} trials of this kind are likely to run: where no round can succeed, the first of each kind show it. */
@@ -212,27 +168,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** What a trial of this kind takes when all goes well, in nanoseconds; a guess to plan by, never a measure. */
     public long estimate(TrialKind kind) {
-        return switch (kind) {
-            case COLD_START -> 3 * SECOND + timeouts.max();
-            case QUIET -> QUIET_LENGTH + SECOND;
-            case WRITES -> writesLength() + WARM_UP + SECOND;
-            case SCHEDULE -> FRAME + SCHEDULE_LENGTH;
-            case WITHDRAWAL -> FRAME + WITHDRAWAL_LENGTH;
-            case KILL, CUT_OFF, DEAF, MUTE, PAUSE, POWER_CUT, REGION_LOSS, REFUSE, BRIDGE ->
-                FRAME + TrialLimits.of(timeouts).measures() + phase() + 8 * furthest()
-                        + (kind == TrialKind.KILL && losesQuorum() ? cap(kind) : Math.min(cap(kind), 2 * election()))
-                        + (kind.nature().leader() == FaultNature.Leader.ENDS ? restart() : 0);
-        };
-    }
-
-    /** What it takes beyond a heartbeat until the moment of the fault. */
-    private long phase() {
-        return traits.timersRunOn() ? timeouts.max() / 2 : 0;
-    }
-
-    /** What a killed node takes beyond its start until it counts as before. */
-    private long restart() {
-        return traits.steadiesLate() ? 2 * timeouts.max() : 0;
+        return TrialTypes.of(kind).estimate(this);
     }
 
     /** What it takes until a new cluster can be used, in nanoseconds; a guess, as {@link #estimate}. */
@@ -242,21 +178,15 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** What a trial of {@code schedule} takes when all goes well, in nanoseconds. */
     public long estimate(Schedule schedule) {
-        return FRAME + schedule.length();
-    }
-
-    /** Whether the two nodes furthest apart cannot keep a leader between them: after a kill their clients are waited for in vain. */
-    private boolean losesQuorum() {
-        return traits.equals(Traits.OWN) && clients == Clients.WORKING && world.votingNodes().size() == 3
-                && furthest() > timeouts.min();
+        return OVERHEAD + schedule.length();
     }
 
     /** Whether writes take much the same time whoever leads. */
     public boolean nodesAreNear() {
-        return furthest() < NEAR;
+        return longestRtt() < NEAR;
     }
 
-    private long furthest() {
+    long longestRtt() {
         return votingLinks().mapToLong(world::roundTrip).max().orElse(0);
     }
 
@@ -266,13 +196,13 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     }
 
     /** By the closed formula, as if all links were like the mean one; at most the cap, which one of two nodes reaches: it is no majority. */
-    private long election() {
+    long election() {
         int n = world.votingNodes().size();
         if (n == 2) {
-            return TrialLimits.of(timeouts).cap();
+            return leaderWait();
         }
         double oneWay = votingLinks().mapToLong(world::delay).average().orElse(0);
-        return (long) Math.min(TrialLimits.of(timeouts).cap(),
+        return (long) Math.min(leaderWait(),
                 RaftTheory.timeToLeader(n, Math.max(1, n - 1), timeouts, oneWay, true));
     }
 }

@@ -6,33 +6,46 @@ import dev.longhaul.chaos.cluster.Withdrawals;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialType.Configuration;
+import dev.longhaul.chaos.scenario.TrialType.Need;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Replaces a secret and revokes a token at the leader while each region uses them at its own node: in quiet, until nobody honours them any more, or
  * with a follower's region cut off, which may go on for as long as that lasts; or with the leader's region lost right after that, when what has been
  * shipped elsewhere may bring it back.
+ *
+ * @param length nanoseconds from the withdrawal, or from the next leader on, at most; with a region cut off just that
  */
-final class WithdrawalTrial implements Trial {
+record WithdrawalTrial(TrialLimits limits, String name, Meanwhile meanwhile, long length) implements Trial {
     /** For so long everybody uses a thing before it is withdrawn: it has to be known everywhere. */
     private static final long USED = 1_500_000_000L;
     /** Where a copy takes over, it has to have been shipped there: products do that every few seconds, or as often as a descriptor says. */
     private static final long SHIPPED = 15_000_000_000L;
     private static final long LOOK = 100_000_000L;
+    /** The mean length of a trial without a fault, which ends when every node refuses, and one with a partition. */
+    private static final long USUAL_LENGTH = 20 * Trials.SECOND;
+    /** A trial lasts this much longer than the objective, so that a miss can be seen. */
+    private static final long MARGIN = 2 * Trials.SECOND;
 
-    private final TrialLimits limits;
-    private final String name;
-    private final Meanwhile meanwhile;
-    private final long length;
+    static final TrialType TYPE = new TrialType(TrialKind.WITHDRAWAL, Stage.OPERATION, Set.of(Suite.REVOCATION),
+            Optional.empty(), Set.of(Need.CLIENTS, Need.LEADER, Need.NETWORK_FAULTS), WithdrawalTrial::count,
+            trials -> Trials.OVERHEAD + USUAL_LENGTH, request -> new WithdrawalTrial(request.trials().limits(),
+                    request.name(), Meanwhile.values()[request.index()], request.revocation() + MARGIN));
 
-    /** @param length nanoseconds from the withdrawal, or from the next leader on, at most; with a region cut off just that */
-    WithdrawalTrial(TrialLimits limits, String name, Meanwhile meanwhile, long length) {
-        this.limits = limits;
-        this.name = name;
-        this.meanwhile = meanwhile;
-        this.length = length;
+    /** One trial has no fault and one has a partition. A third loses a region, if a replica elsewhere takes over. */
+    private static int count(Configuration configuration) {
+        Selection selection = configuration.selection();
+        if (selection.installation().isPresent() && !selection.faults().contains(TrialKind.CUT_OFF)) {
+            return 1;
+        }
+        return configuration.system().traits().isCutByRegion() && Need.SEVERAL_REGIONS.isMet(configuration)
+                && LeaderFault.failovers(configuration) > 0 ? 3 : 2;
     }
 
     @Override

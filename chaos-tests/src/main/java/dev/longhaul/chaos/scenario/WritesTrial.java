@@ -4,42 +4,59 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialType.Configuration;
+import dev.longhaul.chaos.scenario.TrialType.Need;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialKind;
+import java.util.Optional;
+import java.util.Set;
 
-/** Open-loop writes from a client in each region while one node leads; the leader is placed before. */
-final class WritesTrial implements Trial {
+/**
+ * Makes one node the leader, and then measures open-loop writes from a client in each region.
+ *
+ * @param leader the node that should lead; where it cannot be placed nothing is measured. {@link RunEvent#NO_LEADER} where nobody ever leads
+ * @param until when attempts to place it end, ns since the run's origin
+ */
+record WritesTrial(Trials trials, String name, int leader, long until) implements Trial {
     /** Attempts for each node that may win in place of the one that is wanted. */
     private static final int PLACEMENTS = 3;
+    /** The measured time of all windows together. Each voter leads for an equal share. */
+    private static final long ALL_WINDOWS = 10 * Trials.SECOND;
+    /** How long writes run before they count: a process just started is slow for reasons that are not distance. */
+    private static final long WARM_UP = Trials.SECOND;
+    /** Operations a second of all clients together while warming up. */
+    private static final double WARM_UP_RATE = 300;
+    /** So few that most of them have been written when the warm-up ends. */
+    private static final int KEYS_OF_A_REGION = 10;
 
-    private final TrialLimits limits;
-    private final Workload warmUp;
-    private final long warmUpLength;
-    private final Workload load;
-    private final long length;
-    private final int leader;
-    private final long until;
+    static final TrialType TYPE = new TrialType(TrialKind.WRITES, Stage.WRITE_LATENCY, Set.of(Suite.WRITE_LATENCY),
+            Optional.empty(), Set.of(Need.CLIENTS), WritesTrial::count, WritesTrial::estimate,
+            request -> new WritesTrial(request.trials(), request.name(), request.index(),
+                    request.deadline() - estimate(request.trials())));
 
-    /**
-     * @param leader the node that should lead; where it cannot be placed nothing is measured. {@link RunEvent#NO_LEADER} where nobody ever leads
-     * @param until when attempts to place it end, ns since the run's origin
-     */
-    WritesTrial(TrialLimits limits, Workload warmUp, long warmUpLength, Workload load, long length, int leader,
-            long until) {
-        this.limits = limits;
-        this.warmUp = warmUp;
-        this.warmUpLength = warmUpLength;
-        this.load = load;
-        this.length = length;
-        this.leader = leader;
-        this.until = until;
+    /** Each voter gets a window, unless Longhaul cannot move the leader or the system has none. */
+    private static int count(Configuration configuration) {
+        boolean writesWithoutLeader = Need.CLIENTS.isMet(configuration) && !Need.LEADER.isMet(configuration);
+        return configuration.selection().installation().isPresent() || writesWithoutLeader
+                ? 1
+                : configuration.world().nodesWith(NodeRole.VOTER).size();
+    }
+
+    private static long estimate(Trials trials) {
+        return window(trials) + WARM_UP + Trials.SECOND;
+    }
+
+    private static long window(Trials trials) {
+        return ALL_WINDOWS / trials.world().nodesWith(NodeRole.VOTER).size();
     }
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = new TrialSteps(cluster, limits);
+        TrialSteps course = new TrialSteps(cluster, trials.limits());
         course.calibrateBefore();
         if (!course.stillServes()) {
             return course.result();
@@ -52,14 +69,18 @@ final class WritesTrial implements Trial {
     }
 
     private void write(Cluster cluster, TrialSteps course) {
-        Load warming = cluster.start(warmUp);
-        cluster.advanceTo(cluster.now() + warmUpLength);
+        Workload chosen = trials.workload();
+        // what is set up has been at work already, and may take minutes for what it cannot stand in a second
+        double rate = trials.traits().isSetUp() ? chosen.rate() : WARM_UP_RATE / trials.world().clients().size();
+        Load warming = cluster.start(writes(rate, name + (chosen.distribution().isOwn() ? "-" : "-warm-")));
+        cluster.advanceTo(cluster.now() + WARM_UP);
         warming.stop();
-        Load running = cluster.start(load);
+        Workload measured = writes(chosen.rate(), name + "-");
+        Load running = cluster.start(measured.withOpTimeout(Math.max(measured.opTimeout(), chosen.opTimeout())));
         try {
             if (course.warm(running)) {
                 course.begin();
-                cluster.advanceTo(cluster.now() + length);
+                cluster.advanceTo(cluster.now() + window(trials));
                 course.end();
                 if (!leads(cluster)) {
                     course.invalid("node " + leader + " lost leadership during the measurement");
@@ -68,6 +89,14 @@ final class WritesTrial implements Trial {
         } finally {
             running.stop();
         }
+    }
+
+    /** Keys that a region has for itself are those that it has written before: where nobody leads the first write of a key takes longer. */
+    private Workload writes(double rate, String prefix) {
+        Workload writes = Workload.writes(rate, prefix);
+        return trials.workload().distribution().isOwn()
+                ? writes.onKeys(KEYS_OF_A_REGION).spread(trials.workload().distribution())
+                : writes;
     }
 
     private boolean leads(Cluster cluster) {
@@ -80,7 +109,7 @@ final class WritesTrial implements Trial {
      */
     private boolean place(Cluster cluster, TrialSteps course) {
         if (!leads(cluster) && cluster.handOver(leader)) {
-            cluster.await(Math.min(until, cluster.now() + limits.cap()), view -> leads(cluster));
+            cluster.await(Math.min(until, cluster.now() + trials.leaderWait()), view -> leads(cluster));
         }
         int most = PLACEMENTS * (cluster.world().nodesWith(NodeRole.VOTER).size() - 1);
         int attempts = 0;
@@ -113,7 +142,7 @@ final class WritesTrial implements Trial {
     }
 
     private boolean await(Cluster cluster, long term) {
-        return cluster.await(Math.min(until, cluster.now() + limits.cap()),
+        return cluster.await(Math.min(until, cluster.now() + trials.leaderWait()),
                 view -> view.recognisedLeader().isPresent() && view.recognisedTerm() > term);
     }
 }

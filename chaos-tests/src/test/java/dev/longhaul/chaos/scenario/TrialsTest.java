@@ -27,7 +27,7 @@ class TrialsTest {
             false);
 
     private static List<Target> targets(Trials trials, TrialKind kind) {
-        return IntStream.range(0, 4).mapToObj(before -> trials.target(kind, before)).toList();
+        return IntStream.range(0, 4).mapToObj(before -> FaultTrial.target(kind, trials, before)).toList();
     }
 
     @Test

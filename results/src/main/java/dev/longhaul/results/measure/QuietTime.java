@@ -1,14 +1,13 @@
 package dev.longhaul.results.measure;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.function.ToLongFunction;
-
 import dev.longhaul.results.record.DelayChange;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * Quiet operation, pooled over the fault-free stretches of a cell's valid trials:
@@ -45,7 +44,7 @@ final class QuietTime {
             long unharmed = trial.kind() == TrialKind.WRITES ? phases.healed() : 0;
             return span(Math.max(phases.calibrated(), unharmed), phases.to() > 0 ? phases.to() : phases.end());
         }
-        if (trial.kind() == TrialKind.QUIET || trial.kind() == TrialKind.WRITES) {
+        if (trial.kind().isUndisturbed()) {
             return span(phases.from(), phases.to());
         }
         return fault.isEmpty() ? Optional.empty() : span(phases.warm(), fault.get().t());

@@ -1,5 +1,10 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -10,12 +15,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
-
-import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.record.FaultRecord;
-import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.record.TrialRecord;
-import dev.longhaul.results.record.TrialRecord.Outcome;
 
 /** Measures one trial of a cluster. */
 final class TrialMeasures {
@@ -97,8 +96,7 @@ final class TrialMeasures {
     static Optional<Span> afterFault(TrialRecord trial, Optional<FaultRecord> fault) {
         long from = fault.map(FaultRecord::inEffect).orElse(trial.phases().from());
         long to = trial.phases().to();
-        boolean watched = trial.kind() != TrialKind.COLD_START
-                && (fault.isPresent() || trial.kind() == TrialKind.WRITES || trial.kind() == TrialKind.QUIET);
+        boolean watched = trial.kind() != TrialKind.COLD_START && (fault.isPresent() || trial.kind().isUndisturbed());
         return watched && from > 0 && to > from ? Optional.of(new Span(from, to)) : Optional.empty();
     }
 }

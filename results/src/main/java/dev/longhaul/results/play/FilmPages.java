@@ -91,6 +91,7 @@ public final class FilmPages {
             case SCHEDULE -> "A fault schedule" + where + scene.fault().map(FaultRecord::kind)
                     .map(kind -> ", starting with " + kind.replace('_', ' ').toLowerCase(Locale.ROOT)).orElse("");
             case WITHDRAWAL -> "A token is revoked or a secret is rotated" + where;
+            default -> "A " + scene.trial.kind().label() + " trial" + where;
         };
     }
 }

@@ -2,36 +2,56 @@ package dev.longhaul.results.record;
 
 import java.util.Locale;
 
-/** What a trial does to the cluster. */
+/**
+ * What a trial does to the cluster. Result files use a constant's name in lower case as the key of its trials.
+ *
+ * <p>Reports count, list and check the trials of every kind. The methods here say which further figures apply.
+ */
 public enum TrialKind {
     /** All nodes were down and are started; measured from the last one up. */
-    COLD_START,
+    COLD_START("cold start"),
     /** The leader is killed. */
-    KILL,
+    KILL("leader kill"),
     /** The leader is cut off from all others, both ways; one trial feeds TimeToLeader and SplitBrain. */
-    CUT_OFF,
+    CUT_OFF("leader partition"),
     /** One-way: the leader hears nothing but is heard. */
-    DEAF,
+    DEAF("inbound partition"),
     /** One-way: the leader is heard by nobody but hears. */
-    MUTE,
+    MUTE("outbound partition"),
     /** The leader's process stands still; it goes on when another one leads. */
-    PAUSE,
+    PAUSE("leader pause"),
     /** The leader's machine ends: of what was not synced any beginning may stay. */
-    POWER_CUT,
+    POWER_CUT("power loss"),
     /** The leader's region is cut off and all its nodes are killed. */
-    REGION_LOSS,
+    REGION_LOSS("region loss"),
     /** All connections of the leader are closed, and new ones refused. */
-    REFUSE,
+    REFUSE("refused connections"),
     /** Leader and one other are cut from each other; a third still talks to both. */
-    BRIDGE,
+    BRIDGE("bridge partition"),
     /** No fault: the world's own latency, jitter and slow episodes. */
-    QUIET,
+    QUIET("steady state"),
     /** No fault: open-loop writes from a client in each region, the leader placed beforehand. */
-    WRITES,
+    WRITES("write latency"),
     /** Faults of a schedule, one or several, under load. */
-    SCHEDULE,
+    SCHEDULE("schedule"),
     /** A secret is replaced and a token revoked while every region uses them at its own node, one of them cut off or none. */
-    WITHDRAWAL;
+    WITHDRAWAL("revocation");
+
+    private final String label;
+
+    TrialKind(String label) {
+        this.label = label;
+    }
+
+    /** Returns the name that the console and the reports use, for example "leader kill". */
+    public String label() {
+        return label;
+    }
+
+    /** Returns whether the measured window is normal operation, so that any election in it is spurious. */
+    public boolean isUndisturbed() {
+        return this == QUIET || this == WRITES;
+    }
 
     /** Whether it takes the leader away for certain, so that there is a time to the next one. */
     public boolean takesTheLeader() {

@@ -32,22 +32,7 @@ public final class Words {
     }
 
     public static String kind(TrialKind kind) {
-        return switch (kind) {
-            case COLD_START -> "cold start";
-            case KILL -> "leader kill";
-            case CUT_OFF -> "leader partition";
-            case DEAF -> "inbound partition";
-            case MUTE -> "outbound partition";
-            case PAUSE -> "leader pause";
-            case POWER_CUT -> "power loss";
-            case REGION_LOSS -> "region loss";
-            case REFUSE -> "refused connections";
-            case BRIDGE -> "bridge partition";
-            case QUIET -> "steady state";
-            case WRITES -> "write latency";
-            case SCHEDULE -> "schedule";
-            case WITHDRAWAL -> "revocation";
-        };
+        return kind.label();
     }
 
     /** Returns the name of a trial kind; a leaderless system loses a node, not its leader. */

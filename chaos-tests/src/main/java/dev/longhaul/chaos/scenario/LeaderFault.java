@@ -1,0 +1,60 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.fault.Trouble;
+import dev.longhaul.chaos.fault.Which;
+import dev.longhaul.chaos.scenario.TrialType.Configuration;
+import dev.longhaul.chaos.scenario.TrialType.Need;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.results.record.TrialKind;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The trial types that inject one fault at the leader. Each of them runs as a {@link FaultTrial}. */
+final class LeaderFault {
+    static final TrialType KILL = failover(TrialKind.KILL, Fault.Kill::new, "kill", Set.of(Suite.TIME_TO_LEADER));
+    static final TrialType CUT_OFF = failover(TrialKind.CUT_OFF, Fault.CutOff::new, "cut-off",
+            Set.of(Suite.TIME_TO_LEADER, Suite.SPLIT_BRAIN), Need.NETWORK_FAULTS);
+    static final TrialType REGION_LOSS = failover(TrialKind.REGION_LOSS, Fault.RegionLoss::new, "region",
+            Set.of(Suite.TIME_TO_LEADER), Need.NETWORK_FAULTS, Need.SEVERAL_REGIONS);
+    static final TrialType DEAF = asymmetric(TrialKind.DEAF, Fault.Deaf::new, "one-way", 1, Need.NETWORK_FAULTS);
+    static final TrialType MUTE = asymmetric(TrialKind.MUTE, Fault.Mute::new, "one-way", 1, Need.NETWORK_FAULTS);
+    static final TrialType BRIDGE = asymmetric(TrialKind.BRIDGE, Fault.Bridge::new, "bridge", 2, Need.NETWORK_FAULTS,
+            Need.LEADER);
+    // Only sweeps run the last three types, so they belong to no suite.
+    static final TrialType PAUSE = failover(TrialKind.PAUSE, Fault.Pause::new, null, Set.of());
+    static final TrialType POWER_CUT = failover(TrialKind.POWER_CUT, Fault.PowerCut::new, null, Set.of());
+    static final TrialType REFUSE = failover(TrialKind.REFUSE,
+            target -> new Fault.OnLinks(Which.AROUND, target, new Trouble.Refuse()), null, Set.of());
+
+    private static final int DEFAULT_TRIALS = 10;
+    /** Products take longer to recover, so a run with products plans fewer trials. */
+    private static final int TRIALS_WITH_PRODUCTS = 6;
+
+    private LeaderFault() {
+    }
+
+    private static TrialType failover(TrialKind kind, Function<Target, Fault> fault, String word, Set<Suite> suites,
+            Need... needs) {
+        return new TrialType(kind, Stage.FAILOVER, suites, Optional.ofNullable(word), Set.of(needs),
+                LeaderFault::failovers, trials -> FaultTrial.estimate(kind, trials),
+                request -> new FaultTrial(kind, fault, request));
+    }
+
+    private static TrialType asymmetric(TrialKind kind, Function<Target, Fault> fault, String word, int count,
+            Need... needs) {
+        return new TrialType(kind, Stage.ASYMMETRIC, Set.of(Suite.SPLIT_BRAIN), Optional.of(word), Set.of(needs),
+                configuration -> configuration.middle() ? count : 0, trials -> FaultTrial.estimate(kind, trials),
+                request -> new FaultTrial(kind, fault, request));
+    }
+
+    /** Returns the number of trials of each failover type. By default, each node of a leaderless system fails. */
+    static int failovers(Configuration configuration) {
+        Selection selection = configuration.selection();
+        int usual = selection.others().isEmpty() ? DEFAULT_TRIALS : TRIALS_WITH_PRODUCTS;
+        int nodes = configuration.system().traits().leaderless() ? configuration.world().nodes().size() : 0;
+        return selection.trials().orElse(Math.max(usual, nodes));
+    }
+}

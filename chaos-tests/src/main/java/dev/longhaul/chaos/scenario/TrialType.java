@@ -1,0 +1,117 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.TrialKind;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
+import org.apiguardian.api.API;
+
+/**
+ * Everything that the planner and the scheduler know about one kind of trial. {@link TrialTypes} lists all types.
+ *
+ * @param kind the key of these trials in result files
+ * @param stage the place of these trials in a cluster's queue
+ * @param suites the suites that use these trials; a run plans the trials if it has one of the suites
+ * @param fault the word that {@code -Dfaults} must also contain; empty if a suite alone selects the trials
+ * @param needs what a configuration must have for these trials to run
+ * @param count how many trials to plan for a configuration
+ * @param duration see {@link #estimate}
+ * @param factory see {@link #create}
+ */
+@API(status = API.Status.INTERNAL)
+public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional<String> fault, Set<Need> needs,
+        ToIntFunction<Configuration> count, ToLongFunction<Trials> duration, Function<Request, Trial> factory) {
+
+    /** The groups of trials in a cluster's queue. */
+    public enum Stage {
+        /** The first election of a new cluster. */
+        START,
+        /** Leader failures. The types take turns, so that a short run has some trials of each. */
+        FAILOVER,
+        /** One-way and partial partitions. */
+        ASYMMETRIC,
+        /** One measurement window for each leader. */
+        WRITE_LATENCY,
+        /** Observation without faults or load. */
+        STEADY_STATE,
+        /** Any other trial. Each type runs its planned number of trials in order. */
+        OPERATION,
+        /** Fault schedules, which {@link Rounds} counts. */
+        SCHEDULE
+    }
+
+    /** A precondition of a trial type. {@link Plan} reports the first one that a configuration does not meet. */
+    public enum Need {
+        SEVERAL_REGIONS,
+        CLIENTS,
+        LEADER,
+        /** Longhaul can observe the first election. */
+        COLD_START,
+        /** A proxy carries the links. {@link DirectLinks} refuses such trials before a plan is made. */
+        NETWORK_FAULTS;
+
+        boolean isMet(Configuration configuration) {
+            return switch (this) {
+                case SEVERAL_REGIONS -> configuration.world().nodes().stream().distinct().count() > 1;
+                case CLIENTS -> !configuration.world().clients().isEmpty();
+                case LEADER -> !configuration.system().traits().leaderless();
+                case COLD_START -> configuration.system().running().isEmpty();
+                case NETWORK_FAULTS -> true;
+            };
+        }
+
+        /** Returns why trials with this need are skipped; empty if they do not apply and need no mention. */
+        Optional<String> reason(SystemChoice system) {
+            return switch (this) {
+                case CLIENTS -> Optional.of("the topology has no clients");
+                case LEADER -> Optional.of(system.name() + " has no leader");
+                case COLD_START ->
+                    Optional.of(system.name() + " elects a leader during setup, so its cold start cannot be timed");
+                case SEVERAL_REGIONS, NETWORK_FAULTS -> Optional.empty();
+            };
+        }
+    }
+
+    /**
+     * The configuration that trials are being planned for.
+     *
+     * @param middle whether its timeouts are the median of the system's settings, where the rarer faults run
+     */
+    public record Configuration(Selection selection, World world, SystemChoice system, boolean middle) {}
+
+    /**
+     * The input for creating one trial. Instants are nanoseconds since the run's origin.
+     *
+     * @param name the trial's name, which also keeps its keys apart from those of other trials
+     * @param index for a fault, the number of valid trials of this kind so far; for an operation, its ordinal from 0;
+     * for write latency, the node that must lead
+     * @param deadline when the trial should end, if it can shorten itself
+     * @param opened when the cluster's first node was started
+     * @param lastUp when the cluster's last node first answered
+     * @param revocation the revocation objective in nanoseconds
+     * @param schedule the schedule to play, in {@link Stage#SCHEDULE} only
+     */
+    public record Request(Trials trials, String name, int index, long now, long deadline, long opened, long lastUp,
+            long revocation, Optional<Schedule> schedule) {}
+
+    /** Returns the nanoseconds that one trial takes if all goes well. The value is for planning, never a result. */
+    public long estimate(Trials trials) {
+        return duration.applyAsLong(trials);
+    }
+
+    /** Creates one trial. */
+    public Trial create(Request request) {
+        return factory.apply(request);
+    }
+
+    /** Returns whether the chosen suites and faults ask for this type. Schedules are chosen one by one instead. */
+    boolean isSelected(Selection selection) {
+        return stage != Stage.SCHEDULE && !Collections.disjoint(suites, selection.suites())
+                && (fault.isEmpty() || selection.faults().contains(kind));
+    }
+}

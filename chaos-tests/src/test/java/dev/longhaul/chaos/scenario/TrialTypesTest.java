@@ -1,0 +1,64 @@
+package dev.longhaul.chaos.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialType.Request;
+import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.chaos.schedule.ScheduleChoice;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord.Outcome;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class TrialTypesTest {
+    private static final Timeouts TIMEOUTS = new Timeouts(150_000_000, 300_000_000, 75_000_000);
+    private static final World WORLD = World.load("three-az");
+
+    @Test
+    void eachKindHasExactlyOneTypeAndEachSuiteHasTrials() {
+        assertThat(TrialTypes.all()).map(TrialType::kind).containsExactlyInAnyOrder(TrialKind.values());
+        assertThat(TrialTypes.all()).flatMap(TrialType::suites).contains(Suite.values());
+    }
+
+    /** The simulation has no tokens or secrets to revoke. */
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WITHDRAWAL")
+    void eachTypeCreatesATrialThatRunsAndHealsTheCluster(TrialKind kind) {
+        Trials trials = new Trials(TIMEOUTS, WORLD, true);
+        Schedule schedule = new ScheduleChoice.Named("pause").schedule(WORLD, TIMEOUTS, new Streams(1), "simulated");
+        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+                Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
+                        line -> {})) {
+            long now = cluster.now();
+            TrialResult result = TrialTypes.of(kind).create(new Request(trials, "t1", 0, now, Long.MAX_VALUE, now, now,
+                    Trials.SECOND, Optional.of(schedule))).run(cluster, new Streams(2));
+
+            assertThat(result.valid()).as(result.reason()).isTrue();
+            assertThat(result.outcome()).as(result.reason()).isEqualTo(Outcome.OK);
+            assertThat(result.phases().from()).isBetween(now, result.phases().to());
+            assertThat(cluster.view().allUp()).isTrue();
+        }
+    }
+
+    @Test
+    void aPlanReportsTheFirstNeedThatATypeMisses() {
+        Map<String, String> given = Map.of("systems", "longhaul-paxos", "cluster", "simulated", "suites",
+                "TimeToLeader,SplitBrain,ElectionFrequency,Revocation");
+        String why = "longhaul-paxos has no leader";
+
+        assertThat(Plan.of(new Properties(given).selection(1)).cells().get(0).never()).startsWith(
+                new LeftOut(TrialKind.COLD_START, 1, why), new LeftOut(TrialKind.QUIET, 1, why),
+                new LeftOut(TrialKind.WITHDRAWAL, 2, why), new LeftOut(TrialKind.BRIDGE, 2, why));
+    }
+}
