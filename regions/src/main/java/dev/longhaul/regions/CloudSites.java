@@ -62,6 +62,11 @@ public final class CloudSites {
                 model.episodes(), sources);
     }
 
+    /** Whether a topology came unchanged from a list of sites, so that Longhaul supplied all its figures. */
+    public static boolean supplied(World world) {
+        return world.name().equals(name(world.nodes())) && world.equals(topology(String.join(",", world.nodes())));
+    }
+
     /** Every site that has RTT data, by cloud. */
     public static Map<String, List<String>> byCloud() {
         return known().stream().collect(Collectors.groupingBy(CloudSites::cloud, TreeMap::new, Collectors.toList()));

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.advice;
 
+import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
@@ -39,9 +40,8 @@ record NetworkText(World world) {
         if (assumed > 0) {
             return assumed == sources.size() ? ASSUMED : "partly " + ASSUMED;
         }
-        return world.builtIn() || sources.stream().anyMatch(source -> source.startsWith(MEASURED))
-                ? MEASURED
-                : "as given";
+        boolean shipped = world.builtIn() || CloudSites.supplied(world);
+        return shipped || sources.stream().anyMatch(source -> source.startsWith(MEASURED)) ? MEASURED : "as given";
     }
 
     /** Returns a warning if the links lose so many packets that they need repair before any tuning. */

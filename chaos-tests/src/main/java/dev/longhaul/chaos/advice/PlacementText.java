@@ -10,8 +10,8 @@ import java.util.List;
 
 /** Says where the leader serves writes fastest, and what other sound layouts would change. All nodes are running. */
 record PlacementText(World world) {
-    static final String BASIS = "estimated from RTTs with all nodes running; ranges run from the nearest client to the "
-            + "farthest";
+    static final String BASIS = "estimated from RTTs plus " + Numbers.duration(FailureSimulation.PROCESSING)
+            + " per write, with all nodes running; ranges span the nearest to the farthest client";
     /** The search for other layouts grows with the square of the sites. */
     private static final int MOST_NODES = 9;
 
@@ -44,10 +44,15 @@ record PlacementText(World world) {
     }
 
     private static String latency(Writes writes) {
-        return "write latency with the leader in " + writes.leader() + " is " + Numbers.duration(writes.nearest())
+        return "write latency with the leader in " + writes.leader() + " is " + withProcessing(writes.nearest())
                 + (writes.nearest() == writes.worst()
                         ? ""
-                        : " to " + Numbers.duration(writes.worst()) + " (mean " + Numbers.duration(writes.mean()) + ")")
+                        : " to " + withProcessing(writes.worst()) + " (mean " + withProcessing(writes.mean()) + ")")
                 + ".";
+    }
+
+    /** Adds the same assumed time as the simulated table, so that the two can be compared. */
+    private static String withProcessing(long roundTrips) {
+        return Numbers.duration(roundTrips + FailureSimulation.PROCESSING);
     }
 }

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.advice.Survival.Outcome;
+import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.Sample;
@@ -71,7 +72,16 @@ class SurvivalTest {
         assertThat(millis(lost.latencies().get(0).sample())).isBetween(594.0, 596.0);
         assertThat(millis(lost.latencies().get(1).sample())).isBetween(1184.0, 1186.0);
         assertThat(console(survival)).startsWith("The cluster survives the loss of any one site.")
-                .contains("dc1 / dc2 dc1 or dc2").doesNotContainIgnoringCase("without dc1");
+                .contains("dc1 / dc2 dc1 or dc2", "with the leader in dc1 is 12.3 ms to 20 ms (mean 16.1 ms).")
+                .doesNotContainIgnoringCase("without dc1");
+    }
+
+    @Test
+    void theShippedFiguresOfCloudSitesCountAsMeasured() {
+        World sites = CloudSites.topology("aws:us-east-1,aws:eu-west-1,aws:eu-west-1");
+
+        assertThat(new NetworkText(sites).summary())
+                .startsWith("Network model: RTTs (measured), jitter (measured), latency spikes (assumed)");
     }
 
     @Test
