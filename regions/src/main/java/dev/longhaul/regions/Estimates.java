@@ -148,7 +148,7 @@ final class Estimates {
             double share = (there.lost() + back.lost()) / (there.sent() + back.sent());
             percents.accept(100 * share);
             if (share > 0) {
-                loss.put(pair, 1 - Math.sqrt(1 - share));
+                loss.put(pair, World.lossEachWay(share));
                 loss.put(reverse, loss.get(pair));
             }
         });

@@ -2,10 +2,8 @@ package dev.longhaul.regions;
 
 import dev.longhaul.text.Nearest;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Reads a topology's {@code loss} key, and converts its percentages to the share of packets lost in one direction. */
 final class LossReader {
@@ -18,13 +16,12 @@ final class LossReader {
 
     private final Fields fields;
     private final List<RegionPair> pairs;
-    private final Set<String> sites;
+    private final List<String> sites;
     private final Map<RegionPair, Double> shares;
 
     private LossReader(Fields fields, World world) {
         this.fields = fields;
-        sites = new LinkedHashSet<>(world.nodes());
-        sites.addAll(world.clients());
+        sites = world.sites();
         // Every pair of sites counts, because a sweep or a deployment can put a node at a site that has only clients.
         pairs = sites.stream().flatMap(from -> sites.stream().map(to -> new RegionPair(from, to))).toList();
         shares = new LinkedHashMap<>(world.loss());
@@ -62,9 +59,9 @@ final class LossReader {
         if (!(fields.value(key) instanceof Yaml.Mapping)) {
             double share = fields.packetLoss(key);
             pairs.stream().filter(pair -> !pair.from().equals(pair.to()))
-                    .forEach(pair -> shares.put(pair, oneWay ? share : eachWay(share)));
+                    .forEach(pair -> shares.put(pair, oneWay ? share : World.lossEachWay(share)));
             if (sites.size() == 1 && share > 0) {
-                String site = sites.iterator().next();
+                String site = sites.get(0);
                 throw fields.error(key, "one percentage applies to the links between sites, but the topology has only"
                         + " one site. For loss within that site, write {" + site + ": {" + site + ": "
                         + fields.text(key) + "}}.");
@@ -77,7 +74,7 @@ final class LossReader {
             if (oneWay) {
                 shares.put(pair, share);
             } else {
-                double each = eachWay((share + given.getOrDefault(back, share)) / 2);
+                double each = World.lossEachWay((share + given.getOrDefault(back, share)) / 2);
                 shares.put(pair, each);
                 shares.put(back, each);
             }
@@ -102,13 +99,8 @@ final class LossReader {
 
     private void requireSite(Fields of, String site) {
         if (!sites.contains(site)) {
-            throw of.error(site, "this topology has no such site" + Nearest.hint(site, List.copyOf(sites))
+            throw of.error(site, "this topology has no such site" + Nearest.hint(site, sites)
                     + " (valid sites: " + String.join(", ", sites) + ")");
         }
-    }
-
-    /** A ping is lost if its request or its reply is. Both directions are assumed to lose the same share. */
-    private static double eachWay(double roundTrip) {
-        return 1 - Math.sqrt(1 - roundTrip);
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A named world: where the nodes and the clients of a cluster sit, and how the links between them behave.
@@ -166,6 +167,16 @@ public record World(String name, String title, List<String> nodes, List<String> 
     public double roundTripLoss(RegionPair pair) {
         RegionPair back = new RegionPair(pair.to(), pair.from());
         return 1 - (1 - loss.getOrDefault(pair, 0.0)) * (1 - loss.getOrDefault(back, 0.0));
+    }
+
+    /** Returns the loss in each direction that causes this round-trip loss, if both directions lose the same share. */
+    public static double lossEachWay(double roundTripLoss) {
+        return 1 - Math.sqrt(1 - roundTripLoss);
+    }
+
+    /** Returns every site once: first the sites with nodes, then the sites with clients only. */
+    public List<String> sites() {
+        return Stream.concat(nodes.stream(), clients.stream()).distinct().toList();
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.longhaul.regions.World;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The quorum arithmetic of a cluster: where its nodes are, and which failures leave it a quorum.
@@ -16,7 +15,7 @@ record Layout(List<String> sites, List<Node> nodes) {
     record Node(String site, NodeRole role) {}
 
     static Layout of(World world) {
-        return new Layout(Stream.concat(world.nodes().stream(), world.clients().stream()).distinct().toList(),
+        return new Layout(world.sites(),
                 IntStream.range(0, world.nodes().size())
                         .mapToObj(id -> new Node(world.nodes().get(id), world.roles().get(id))).toList());
     }

@@ -19,7 +19,7 @@ record NetworkText(World world) {
 
     /** Returns, for example, "Network model: RTTs (assumed), no jitter, no latency spikes, no packet loss." */
     String summary() {
-        String rtts = Layout.of(world).sites().size() == 1 ? basis("local") : basis("matrix", "profile");
+        String rtts = world.sites().size() == 1 ? basis("local") : basis("matrix", "profile");
         return "Network model: RTTs (" + rtts + "), "
                 + part("jitter", "jitter", world.jitterShare() > 0) + ", "
                 + part("latency spikes", "episodes", world.episodes().perHour() > 0) + ", "

@@ -39,7 +39,7 @@ public final class TopologyText {
 
     private TopologyText(World world) {
         this.world = world;
-        this.sites = Stream.concat(world.nodes().stream(), world.clients().stream()).distinct().toList();
+        this.sites = world.sites();
     }
 
     /** The sites, their RTTs and the sources of the figures. The text stays short however many sites there are. */

@@ -14,10 +14,8 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,8 +94,7 @@ final class WorldReader {
     }
 
     private static List<String> regions(Fields placement, String key, World base) {
-        Set<String> known = new LinkedHashSet<>(base.nodes());
-        known.addAll(base.clients());
+        List<String> known = base.sites();
         List<String> regions = new ArrayList<>();
         for (Yaml item : Lists.items(placement, key)) {
             String region = placement.text(key, item);

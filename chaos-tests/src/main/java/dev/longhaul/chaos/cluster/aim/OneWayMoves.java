@@ -42,7 +42,7 @@ public final class OneWayMoves implements Iterator<Move> {
         strains.replaceAll((link, strain) -> link.betweenNodes() || strain.delay() == 0 && strain.loss() == 0
                 ? strain
                 : new Strain(strain.flow(), strain.delay() / 2, strain.jitter() / 2, strain.kilobytes(),
-                        1 - Math.sqrt(1 - strain.loss())));
+                        World.lossEachWay(strain.loss())));
         return new Move(move.after(), strains);
     }
 }

@@ -33,7 +33,7 @@ public record SiteLinks(List<String> from, List<String> to, boolean oneWay) {
             return Optional.empty();
         }
         List<String> own = List.of(region.name());
-        List<String> rest = sites(world).stream().filter(site -> !own.contains(site)).toList();
+        List<String> rest = world.sites().stream().filter(site -> !own.contains(site)).toList();
         List<String> chosen = nodes.stream().map(world.nodes()::get).distinct().filter(rest::contains).toList();
         int half = chosen.size() / 2;
         SiteLinks links = switch (CutLinks.which(fault)) {
@@ -51,10 +51,6 @@ public record SiteLinks(List<String> from, List<String> to, boolean oneWay) {
     /** A swizzle isolates its nodes one by one, and a region loss also kills them. */
     private static boolean selectsLinks(Fault fault) {
         return fault.kind().nature().hits() == FaultNature.Hits.LINKS && fault.kind() != FaultKind.SWIZZLE;
-    }
-
-    private static List<String> sites(World world) {
-        return Stream.concat(world.nodes().stream(), world.clients().stream()).distinct().toList();
     }
 
     /** Returns why this kind of fault cannot act between the two sites, or nothing if it can. */
@@ -77,7 +73,7 @@ public record SiteLinks(List<String> from, List<String> to, boolean oneWay) {
 
     /** Returns why the topology has no link between the two sites, or nothing if it has one. */
     public static Optional<String> refusal(World world, Target.Between sites) {
-        List<String> valid = sites(world);
+        List<String> valid = world.sites();
         for (String site : List.of(sites.first(), sites.second())) {
             if (!valid.contains(site)) {
                 return Optional.of("topology " + world.name() + " has no site '" + site + "'"
