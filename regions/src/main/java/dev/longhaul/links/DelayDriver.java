@@ -17,20 +17,17 @@ public final class DelayDriver implements AutoCloseable {
     private static final long LONGEST_PARK = TimeUnit.HOURS.toNanos(1);
     private static final long CLOSE_MILLIS = 30_000;
 
-    private final Links links;
     private final Changes changes;
     private final long origin;
-    private final Consumer<AppliedChange> listener;
+    private final Consumer<Change> apply;
     private final Consumer<LinkException> failed;
     private final Thread thread = new Thread(this::run, "longhaul-delays");
     private volatile boolean closed;
 
-    private DelayDriver(DelaySchedule schedule, Links links, long origin, Consumer<AppliedChange> listener,
-            Consumer<LinkException> failed) {
-        this.links = links;
+    private DelayDriver(DelaySchedule schedule, long origin, Consumer<Change> apply, Consumer<LinkException> failed) {
         this.changes = schedule.changes();
         this.origin = origin;
-        this.listener = listener;
+        this.apply = apply;
         this.failed = failed;
     }
 
@@ -43,7 +40,13 @@ public final class DelayDriver implements AutoCloseable {
      */
     public static DelayDriver start(DelaySchedule schedule, Links links, long origin, Consumer<AppliedChange> listener,
             Consumer<LinkException> failed) {
-        DelayDriver driver = new DelayDriver(schedule, links, origin, listener, failed);
+        return start(schedule, origin, change -> apply(change, links, listener), failed);
+    }
+
+    /** The same for any kind of network: {@code apply} makes each change when it is due, on the driver's thread. */
+    public static DelayDriver start(DelaySchedule schedule, long origin, Consumer<Change> apply,
+            Consumer<LinkException> failed) {
+        DelayDriver driver = new DelayDriver(schedule, origin, apply, failed);
         driver.thread.setDaemon(true);
         driver.thread.start();
         return driver;
@@ -54,7 +57,7 @@ public final class DelayDriver implements AutoCloseable {
             while (!closed) {
                 Optional<Change> due = changes.next(System.nanoTime() - origin);
                 if (due.isPresent()) {
-                    apply(due.get());
+                    apply.accept(due.get());
                 } else {
                     long wait = changes.notBefore() - (System.nanoTime() - origin);
                     LockSupport.parkNanos(this, Math.min(wait, LONGEST_PARK));
@@ -67,7 +70,7 @@ public final class DelayDriver implements AutoCloseable {
         }
     }
 
-    private void apply(Change change) {
+    private static void apply(Change change, Links links, Consumer<AppliedChange> listener) {
         if (links.isOpen(change.link())) {
             boolean sent = links.delay(change.link(), change.delayNanos());
             listener.accept(

@@ -2,6 +2,7 @@ package dev.longhaul.links;
 
 import dev.longhaul.regions.LinkId;
 import eu.rekawek.toxiproxy.Proxy;
+import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -125,7 +126,18 @@ final class DirectedLink {
     /** Reads back from the server that delay, jitter and rate are those that were set. */
     void verify() throws IOException {
         for (Stream stream : streams) {
-            stream.verify(dueMillis());
+            stream.verify(cut ? Links.CUT_MILLIS : dueMillis());
+        }
+    }
+
+    /** Reads back from the server that the link refuses connections only if it should. */
+    void verifyRefusal(ToxiproxyClient client) throws IOException {
+        for (Proxy proxy : dialled) {
+            if (client.getProxy(proxy.getName()).isEnabled() != proxy.isEnabled()) {
+                throw new LinkException(
+                        "verifying " + link + ": the proxy " + (proxy.isEnabled() ? "refuses" : "accepts")
+                                + " connections, but should not. Another client has changed this run's proxies.");
+            }
         }
     }
 }

@@ -8,11 +8,13 @@ public final class LinkException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    LinkException(String message) {
+    /** A failure without an underlying exception. */
+    public LinkException(String message) {
         super(message);
     }
 
-    LinkException(String message, Throwable cause) {
+    /** A failure that another exception caused. */
+    public LinkException(String message, Throwable cause) {
         super(message, cause);
     }
 }

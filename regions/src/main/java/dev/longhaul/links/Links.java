@@ -214,16 +214,15 @@ public final class Links implements AutoCloseable {
     }
 
     /**
-     * Reads back from the server that these links have the delays that were set, of a client's both ways; those that are cut are left out.
+     * Reads back from the server that these links are delayed, cut or refusing as they were set, of a client's both ways.
      *
-     * @throws LinkException if one has another
+     * @throws LinkException if a link is in another state
      */
     public void verify(Collection<LinkId> links) {
         call("verifying " + links, () -> {
             for (DirectedLink direction : ways(links)) {
-                if (!direction.isCut()) {
-                    direction.verify();
-                }
+                direction.verify();
+                direction.verifyRefusal(client);
             }
             return null;
         });

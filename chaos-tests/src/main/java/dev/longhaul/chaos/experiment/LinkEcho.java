@@ -1,15 +1,15 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.links.Links;
-import dev.longhaul.links.embedded.EmbeddedToxiproxy;
-import dev.longhaul.links.embedded.Settings;
+import dev.longhaul.chaos.network.Impairment;
+import dev.longhaul.chaos.network.Network;
+import dev.longhaul.chaos.network.toxiproxy.LoopbackNetwork;
 import dev.longhaul.regions.LinkId;
-import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Map;
 
 /**
  * A link that belongs to no cluster, on a link server of its own, and leads back to the harness. What its echoes take too long is what the machine
@@ -17,26 +17,24 @@ import java.net.Socket;
  */
 final class LinkEcho implements AutoCloseable {
     private static final LinkId LINK = LinkId.client(0, 0);
-    private static final String ANY_PORT = "127.0.0.1:0";
     /** Each way: the shortest delay for which the link server has to wake somebody. */
     private static final long DELAY = 1_000_000;
     /** An echo that takes longer is told as this long. */
     private static final int PATIENCE_MILLIS = 5000;
 
-    private final EmbeddedToxiproxy server = EmbeddedToxiproxy.start(Settings.defaults());
-    private final Links links = new Links(new ToxiproxyClient(server.host(), server.port()), "echo-");
     private final ServerSocket far;
+    private final Network network;
     private final Socket near = new Socket();
 
     LinkEcho() throws IOException {
         far = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        network = LoopbackNetwork.to(far.getLocalPort());
         try {
             Thread answering = new Thread(this::answer, "longhaul-echo");
             answering.setDaemon(true);
             answering.start();
-            String address = links.open(LINK, ANY_PORT, "127.0.0.1:" + far.getLocalPort());
-            links.delay(LINK, DELAY);
-            links.delay(LINK.reversed(), DELAY);
+            String address = network.connect(LINK, "");
+            network.impair(Map.of(LINK, Impairment.delay(DELAY), LINK.reversed(), Impairment.delay(DELAY)));
             int colon = address.lastIndexOf(':');
             near.setTcpNoDelay(true);
             near.setSoTimeout(PATIENCE_MILLIS);
@@ -77,7 +75,6 @@ final class LinkEcho implements AutoCloseable {
         } catch (IOException gone) {
             // so it is closed
         }
-        links.close();
-        server.close();
+        network.close();
     }
 }

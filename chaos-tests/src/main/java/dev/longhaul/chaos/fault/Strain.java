@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.fault;
 
 /**
- * What a link bears beside its own delay. {@code cluster.real.LinkStrainer} brings it about in real time, {@code cluster.simulated.SimulatedWorld} in
+ * What a link bears beside its own delay. {@code cluster.real.EmulatedLinks} brings it about in real time, {@code cluster.simulated.SimulatedWorld} in
  * virtual time.
  *
  * @param flow whether bytes pass

@@ -7,13 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.longhaul.chaos.cluster.place.RunPlace;
+import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.real.ClusterNode;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.network.Overheads;
+import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadReport;
@@ -30,6 +32,7 @@ import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialRecord.PairProbe;
 import dev.longhaul.results.record.TrialRecord.Traffic;
+import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.toxic.Latency;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -110,8 +113,9 @@ public abstract class ClusterContract {
     void aLinkWhoseDelayIsNotWhatWasSetIsFound() throws IOException {
         awaitLeader();
         LinkId link = LinkId.nodes(0, 1);
-        Latency toxic = ((RealCluster) cluster).place().linkServer().getProxy(cluster.id() + "-" + link).toxics()
-                .get("latency_" + link, Latency.class);
+        InetSocketAddress api = ((ToxiproxyNetwork) ((RealCluster) cluster).place().network()).control();
+        Latency toxic = new ToxiproxyClient(api.getHostString(), api.getPort()).getProxy(cluster.id() + "-" + link)
+                .toxics().get("latency_" + link, Latency.class);
         long asSet = toxic.getLatency();
         try {
             for (long wrong : new long[]{0, 2 * asSet}) {
@@ -131,9 +135,10 @@ public abstract class ClusterContract {
 
     @Test
     void whatTheLinksAddIsMeasuredAndRecorded() {
-        Overhead added = ((RealCluster) cluster).place().overhead().orElseThrow();
+        ClusterPlace place = ((RealCluster) cluster).place();
+        Overhead added = place.overheads().get(place.network()).orElseThrow();
         assertTrue(added.delayed() >= added.bare() && added.bare() > 0, added::toString);
-        assertTrue(backend.facts().get(RunPlace.OVERHEAD).contains(RunPlace.text(added)), backend.facts()::toString);
+        assertTrue(backend.facts().get(Overheads.FACT).contains(Overheads.text(added)), backend.facts()::toString);
         assertEquals(0, lines.stream().filter(line -> line instanceof Down down && down.t() < firstUp()).count(),
                 "nothing is recorded of the nodes that measured it");
     }

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,7 +23,8 @@ class ContainerLinkFaultsIT extends LinkFaultContract {
     void whatToxiproxyCannotSafelyDoIsNotTried() {
         Effect effect = cluster().apply(new Fault.OnLinks(Which.AROUND, Target.LEADER, new Trouble.Bandwidth(10)));
         assertFalse(effect.tookEffect());
-        assertEquals("longhaul does not support the fault 'bandwidth' on the 'containers' backend", effect.proof());
+        assertTrue(effect.proof().matches("the network, .*toxiproxy.*, does not support the fault 'bandwidth'. Use"
+                + " -Dproxy=longhaul .*"), effect::proof);
     }
 
     @Test

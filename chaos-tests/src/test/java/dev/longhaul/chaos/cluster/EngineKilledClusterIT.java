@@ -119,6 +119,7 @@ class EngineKilledClusterIT extends ClusterContract {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void aGatewayThatRefusesFailsItsClusterAndASilentOneIsRemovedWithIt() {
         RealBackend backend = (RealBackend) cluster().backend();
         World world = World.load("single-zone");
@@ -139,6 +140,7 @@ class EngineKilledClusterIT extends ClusterContract {
         assertThrows(NotFoundException.class, () -> client.inspectContainerCmd(gateway).exec());
     }
 
+    @SuppressWarnings("deprecation")
     private static ClusterLinks links(RealBackend backend, World world, ContainerClusterPlace place) {
         return new ClusterLinks(world, backend.own(), "silent", backend.origin(),
                 new Journal(ClusterView.allDown(3), line -> {}, backend::now, view -> {}), new Streams(1), place);

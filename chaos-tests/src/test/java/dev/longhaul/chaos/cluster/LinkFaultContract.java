@@ -116,6 +116,7 @@ abstract class LinkFaultContract {
 
     @Tag("long")
     @Test
+    @SuppressWarnings("deprecation")
     void aGrowingDelayGrowsWhileTheTrialGoesOn() {
         int leader = awaitLeader();
         Effect effect = inEffect(Which.PAIR, Target.node(leader), new Trouble.Growing(80 * MILLI, SECOND));

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.Sweep;
+import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork.Gateway;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -30,6 +31,13 @@ public record BackendChoice(Optional<Containers> containers, String reason) {
         /** With the real Toxiproxy between Longhaul's own nodes. */
         public Containers(Engine engine, Images images, Images.Image between) {
             this(engine, images, between, images.toxiproxy(), false);
+        }
+
+        /** What runs between built-in nodes, or between the nodes of any other system. */
+        public Gateway gateway(boolean builtInNodes) {
+            Images.Image image = builtInNodes ? betweenOwn : between;
+            LinkServer proxy = image.equals(images.toxiproxy()) ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL;
+            return new Gateway(direct ? LinkServer.NONE : proxy, image, builtInNodes);
         }
     }
 

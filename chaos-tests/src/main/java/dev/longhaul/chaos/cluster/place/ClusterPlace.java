@@ -4,6 +4,9 @@ import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.engine.SpareStart;
+import dev.longhaul.chaos.network.Network;
+import dev.longhaul.chaos.network.Overheads;
+import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.Overhead;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
@@ -17,37 +20,57 @@ public sealed interface ClusterPlace extends AutoCloseable permits ProcessCluste
     /** Makes what must be there before links are opened and nodes started; all addresses are known from then on. */
     void prepare();
 
-    /** Speaks to the link server. */
+    /** The network between the nodes, from {@link #prepare()} on. It is closed with this place. */
+    Network network();
+
+    /** The measured overheads of all networks of the run. */
+    Overheads overheads();
+
+    /** @deprecated use {@link #network()} */
+    @Deprecated
     default ToxiproxyClient linkServer() {
         return new ToxiproxyClient(control().getHostString(), control().getPort());
     }
 
-    /** Where the link server is told what to do. */
-    InetSocketAddress control();
-
-    /** What the two directed links of a pair were measured to add to its round trip themselves; empty until then. */
-    Optional<Overhead> overhead();
-
-    /** Keeps what was measured, for this cluster and for later ones whose links are on the same server. */
-    void measured(Overhead overhead);
-
-    /** Whose links add the same: with this locked one cluster measures it for all. */
-    default Object measuresLinksFor() {
-        return this;
+    /** @deprecated use {@link #network()} */
+    @Deprecated
+    default InetSocketAddress control() {
+        return ((ToxiproxyNetwork) network()).control();
     }
 
-    /** Where the proxy of a link to a port listens, and where it leads, {@code host:port} each as the link server sees them. */
-    Route route(LinkId link, String port);
+    /** @deprecated use {@link Overheads#get} */
+    @Deprecated
+    default Optional<Overhead> overhead() {
+        return overheads().get(network());
+    }
 
-    /** See {@link #route}. */
+    /** @deprecated use {@link Overheads#put} */
+    @Deprecated
+    default void measured(Overhead overhead) {
+        overheads().put(network(), overhead);
+    }
+
+    /** @deprecated use {@link Network#overheadKey()} */
+    @Deprecated
+    default Object measuresLinksFor() {
+        return network().overheadKey();
+    }
+
+    /** @deprecated use {@link Network#connect} */
+    @Deprecated
+    default Route route(LinkId link, String port) {
+        ToxiproxyNetwork.Route route = ((ToxiproxyNetwork) network()).route(link, port);
+        return new Route(route.listen(), route.upstream());
+    }
+
+    /** Where a proxy listens and where it forwards to, as {@code host:port}. */
     record Route(String listen, String upstream) {}
 
-    /**
-     * Where the link's sender dials, {@code host:port}.
-     *
-     * @param bound where the link's proxy listens, as its server tells
-     */
-    String dialled(LinkId link, String port, String bound);
+    /** @deprecated use {@link Network#connect} */
+    @Deprecated
+    default String dialled(LinkId link, String port, String bound) {
+        return ((ToxiproxyNetwork) network()).dialed(link, port, bound);
+    }
 
     /** See {@link Ground#reached}. */
     InetSocketAddress reached(int node, String port);

@@ -8,43 +8,38 @@ import dev.longhaul.chaos.engine.PodSet;
 import dev.longhaul.chaos.engine.PodShape;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.engine.SpareStart;
-import dev.longhaul.regions.DelaySchedule;
-import dev.longhaul.regions.LinkId;
-import dev.longhaul.regions.Overhead;
-import dev.longhaul.regions.World;
+import dev.longhaul.chaos.network.Network;
+import dev.longhaul.chaos.network.Overheads;
+import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork;
+import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork.Gateway;
+import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
+import dev.longhaul.links.LinkException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 
 /** A cluster of containers; its link server is the Toxiproxy in their gateway. */
 public final class ContainerClusterPlace implements ClusterPlace {
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
-    private static final Duration PROXIES_TOLD_WITHIN = Duration.ofSeconds(5);
-
     private static final String DATA = "/data";
 
-    private final World world;
     private final Layout layout;
     private final PodShape shape;
     private final ContainerRunPlace run;
-    private final String cluster;
-    private final boolean own;
+    private final ToxiproxyNetwork.Cluster cluster;
+    private final Gateway gateway;
     private final boolean sharesContainers;
     private PodSet pods;
+    private Network network;
 
     /**
-     * @param own whether its nodes are Longhaul's own
      * @param sharesContainers whether they take those that an earlier cluster has left, and leave theirs to a later one
      */
-    ContainerClusterPlace(Layout layout, PodShape shape, ContainerRunPlace run, String cluster,
-            boolean own, boolean sharesContainers) {
-        this.own = own;
+    ContainerClusterPlace(Layout layout, PodShape shape, ContainerRunPlace run, ToxiproxyNetwork.Cluster cluster,
+            Gateway gateway, boolean sharesContainers) {
+        this.gateway = gateway;
         this.sharesContainers = sharesContainers;
-        this.world = layout.world();
         this.layout = layout;
         this.shape = shape;
         this.run = run;
@@ -53,17 +48,12 @@ public final class ContainerClusterPlace implements ClusterPlace {
 
     @Override
     public void prepare() {
-        pods = ClusterFailure.ofEngine(() -> run.pods(shape, cluster));
+        pods = ClusterFailure.ofEngine(() -> run.pods(shape, cluster.name()));
         if (!sharesContainers) {
             clear();
         }
-        try {
-            Awaitility.await().atMost(ANSWER_WITHIN).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10))
-                    .ignoreExceptions().until(() -> linkServer().version() != null);
-        } catch (ConditionTimeoutException silent) {
-            throw new ClusterFailure("the proxy does not respond at " + control() + ". If the container engine"
-                    + " publishes ports on another address, set TESTCONTAINERS_HOST_OVERRIDE to that address.", silent);
-        }
+        // Built-in nodes calibrate their links in every trial, which reveals a gateway that differs from others.
+        network = new GatewayNetwork(pods, gateway, cluster, this::number, sharesContainers ? shape : pods);
     }
 
     public PodSet pods() {
@@ -71,8 +61,13 @@ public final class ContainerClusterPlace implements ClusterPlace {
     }
 
     @Override
-    public InetSocketAddress control() {
-        return goesStraight() ? new InetSocketAddress(pods.gatewayAddress(0), PodSet.CONTROL) : pods.control();
+    public Network network() {
+        return network;
+    }
+
+    @Override
+    public Overheads overheads() {
+        return run.overheads();
     }
 
     /**
@@ -80,37 +75,7 @@ public final class ContainerClusterPlace implements ClusterPlace {
      * those all the same: their certificates and clients may know no other address.
      */
     private boolean goesStraight() {
-        return own && pods.networksAreHere();
-    }
-
-    @Override
-    public Optional<Overhead> overhead() {
-        // where nodes reach each other directly there is nothing to measure, and no delay to take it off from
-        if (shape.direct()) {
-            return Optional.of(DelaySchedule.DEFAULT_OVERHEAD);
-        }
-        // Longhaul's own nodes time their links at each trial: a gateway that differs from its like is seen there
-        return run.overhead(pods).or(() -> sharesContainers ? run.overhead(shape) : Optional.empty());
-    }
-
-    @Override
-    public Object measuresLinksFor() {
-        return sharesContainers ? run : this;
-    }
-
-    @Override
-    public void measured(Overhead overhead) {
-        run.measured(pods, overhead);
-    }
-
-    @Override
-    public Route route(LinkId link, String port) {
-        int to = link.to().index();
-        String listen = link.betweenNodes()
-                ? pods.gatewayAddress(link.from().index()) + ":" + number(to, port)
-                : "0.0.0.0:" + PodSet.clientPort(number(link));
-        // for a name Toxiproxy asks the engine at each connection, and a dead node is dialled a hundred times a second
-        return new Route(listen, (own ? pods.nodeAddress(to) : PodSet.realName(to)) + ":" + number(to, port));
+        return gateway.builtInNodes() && pods.networksAreHere();
     }
 
     private int number(int node, String name) {
@@ -118,22 +83,6 @@ public final class ContainerClusterPlace implements ClusterPlace {
         int number = IntStream.range(0, ports.size()).filter(port -> ports.get(port).name().equals(name)).findFirst()
                 .orElseThrow();
         return PodSet.port(number, node);
-    }
-
-    /** Place of a client's link among all clients' links. */
-    private int number(LinkId link) {
-        return world.clientLinks().indexOf(link);
-    }
-
-    @Override
-    public String dialled(LinkId link, String port, String bound) {
-        if (link.betweenNodes()) {
-            return self(link.to().index(), port);
-        }
-        InetSocketAddress address = goesStraight()
-                ? new InetSocketAddress(pods.gatewayAddress(0), PodSet.clientPort(number(link)))
-                : ClusterFailure.ofEngine(() -> pods.client(number(link)));
-        return address.getHostString() + ":" + address.getPort();
     }
 
     @Override
@@ -157,7 +106,7 @@ public final class ContainerClusterPlace implements ClusterPlace {
     /** A process that goes on to the next cluster finds none of the data of the last. */
     @Override
     public String data(int node) {
-        return sharesContainers ? DATA + "/" + cluster : DATA;
+        return sharesContainers ? DATA + "/" + cluster.name() : DATA;
     }
 
     @Override
@@ -211,7 +160,7 @@ public final class ContainerClusterPlace implements ClusterPlace {
     @Override
     public void clear() {
         if (!endNodes()) {
-            throw new ClusterFailure("the container engine did not remove the containers of cluster " + cluster);
+            throw new ClusterFailure("the container engine did not remove the containers of cluster " + cluster.name());
         }
     }
 
@@ -231,18 +180,21 @@ public final class ContainerClusterPlace implements ClusterPlace {
         if (pods == null) {
             return;
         }
-        if (endNodes() && withoutLinks()) {
+        if (closeNetwork() && endNodes()) {
             run.leave(pods);
         } else {
             ClusterFailure.ofEngine(pods::close);
         }
     }
 
-    private boolean withoutLinks() {
+    /** Returns whether the gateway is fit for another cluster. */
+    private boolean closeNetwork() {
         try {
-            return Awaitility.await().atMost(PROXIES_TOLD_WITHIN).pollDelay(Duration.ZERO).ignoreExceptions()
-                    .until(() -> linkServer().getProxies(), told -> true).isEmpty();
-        } catch (ConditionTimeoutException silent) {
+            if (network != null) {
+                network.close();
+            }
+            return network != null;
+        } catch (LinkException leftOver) {
             return false;
         }
     }

@@ -9,13 +9,13 @@ import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.PodSet;
 import dev.longhaul.chaos.engine.PodShape;
 import dev.longhaul.chaos.engine.Sweep;
-import dev.longhaul.regions.Overhead;
+import dev.longhaul.chaos.network.Overheads;
+import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork.Gateway;
+import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
 import dev.longhaul.regions.World;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -32,7 +32,7 @@ public final class ContainerRunPlace implements RunPlace {
     private final Janitor janitor;
     private final List<PodSet> idle = new ArrayList<>();
     private final AtomicInteger making = new AtomicInteger();
-    private final Map<PodSet, Overhead> overheads = new LinkedHashMap<>();
+    private final Overheads overheads = new Overheads();
     private final Set<String> killMethods = new ConcurrentSkipListSet<>();
     private volatile boolean supervised;
     private volatile boolean spares;
@@ -62,42 +62,17 @@ public final class ContainerRunPlace implements RunPlace {
         if (!killMethods.isEmpty()) {
             facts.put("how_nodes_are_killed", String.join("; ", killMethods));
         }
-        overheads().ifPresent(text -> facts.put(RunPlace.OVERHEAD, text));
+        overheads.text().ifPresent(text -> facts.put(Overheads.FACT, text));
         return facts;
     }
 
-    /** Of each gateway, in the order in which they were measured. */
-    private Optional<String> overheads() {
-        synchronized (overheads) {
-            return overheads.values().stream().map(RunPlace::text).reduce((one, next) -> one + "; " + next);
-        }
-    }
-
-    /** What the gateway of these pods was measured to add. */
-    Optional<Overhead> overhead(PodSet pods) {
-        synchronized (overheads) {
-            return Optional.ofNullable(overheads.get(pods));
-        }
-    }
-
-    /** What any gateway of the same kind was measured to add. */
-    Optional<Overhead> overhead(PodShape shape) {
-        synchronized (overheads) {
-            return overheads.entrySet().stream().filter(measured -> measured.getKey().fits(shape))
-                    .map(Map.Entry::getValue).findFirst();
-        }
-    }
-
-    void measured(PodSet pods, Overhead overhead) {
-        synchronized (overheads) {
-            overheads.put(pods, overhead);
-        }
+    Overheads overheads() {
+        return overheads;
     }
 
     @Override
     public String links(boolean own) {
-        String image = (own ? containers.betweenOwn() : containers.between()).text();
-        return containers.direct() ? "direct connections between nodes; " + image + " for clients" : image;
+        return containers.gateway(own).description();
     }
 
     @Override
@@ -138,17 +113,19 @@ public final class ContainerRunPlace implements RunPlace {
     public ClusterPlace clusterPlace(World world, SystemUnderTest system, String cluster, LinkSettings links) {
         Layout layout = new Layout(world, system);
         boolean own = system.rest().isPresent();
-        return new ContainerClusterPlace(layout, shape(layout, system), this, cluster, own, spares && own);
+        Gateway gateway = containers.gateway(own);
+        return new ContainerClusterPlace(layout, shape(layout, gateway), this,
+                new ToxiproxyNetwork.Cluster(cluster, layout.whole(), system.answersRideBack()), gateway,
+                spares && own);
     }
 
-    private PodShape shape(Layout layout, SystemUnderTest system) {
+    private PodShape shape(Layout layout, Gateway gateway) {
         List<List<Integer>> published = IntStream.range(0, layout.size()).mapToObj(layout::ports)
                 .map(ports -> IntStream.range(0, ports.size()).filter(port -> ports.get(port).forClients()).boxed()
                         .toList())
                 .toList();
-        Images.Image gateway = system.answersRideBack() ? containers.between() : containers.betweenOwn();
         int clientLinks = Math.max(layout.world().clientLinks().size(), spares ? USUAL_CLIENT_LINKS : 0);
-        return new PodShape(published, clientLinks, gateway.name(), containers.direct());
+        return new PodShape(published, clientLinks, gateway.image().name(), containers.direct());
     }
 
     /** Pods without nodes, for a cluster: those that another cluster has left, or new ones. */

@@ -6,10 +6,13 @@ import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.engine.SpareStart;
+import dev.longhaul.chaos.network.Network;
+import dev.longhaul.chaos.network.Overheads;
+import dev.longhaul.chaos.network.toxiproxy.LoopbackNetwork;
+import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
+import dev.longhaul.links.LinkException;
 import dev.longhaul.links.embedded.EmbeddedToxiproxy;
 import dev.longhaul.links.embedded.Settings;
-import dev.longhaul.regions.LinkId;
-import dev.longhaul.regions.Overhead;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,6 +31,7 @@ public final class ProcessClusterPlace implements ClusterPlace {
     private static final int LINES_SHOWN = 12;
 
     private final ProcessRunPlace run;
+    private final ToxiproxyNetwork.Cluster cluster;
     private final int size;
     private final List<Port> ports;
     private final Path folder;
@@ -36,13 +40,15 @@ public final class ProcessClusterPlace implements ClusterPlace {
     /** By name, of each node. */
     private final Map<String, List<Integer>> numbers = new HashMap<>();
     private final List<Integer> linkPorts = new ArrayList<>();
-    private EmbeddedToxiproxy links;
+    private Network network;
     private OutputLimit limit;
 
-    ProcessClusterPlace(ProcessRunPlace run, int size, List<Port> ports, Path folder, Spawner spawner,
+    ProcessClusterPlace(ProcessRunPlace run, ToxiproxyNetwork.Cluster cluster, List<Port> ports, Path folder,
+            Spawner spawner,
             RunPlace.LinkSettings links) {
         this.run = run;
-        this.size = size;
+        this.cluster = cluster;
+        size = cluster.topology().nodes().size();
         this.ports = ports;
         this.folder = folder;
         this.spawner = spawner;
@@ -51,8 +57,9 @@ public final class ProcessClusterPlace implements ClusterPlace {
 
     @Override
     public void prepare() {
-        links = EmbeddedToxiproxy.start(Settings.defaults().withSeed(settings.seed())
+        EmbeddedToxiproxy server = EmbeddedToxiproxy.start(Settings.defaults().withSeed(settings.seed())
                 .withStallWatch(settings.stallThreshold(), settings.stalled()::stalled));
+        network = new LoopbackNetwork(server, cluster, (node, port) -> numbers.get(port).get(node), this::linkPort);
         limit = OutputLimit.watch(IntStream.range(0, size).mapToObj(this::output).toList());
         ports.forEach(port -> numbers.put(port.name(),
                 IntStream.range(0, size).mapToObj(node -> Ports.take()).toList()));
@@ -64,36 +71,19 @@ public final class ProcessClusterPlace implements ClusterPlace {
     }
 
     @Override
-    public InetSocketAddress control() {
-        return new InetSocketAddress(links.host(), links.port());
+    public Network network() {
+        return network;
     }
 
     @Override
-    public Optional<Overhead> overhead() {
-        return run.overhead();
+    public Overheads overheads() {
+        return run.overheads();
     }
 
-    @Override
-    public void measured(Overhead overhead) {
-        run.measured(overhead);
-    }
-
-    @Override
-    public Object measuresLinksFor() {
-        return run;
-    }
-
-    @Override
-    public Route route(LinkId link, String to) {
-        // a proxy that has refused connections for a while must find its port free again
+    private int linkPort() {
         int port = Ports.take();
         linkPorts.add(port);
-        return new Route(LOOPBACK + port, listen(link.to().index(), to));
-    }
-
-    @Override
-    public String dialled(LinkId link, String port, String bound) {
-        return bound;
+        return port;
     }
 
     @Override
@@ -188,8 +178,12 @@ public final class ProcessClusterPlace implements ClusterPlace {
 
     @Override
     public void close() {
-        if (links != null) {
-            links.close();
+        try {
+            if (network != null) {
+                network.close();
+            }
+        } catch (LinkException endedWithItsServer) {
+            // The proxy server is gone, and so is every proxy on it.
         }
         if (limit != null) {
             limit.close();

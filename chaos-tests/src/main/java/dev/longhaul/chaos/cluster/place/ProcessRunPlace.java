@@ -6,11 +6,12 @@ import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
-import dev.longhaul.regions.Overhead;
+import dev.longhaul.chaos.network.Overheads;
+import dev.longhaul.chaos.network.toxiproxy.LoopbackNetwork;
+import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
 import dev.longhaul.regions.World;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Nodes as child processes on this machine. Needs Linux. */
@@ -19,7 +20,7 @@ public final class ProcessRunPlace implements RunPlace {
     private final Spawner spawner;
     private final ClassArchive archive;
     private final SpareProcesses spares;
-    private volatile Optional<Overhead> overhead = Optional.empty();
+    private final Overheads overheads = new Overheads();
 
     /** @param own whether nodes of Longhaul's own will be started: their classes are parsed before, which takes seconds */
     public ProcessRunPlace(RunFolder folder, Spawner spawner, NodeRest rest, NodeClasses classes, boolean own) {
@@ -41,7 +42,7 @@ public final class ProcessRunPlace implements RunPlace {
     public Map<String, String> facts() {
         Map<String, String> facts = new TreeMap<>(Map.of("how_nodes_start", "one process per node, " + archive.note(),
                 "how_nodes_are_killed", "kill(2)"));
-        overhead.ifPresent(measured -> facts.put(RunPlace.OVERHEAD, RunPlace.text(measured)));
+        overheads.text().ifPresent(text -> facts.put(Overheads.FACT, text));
         return facts;
     }
 
@@ -52,7 +53,7 @@ public final class ProcessRunPlace implements RunPlace {
 
     @Override
     public String links(boolean own) {
-        return "Longhaul's embedded proxy, in process";
+        return LoopbackNetwork.DESCRIPTION;
     }
 
     @Override
@@ -71,21 +72,16 @@ public final class ProcessRunPlace implements RunPlace {
 
     @Override
     public ClusterPlace clusterPlace(World world, SystemUnderTest system, String cluster, LinkSettings links) {
-        return new ProcessClusterPlace(this, world.nodes().size(), system.ports(), folder.folder(cluster), spawner,
-                links);
+        return new ProcessClusterPlace(this, new ToxiproxyNetwork.Cluster(cluster, world, system.answersRideBack()),
+                system.ports(), folder.folder(cluster), spawner, links);
     }
 
     SpareProcesses spares() {
         return spares;
     }
 
-    /** What links were measured to add: every cluster has a link server of its own, and all are the same code in this process. */
-    Optional<Overhead> overhead() {
-        return overhead;
-    }
-
-    void measured(Overhead added) {
-        overhead = Optional.of(added);
+    Overheads overheads() {
+        return overheads;
     }
 
     /** Other processes end with their clusters, its folder with the run. */

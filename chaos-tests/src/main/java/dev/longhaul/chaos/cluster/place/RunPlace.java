@@ -4,21 +4,20 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.network.Overheads;
 import dev.longhaul.regions.Overhead;
 import dev.longhaul.regions.World;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Where the nodes of a run live: child processes of the harness, or containers of an engine. */
 public sealed interface RunPlace extends AutoCloseable permits ProcessRunPlace, ContainerRunPlace {
     /** The name among {@link #facts()} of what links were measured to add. */
-    String OVERHEAD = "overhead_of_links";
+    String OVERHEAD = Overheads.FACT;
 
     /** It, for people. */
     static String text(Overhead overhead) {
-        return String.format(Locale.ROOT, "%.2f ms per round trip, or %.2f ms when both directions are delayed",
-                overhead.bare() / 1e6, overhead.delayed() / 1e6);
+        return Overheads.text(overhead);
     }
 
     /** {@code processes} or {@code containers}. */

@@ -29,11 +29,11 @@ final class Calibrator {
 
     private record Pair(int a, int b) {}
 
-    private final ClusterLinks links;
+    private final EmulatedLinks links;
     private final Optional<NodeRest> rest;
     private final List<ClusterNode> nodes;
 
-    Calibrator(ClusterLinks links, Optional<NodeRest> rest, List<ClusterNode> nodes) {
+    Calibrator(EmulatedLinks links, Optional<NodeRest> rest, List<ClusterNode> nodes) {
         this.links = links;
         this.rest = rest;
         this.nodes = nodes;
@@ -115,7 +115,7 @@ final class Calibrator {
                 return "node " + id + " is " + (node.up() ? "paused" : "down");
             }
         }
-        return links.cutBetween(pair.a(), pair.b()) ? "a link between the nodes is blocked" : "";
+        return links.isPartitioned(pair.a(), pair.b()) ? "a link between the nodes is blocked" : "";
     }
 
     private Calibration judge(List<Pair> pairs, List<PairProbe> probes, ClusterView view) {

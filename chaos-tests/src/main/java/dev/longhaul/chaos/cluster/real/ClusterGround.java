@@ -19,9 +19,9 @@ import java.util.Optional;
  * @param size how many nodes there are
  * @param layout where its processes stand; empty: nodes alone, nowhere
  */
-record ClusterGround(int size, Optional<Layout> layout, ClusterPlace place, ClusterLinks links) implements Ground {
+record ClusterGround(int size, Optional<Layout> layout, ClusterPlace place, EmulatedLinks links) implements Ground {
     /** Of nodes alone. */
-    ClusterGround(int size, ClusterPlace place, ClusterLinks links) {
+    ClusterGround(int size, ClusterPlace place, EmulatedLinks links) {
         this(size, Optional.empty(), place, links);
     }
 
@@ -57,9 +57,9 @@ record ClusterGround(int size, Optional<Layout> layout, ClusterPlace place, Clus
 
     @Override
     public String dialled(int from, int to, String port) {
-        return from == to || !links.has(LinkId.nodes(from, to), port)
+        return from == to
                 ? place.self(to, port)
-                : links.address(LinkId.nodes(from, to), port);
+                : links.address(LinkId.nodes(from, to), port).orElseGet(() -> place.self(to, port));
     }
 
     @Override

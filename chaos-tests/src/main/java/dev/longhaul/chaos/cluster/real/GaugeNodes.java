@@ -7,7 +7,9 @@ import dev.longhaul.chaos.cluster.NodeRest.Echoes;
 import dev.longhaul.chaos.cluster.own.OwnSystem;
 import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.network.Impairment;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.Overhead;
 import dev.longhaul.results.record.Timeouts;
@@ -15,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -38,12 +41,12 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
     private final String cluster;
     private final RealBackend backend;
     private final ClusterPlace place;
-    private final ClusterLinks links;
+    private final EmulatedLinks links;
     private final OwnSystem system;
     private final List<NodeProcess> bodies = new ArrayList<>();
 
     private GaugeNodes(String cluster, RealBackend backend, OwnSystem system, ClusterPlace place,
-            ClusterLinks links) {
+            EmulatedLinks links) {
         this.cluster = cluster;
         this.backend = backend;
         this.place = place;
@@ -59,11 +62,13 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
      * @throws ClusterFailure if the two nodes cannot be had, or the links are not as they should be
      */
     static Overhead measure(String cluster, RealBackend backend, OwnSystem system, ClusterPlace place,
-            ClusterLinks links) {
+            EmulatedLinks links) {
         try (GaugeNodes nodes = new GaugeNodes(cluster, backend, system, place, links)) {
             nodes.start();
             backend.gate().quiet(cluster, QUIET);
             return OverheadGauge.measure(nodes);
+        } catch (LinkException e) {
+            throw new ClusterFailure("cannot set the link delays of cluster " + cluster + ": " + e.getMessage(), e);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new ClusterFailure("interrupted while measuring the links of cluster " + cluster, interrupted);
@@ -114,8 +119,8 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
 
     @Override
     public void delay(long there, long back) {
-        links.delay(LinkId.nodes(0, 1), there);
-        links.delay(LinkId.nodes(1, 0), back);
+        place.network().impair(
+                Map.of(LinkId.nodes(0, 1), Impairment.delay(there), LinkId.nodes(1, 0), Impairment.delay(back)));
     }
 
     @Override

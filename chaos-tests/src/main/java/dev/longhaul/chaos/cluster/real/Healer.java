@@ -32,7 +32,7 @@ final class Healer {
     private final long origin;
     private final Journal journal;
     private final List<ClusterNode> nodes;
-    private final ClusterLinks links;
+    private final EmulatedLinks links;
     private final Optional<NodeRest> rest;
     private final Injector injector;
     private final LinkFaults linkFaults;
@@ -40,7 +40,7 @@ final class Healer {
     private final Predicate<Effect> attended;
 
     /** @param attended whether people have something to do after the end of a fault */
-    Healer(String cluster, long origin, Journal journal, List<ClusterNode> nodes, ClusterLinks links,
+    Healer(String cluster, long origin, Journal journal, List<ClusterNode> nodes, EmulatedLinks links,
             Optional<NodeRest> rest,
             Injector injector, LinkFaults linkFaults, NodeFaults nodeFaults, Predicate<Effect> attended) {
         this.cluster = cluster;
@@ -173,7 +173,7 @@ final class Healer {
         Set<Set<Integer>> pairs = new LinkedHashSet<>();
         for (LinkId link : healed) {
             if (link.betweenNodes() && runs(link.from().index()) && runs(link.to().index())
-                    && !links.cutBetween(link.from().index(), link.to().index())) {
+                    && !links.isPartitioned(link.from().index(), link.to().index())) {
                 pairs.add(new java.util.TreeSet<>(List.of(link.from().index(), link.to().index())));
             }
         }

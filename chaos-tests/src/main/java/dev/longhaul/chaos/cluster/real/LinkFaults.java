@@ -13,6 +13,7 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.fault.Which;
+import dev.longhaul.chaos.network.Network.Moment;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;
@@ -38,7 +39,7 @@ final class LinkFaults {
     private final Layout layout;
     private final long origin;
     private final Journal journal;
-    private final ClusterLinks links;
+    private final EmulatedLinks links;
     private final Streams streams;
     private final boolean byMajority;
     private final Map<Key, Playing> playing = new HashMap<>();
@@ -48,7 +49,7 @@ final class LinkFaults {
      * @param streams each fault's moves are drawn from one of its own
      * @param byMajority whether it is known that no minority of the nodes can acknowledge a write
      */
-    LinkFaults(Layout layout, long origin, Journal journal, ClusterLinks links, Streams streams, boolean byMajority) {
+    LinkFaults(Layout layout, long origin, Journal journal, EmulatedLinks links, Streams streams, boolean byMajority) {
         this.byMajority = byMajority;
         this.layout = layout;
         this.origin = origin;
@@ -71,8 +72,8 @@ final class LinkFaults {
                 e -> journal.fail(new ClusterFailure("the fault '" + fault.kind().text()
                         + "' failed while it was active: " + e.getMessage(), e)));
         try {
-            ClusterLinks.Moment moment = play.begin();
-            String proof = plain ? cut(which, moment) : proof(trouble, which);
+            Moment moment = play.begin();
+            String proof = plain ? cut(which, moment) : "degraded " + which + ", " + links.verify(which);
             Effect effect = new Effect(fault, aim.nodes(), planned, moment.firstCall() - origin,
                     inEffect(fault, isMinority(aim), moment) - origin, 0, 0, proof);
             playing.put(new Key(fault, effect.firstCall()), new Playing(play, which));
@@ -88,7 +89,7 @@ final class LinkFaults {
      * A minority is cut off as soon as it is from the other nodes: whatever clients still reach it with comes to nothing, and the others' timers run. Counted
      * from when the clients' links are cut, too, every election would seem shorter by that.
      */
-    static long inEffect(Fault fault, boolean minority, ClusterLinks.Moment moment) {
+    static long inEffect(Fault fault, boolean minority, Moment moment) {
         boolean isolates = fault instanceof Fault.CutOff && !(fault.target() instanceof Target.Between);
         return minority && isolates && moment.betweenNodes() > moment.firstCall()
                 ? moment.betweenNodes()
@@ -104,7 +105,7 @@ final class LinkFaults {
     /** Where one side of a cut is a part of the world, those to what stands beside its nodes are among them. */
     private List<LinkId> concerned(Fault fault, Aim aim) {
         if (SiteLinks.of(fault, aim.nodes(), layout.world()).isPresent()) {
-            return CutLinks.of(fault, aim, layout.whole()).stream().filter(links::isOpen).toList();
+            return CutLinks.of(fault, aim, layout.whole()).stream().filter(links::isConnected).toList();
         }
         Which which = CutLinks.which(fault);
         if (which == null || !which.leadsOut() || layout.companions().isEmpty()
@@ -114,10 +115,10 @@ final class LinkFaults {
         List<Integer> inside = new ArrayList<>(aim.nodes());
         inside.addAll(layout.with(aim.nodes()));
         return CutLinks.of(fault, new Aim(inside, aim.clients(), aim.missing()), layout.whole()).stream()
-                .filter(links::isOpen).toList();
+                .filter(links::isConnected).toList();
     }
 
-    static String cut(List<LinkId> which, ClusterLinks.Moment moment) {
+    static String cut(List<LinkId> which, Moment moment) {
         List<LinkId> ofNodes = which.stream().filter(LinkId::betweenNodes).toList();
         List<LinkId> ofClients = which.stream().filter(link -> !link.betweenNodes()).toList();
         return ofNodes.isEmpty() || ofClients.isEmpty()
@@ -132,15 +133,6 @@ final class LinkFaults {
         } catch (LinkException also) {
             why.addSuppressed(also);
         }
-    }
-
-    /** Delays, jitter and rates are read back from the link server; a refusal is tried. */
-    private String proof(Trouble trouble, List<LinkId> which) {
-        if (trouble instanceof Trouble.Refuse) {
-            return "degraded " + which + ", and " + which.get(0) + " " + links.dial(which.get(0));
-        }
-        links.verify(which);
-        return "degraded " + which + ", settings verified";
     }
 
     /** Whether the effect is one of these, healed or not. */

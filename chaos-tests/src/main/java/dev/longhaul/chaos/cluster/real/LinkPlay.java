@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cluster.real;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.aim.LinkMoves;
+import dev.longhaul.chaos.network.Network.Moment;
 import dev.longhaul.links.LinkException;
 import java.util.Iterator;
 import java.util.concurrent.locks.LockSupport;
@@ -13,7 +14,7 @@ final class LinkPlay {
     /** A call to the link server may take 10 s. */
     private static final long STOP_MILLIS = 30_000;
 
-    private final ClusterLinks links;
+    private final EmulatedLinks links;
     private final Iterator<LinkMoves.Move> moves;
     private final boolean recorded;
     private final Consumer<LinkException> failed;
@@ -26,7 +27,7 @@ final class LinkPlay {
      * @param recorded whether the run's record has each change
      * @param failed is told on the play's thread when a move could not be made; no other follows
      */
-    LinkPlay(ClusterLinks links, Iterator<LinkMoves.Move> moves, boolean recorded, Consumer<LinkException> failed) {
+    LinkPlay(EmulatedLinks links, Iterator<LinkMoves.Move> moves, boolean recorded, Consumer<LinkException> failed) {
         this.links = links;
         this.moves = moves;
         this.recorded = recorded;
@@ -34,9 +35,9 @@ final class LinkPlay {
     }
 
     /** Makes the first move. */
-    ClusterLinks.Moment begin() {
+    Moment begin() {
         begun = System.nanoTime();
-        ClusterLinks.Moment moment = links.strain(this, moves.next().strains(), recorded);
+        Moment moment = links.inject(this, moves.next().strains(), recorded);
         made = 1;
         return moment;
     }
@@ -55,7 +56,7 @@ final class LinkPlay {
             while (moves.hasNext() && !stopped) {
                 LinkMoves.Move move = moves.next();
                 if (waited(begun + move.after())) {
-                    links.strain(this, move.strains(), recorded);
+                    links.inject(this, move.strains(), recorded);
                     made++;
                 }
             }
@@ -101,6 +102,6 @@ final class LinkPlay {
     /** Stops, and takes off what it did to links. */
     void close() {
         stop();
-        links.relieve(this, recorded);
+        links.heal(this, recorded);
     }
 }

@@ -5,6 +5,8 @@ import dev.longhaul.chaos.cluster.LateLinks;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.own.OwnSystem;
 import dev.longhaul.chaos.cluster.place.ClusterPlace;
+import dev.longhaul.chaos.network.Capability;
+import dev.longhaul.chaos.network.Network;
 import dev.longhaul.regions.DelaySchedule;
 import dev.longhaul.regions.Overhead;
 import java.util.Optional;
@@ -40,18 +42,19 @@ final class LinkStart {
     }
 
     /** What the links add is measured once on each link server; without links between nodes there is nothing to measure. */
-    void begin(String cluster, int nodes, RealBackend backend, SystemUnderTest system, ClusterPlace place,
-            ClusterLinks links, LongConsumer pause) {
+    synchronized void begin(String cluster, int nodes, RealBackend backend, SystemUnderTest system, ClusterPlace place,
+            EmulatedLinks links, LongConsumer pause) {
+        Network network = place.network();
         Optional<OwnSystem> gauge = backend.own().onPortsOf(system);
-        if (nodes < GaugeNodes.COUNT || gauge.isEmpty()) {
-            links.begin(DelaySchedule.DEFAULT_OVERHEAD);
+        if (nodes < GaugeNodes.COUNT || gauge.isEmpty() || !network.supports().contains(Capability.DELAY)) {
+            links.start(DelaySchedule.DEFAULT_OVERHEAD);
             return;
         }
-        Optional<Overhead> known = place.overhead();
+        Optional<Overhead> known = place.overheads().get(network);
         Overhead added = begin(known, () -> GaugeNodes.measure(cluster, backend, gauge.get(), place, links),
-                links::begin, pause);
-        if (!added.equals(DelaySchedule.DEFAULT_OVERHEAD) && !known.equals(Optional.of(added))) {
-            place.measured(added);
+                links::start, pause);
+        if (!added.equals(DelaySchedule.DEFAULT_OVERHEAD)) {
+            place.overheads().put(network, added);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cluster.real;
 
-import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.NodeOptions;
@@ -19,7 +18,10 @@ import dev.longhaul.chaos.cluster.place.RunFolder;
 import dev.longhaul.chaos.cluster.place.RunPlace;
 import dev.longhaul.chaos.cluster.place.Spawner;
 import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.network.Capability;
+import dev.longhaul.chaos.network.toxiproxy.LoopbackNetwork;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
 import java.nio.file.Path;
@@ -33,6 +35,8 @@ import java.util.concurrent.locks.LockSupport;
 /** Where clusters in real time live: beside origin and names they share the gate through which processes start, a folder and the janitor. */
 public final class RealBackend extends RealTimeBackend<RealCluster> {
     private final String reason;
+    /** The network between built-in nodes. */
+    private final LinkServer proxy;
     private final StartGate gate = new StartGate(System::nanoTime);
     private final LinkStart linkStart = new LinkStart();
     private final NodeRest rest = new NodeRest();
@@ -59,13 +63,16 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
     public RealBackend(BackendChoice choice, List<Path> before, boolean own) {
         reason = choice.reason();
         janitor = Janitor.start(label, folder.path(), choice.sweep(label));
-        Thread rehearsal = CutRehearsal.begin();
+        proxy = choice.containers().map(containers -> containers.gateway(true).server()).orElse(LinkServer.LONGHAUL);
+        Thread warmUp = new Thread(LoopbackNetwork::warmUp, "longhaul-warm-up");
+        warmUp.setDaemon(true);
+        warmUp.start();
         try {
             Spawner spawner = new Spawner(label, janitor);
             place = choice.containers().isPresent()
                     ? new ContainerRunPlace(choice.containers().get(), label, janitor)
                     : new ProcessRunPlace(folder, spawner, rest, NodeClasses.ofHarness().behind(before), own);
-            rehearsal.join();
+            warmUp.join();
         } catch (RuntimeException e) {
             janitor.close();
             throw e;
@@ -123,7 +130,7 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
 
     @Override
     public Set<FaultKind> supports() {
-        return Backend.supports(name());
+        return Capability.faults(Capability.of(proxy));
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class RealCluster extends RealTimeCluster {
     private final Layout layout;
     private final SystemUnderTest system;
     private final NodeOptions options;
-    private final ClusterLinks links;
+    private final EmulatedLinks links;
     private final ClusterPlace place;
     private final List<ClusterNode> nodes = new ArrayList<>();
     private final TrafficCount traffic;
@@ -76,7 +76,7 @@ public final class RealCluster extends RealTimeCluster {
         place = backend.place().clusterPlace(world, system, id,
                 new LinkSettings(streams.named("links").seed(), lateness(options),
                         (due, length) -> late(backend, id, journal, due, length, "links")));
-        links = new ClusterLinks(world, system, id, backend.origin(), journal, streams, place);
+        links = new EmulatedLinks(layout, id, backend.origin(), journal, streams.named("delays").seed());
         traffic = new TrafficCount(world, system.rest());
         calibrator = new Calibrator(links, system.rest(), nodes);
         LinkFaults linkFaults = new LinkFaults(layout, backend.origin(), journal, links, streams.named("moves"),
@@ -111,11 +111,9 @@ public final class RealCluster extends RealTimeCluster {
 
     private void start() {
         inTurn(place::prepare);
-        links.open();
-        synchronized (place.measuresLinksFor()) {
-            backend.linkStart().begin(id(), world().nodes().size(), backend, system, place, links,
-                    nanos -> advanceTo(now() + nanos));
-        }
+        links.connect(place.network(), system.clientPort());
+        backend.linkStart().begin(id(), world().nodes().size(), backend, system, place, links,
+                nanos -> advanceTo(now() + nanos));
         deployment = system.deploy(new ClusterGround(world().nodes().size(), Optional.of(layout), place, links),
                 options, streams());
         deployment.keepLogs(backend.notes().directory(), id());
@@ -185,8 +183,10 @@ public final class RealCluster extends RealTimeCluster {
         return place;
     }
 
+    /** @deprecated use {@link ClusterPlace#network()} */
+    @Deprecated
     public ClusterLinks links() {
-        return links;
+        return new ClusterLinks(links, place.network(), system.clientPort());
     }
 
     @Override
@@ -199,10 +199,9 @@ public final class RealCluster extends RealTimeCluster {
         journal().check();
         latest = null;
         long planned = now();
-        if (!supports().contains(fault.kind())) {
-            return Effect.none(fault, List.of(), planned,
-                    system.name() + " does not support the fault '" + fault.kind().text() + "' on the '"
-                            + backend.name() + "' backend");
+        Optional<String> refusal = availableFaults().refusal(fault);
+        if (refusal.isPresent()) {
+            return Effect.none(fault, List.of(), planned, refusal.get());
         }
         quiet.before(fault, () -> view().recognisedTerm());
         Effect effect = injector.apply(fault, planned);
@@ -278,7 +277,7 @@ public final class RealCluster extends RealTimeCluster {
         for (int client = 0; client < world().clients().size(); client++) {
             List<InetSocketAddress> nodes = new ArrayList<>();
             for (int node = 0; node < world().nodes().size(); node++) {
-                nodes.add(address(links.address(LinkId.client(client, node), system.clientPort())));
+                nodes.add(address(links.address(LinkId.client(client, node), system.clientPort()).orElseThrow()));
             }
             addresses.add(nodes);
         }
@@ -327,9 +326,11 @@ public final class RealCluster extends RealTimeCluster {
 
     @Override
     public Set<FaultKind> supports() {
-        Set<FaultKind> both = EnumSet.copyOf(backend.supports());
-        both.retainAll(system.supports());
-        return both;
+        return availableFaults().kinds();
+    }
+
+    private AvailableFaults availableFaults() {
+        return new AvailableFaults(backend.name(), EnumSet.allOf(FaultKind.class), place.network(), system);
     }
 
     @Override

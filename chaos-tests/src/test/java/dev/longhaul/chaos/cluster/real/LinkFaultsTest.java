@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.network.Network.Moment;
 import dev.longhaul.regions.LinkId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class LinkFaultsTest {
 
     @Test
     void aCutTellsHowMuchLaterTheLinksOfClientsWereCut() {
-        ClusterLinks.Moment moment = new ClusterLinks.Moment(1_000_000, 1_200_000, 1_900_000);
+        Moment moment = new Moment(1_000_000, 1_200_000, 1_900_000);
         assertEquals("cut [n0-n1], and 0.70 ms later [c0-n1]", LinkFaults.cut(List.of(CLIENT, NODES), moment));
         assertEquals("cut [n0-n1]", LinkFaults.cut(List.of(NODES), moment));
         assertEquals("cut [c0-n1]", LinkFaults.cut(List.of(CLIENT), moment));
@@ -22,7 +23,7 @@ class LinkFaultsTest {
 
     @Test
     void aMinorityIsCutOffWithTheLinksOfNodesAndAllElseWithTheLastLink() {
-        ClusterLinks.Moment moment = new ClusterLinks.Moment(1_000_000, 1_200_000, 1_900_000);
+        Moment moment = new Moment(1_000_000, 1_200_000, 1_900_000);
         assertEquals(1_200_000, LinkFaults.inEffect(new Fault.CutOff(Target.LEADER), true, moment));
         assertEquals(1_900_000, LinkFaults.inEffect(new Fault.CutOff(Target.LEADER), false, moment));
         assertEquals(1_900_000, LinkFaults.inEffect(new Fault.Deaf(Target.LEADER), true, moment));

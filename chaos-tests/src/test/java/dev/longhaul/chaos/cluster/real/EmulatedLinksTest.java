@@ -10,7 +10,7 @@ import dev.longhaul.regions.Overhead;
 import dev.longhaul.regions.World;
 import org.junit.jupiter.api.Test;
 
-class ClusterLinksTest {
+class EmulatedLinksTest {
     private static DelaySchedule schedule(String world, long bare, long delayed) {
         return new DelaySchedule(World.load(world), 1, new Overhead(bare, delayed));
     }
@@ -18,16 +18,16 @@ class ClusterLinksTest {
     @Test
     void aWorldIsRefusedWhereTheLinksAloneAreLongerThanItsDistances() {
         String said = assertThrows(ClusterFailure.class,
-                () -> ClusterLinks.refuseWhatIsTooFar(schedule("single-zone", 4_000_000, 5_000_000))).getMessage();
+                () -> EmulatedLinks.requireAttainableRtts(schedule("single-zone", 4_000_000, 5_000_000))).getMessage();
         assertTrue(said.contains("between nodes 0 and 1 of 0.") && said.contains("at least 4.00 ms"), said);
         assertThrows(ClusterFailure.class,
-                () -> ClusterLinks.refuseWhatIsTooFar(schedule("three-az", 4_000_000, 5_000_000)));
+                () -> EmulatedLinks.requireAttainableRtts(schedule("three-az", 4_000_000, 5_000_000)));
     }
 
     @Test
     void anOverheadThatDelaysCanMakeUpForIsNoHindrance() {
-        assertDoesNotThrow(() -> ClusterLinks.refuseWhatIsTooFar(schedule("single-zone", 650_000, 2_000_000)));
-        assertDoesNotThrow(() -> ClusterLinks.refuseWhatIsTooFar(schedule("three-az", 650_000, 2_000_000)));
-        assertDoesNotThrow(() -> ClusterLinks.refuseWhatIsTooFar(schedule("us-eu-ap", 9_000_000, 10_000_000)));
+        assertDoesNotThrow(() -> EmulatedLinks.requireAttainableRtts(schedule("single-zone", 650_000, 2_000_000)));
+        assertDoesNotThrow(() -> EmulatedLinks.requireAttainableRtts(schedule("three-az", 650_000, 2_000_000)));
+        assertDoesNotThrow(() -> EmulatedLinks.requireAttainableRtts(schedule("us-eu-ap", 9_000_000, 10_000_000)));
     }
 }

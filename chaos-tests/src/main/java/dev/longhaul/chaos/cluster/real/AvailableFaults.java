@@ -1,0 +1,38 @@
+package dev.longhaul.chaos.cluster.real;
+
+import dev.longhaul.chaos.cluster.SystemUnderTest;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.network.Capability;
+import dev.longhaul.chaos.network.Network;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The faults of a real cluster: those that its system, its runtime and its network all support.
+ *
+ * @param runtime the name of the runtime, as given with {@code -Dcluster}
+ */
+record AvailableFaults(String runtime, Set<FaultKind> runtimeFaults, Network network, SystemUnderTest system) {
+    Set<FaultKind> kinds() {
+        Set<FaultKind> kinds = Capability.faults(network.supports());
+        kinds.retainAll(runtimeFaults);
+        kinds.retainAll(system.supports());
+        return kinds;
+    }
+
+    /** Names the component that lacks the fault, and the fix. Empty if the fault is available. */
+    Optional<String> refusal(Fault fault) {
+        String lacks = " does not support the fault '" + fault.kind().text() + "'";
+        if (!system.supports().contains(fault.kind())) {
+            return Optional.of(system.name() + lacks + ". Choose a fault that docs/reference/faults.md lists for it.");
+        }
+        if (!runtimeFaults.contains(fault.kind())) {
+            return Optional.of("the '" + runtime + "' backend" + lacks + ". Select another backend with -Dcluster.");
+        }
+        return Capability.neededBy(fault).filter(needed -> !network.supports().contains(needed))
+                .map(needed -> "the network, " + network.description() + "," + lacks
+                        + (needed == Capability.PACKET_LOSS ? " with a percentage" : "")
+                        + ". Use -Dproxy=longhaul (in a JUnit test, -Dlonghaul.proxy=longhaul).");
+    }
+}
