@@ -11,6 +11,7 @@ import dev.longhaul.chaos.system.Timing;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.chaos.twin.NamedSchedule;
 import dev.longhaul.chaos.twin.Twin;
+import dev.longhaul.chaos.twin.Workers;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.Pauses;
@@ -30,10 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Measures each system at each round trip in virtual time, with the system's own rule of timers. */
 public final class SimulatedDistances {
@@ -107,25 +106,13 @@ public final class SimulatedDistances {
 
     private void measure(List<Task> tasks, SweepDirectory kept) throws IOException, InterruptedException {
         int threads = Math.min(tasks.size(), Runtime.getRuntime().availableProcessors());
-        ExecutorService pool = Executors.newFixedThreadPool(threads, task -> {
-            Thread thread = new Thread(task, "longhaul-distance");
-            thread.setDaemon(true);
-            return thread;
-        });
-        try {
-            List<Future<SimulatedCell>> cells = tasks.stream().map(task -> pool.submit(() -> measured(task))).toList();
-            for (int i = 0; i < cells.size(); i++) {
-                SimulatedCell cell = cells.get(i).get();
-                kept.accept(cell);
-                out.println("[" + (i + 1) + "/" + cells.size() + " simulated] " + told(cell));
-                out.flush();
-            }
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException("The simulation of an RTT failed: " + failed.getCause(),
-                    failed.getCause());
-        } finally {
-            pool.shutdownNow();
-        }
+        AtomicInteger done = new AtomicInteger();
+        new Workers("longhaul-distance", threads, cause -> "The simulation of an RTT failed: " + cause)
+                .run(tasks.stream().<Callable<SimulatedCell>>map(task -> () -> measured(task)).toList(), cell -> {
+                    kept.accept(cell);
+                    out.println("[" + done.incrementAndGet() + "/" + tasks.size() + " simulated] " + told(cell));
+                    out.flush();
+                });
     }
 
     /** The nodes are Longhaul's, and wait as the product does. */

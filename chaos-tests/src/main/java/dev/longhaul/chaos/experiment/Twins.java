@@ -8,6 +8,7 @@ import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.chaos.twin.MeasuredPlaces;
 import dev.longhaul.chaos.twin.Twin;
+import dev.longhaul.chaos.twin.Workers;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.SimulatedCells;
@@ -23,10 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The simulated twin of each cell of a run: after its real trials, never beside them, on all cores. */
@@ -84,37 +82,26 @@ final class Twins {
         Map<String, Measured> places = MeasuredPlaces.of(plan.worlds().stream().map(WorldPlan::world).toList(),
                 RunReader.trials(writer.directory()), RunReader.events(writer.directory()));
         long begun = System.nanoTime();
-        ExecutorService cores = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors(), task -> {
-            Thread thread = new Thread(task, "longhaul-twin");
-            thread.setDaemon(true);
-            return thread;
-        });
+        List<Callable<Result>> tasks = new ArrayList<>();
+        for (WorldPlan world : plan.worlds()) {
+            Measured place = places.get(world.world().name());
+            world.cells().stream().filter(cell -> cell.system().isSimulated())
+                    .forEach(cell -> tasks.add(() -> measure(world.world(), place, cell)));
+        }
+        if (tasks.isEmpty()) {
+            return;
+        }
+        console.line("Simulating " + TrialWords.count(tasks.size(), "configuration") + " to collect larger samples.");
+        console.beginPhase(
+                () -> Progress.byPace("simulations", simulated.get(), tasks.size(), System.nanoTime() - begun));
         try {
-            List<Future<Result>> measured = new ArrayList<>();
-            for (WorldPlan world : plan.worlds()) {
-                Measured place = places.get(world.world().name());
-                for (CellPlan cell : world.cells().stream().filter(one -> one.system().isSimulated()).toList()) {
-                    measured.add(cores.submit(() -> measure(world.world(), place, cell)));
-                }
-            }
-            if (measured.isEmpty()) {
-                return;
-            }
-            console.line(
-                    "Simulating " + TrialWords.count(measured.size(), "configuration") + " to collect larger samples.");
-            console.beginPhase(
-                    () -> Progress.byPace("simulations", simulated.get(), measured.size(), System.nanoTime() - begun));
-            for (Future<Result> cell : measured) {
-                write(cell.get(), now);
-            }
+            new Workers("longhaul-twin", Runtime.getRuntime().availableProcessors(),
+                    cause -> "a simulation failed: " + cause).run(tasks, result -> write(result, now));
             console.line("Simulations finished in " + Console.time(System.nanoTime() - begun) + ".");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException("a simulation failed: " + failed.getCause(), failed.getCause());
         } finally {
             console.endPhase();
-            cores.shutdownNow();
         }
     }
 

@@ -2,13 +2,11 @@ package dev.longhaul.chaos.published;
 
 import dev.longhaul.chaos.published.Electorate.Outcome;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.twin.Workers;
 import dev.longhaul.results.measure.Sample;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 
 /** Many elections of one set-up. What comes of them depends on the streams and their number, not on the number of threads. */
@@ -38,18 +36,16 @@ public final class ElectionTrials {
                 return first;
             }
         }
-        ExecutorService workers = Executors.newFixedThreadPool(threads);
-        try {
-            List<Future<Block>> blocks = new ArrayList<>();
-            for (int from = 0; from < trials; from += BLOCK) {
-                Streams own = streams.named("block " + from / BLOCK);
-                int size = Math.min(BLOCK, trials - from);
-                blocks.add(workers.submit(() -> block(setUp, own, size)));
-            }
-            return gather(blocks);
-        } finally {
-            workers.shutdownNow();
+        List<Callable<Block>> tasks = new ArrayList<>();
+        for (int from = 0; from < trials; from += BLOCK) {
+            Streams own = streams.named("block " + from / BLOCK);
+            int size = Math.min(BLOCK, trials - from);
+            tasks.add(() -> block(setUp, own, size));
         }
+        List<Block> blocks = new ArrayList<>();
+        new Workers("longhaul-elections", threads, cause -> "The simulation of an election failed: " + cause)
+                .run(tasks, blocks::add);
+        return gather(blocks);
     }
 
     private static Block block(SetUp setUp, Streams streams, int size) {
@@ -61,13 +57,12 @@ public final class ElectionTrials {
         return new Block(outcomes, electorate.events());
     }
 
-    private static Elections gather(List<Future<Block>> blocks) throws InterruptedException {
+    private static Elections gather(List<Block> blocks) {
         LongStream.Builder elected = LongStream.builder();
         LongStream.Builder givenUp = LongStream.builder();
         int first = 0;
         long events = 0;
-        for (Future<Block> future : blocks) {
-            Block block = get(future);
+        for (Block block : blocks) {
             events += block.events();
             for (Outcome outcome : block.outcomes()) {
                 (outcome.elected() ? elected : givenUp).add(outcome.time());
@@ -75,14 +70,5 @@ public final class ElectionTrials {
             }
         }
         return new Elections(Sample.of(elected.build(), givenUp.build()), first, events);
-    }
-
-    private static Block get(Future<Block> future) throws InterruptedException {
-        try {
-            return future.get();
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException("The simulation of an election failed: " + failed.getCause(),
-                    failed.getCause());
-        }
     }
 }

@@ -2,16 +2,15 @@ package dev.longhaul.chaos.spark;
 
 import dev.longhaul.chaos.simulation.fuzz.Finding;
 import dev.longhaul.chaos.simulation.fuzz.Swarm;
+import dev.longhaul.chaos.twin.Workers;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -87,31 +86,15 @@ public final class SparkSwarm {
 
     /** Plays them. */
     public Swarm run() throws IOException, InterruptedException {
-        ExecutorService waves = Executors.newFixedThreadPool(WAVES, task -> {
-            Thread thread = new Thread(task, "longhaul-fuzz");
-            thread.setDaemon(true);
-            return thread;
-        });
-        try {
-            List<Future<?>> all = new ArrayList<>();
-            for (int i = 0; i < WAVES; i++) {
-                all.add(waves.submit(() -> {
-                    for (List<Block> wave = wave(); !wave.isEmpty(); wave = wave()) {
-                        List<Block> blocks = wave;
-                        spark.run(blocks, Block::played, (number, played) -> ended(blocks.get(number), played));
-                    }
-                    return null;
-                }));
+        Callable<Void> waves = () -> {
+            for (List<Block> wave = wave(); !wave.isEmpty(); wave = wave()) {
+                List<Block> blocks = wave;
+                spark.run(blocks, Block::played, (number, played) -> ended(blocks.get(number), played));
             }
-            for (Future<?> one : all) {
-                one.get();
-            }
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException("The simulation of a seed failed: " + failed.getCause().getMessage(),
-                    failed.getCause());
-        } finally {
-            waves.shutdownNow();
-        }
+            return null;
+        };
+        new Workers("longhaul-fuzz", WAVES, cause -> "The simulation of a seed failed: " + cause.getMessage())
+                .run(Collections.nCopies(WAVES, waves), nothing -> {});
         return sum();
     }
 
