@@ -48,6 +48,18 @@ final class ClusterNames {
         system.requirements().secrets(variable -> Optional.ofNullable(System.getenv(variable))).forEach(this::keep);
     }
 
+    SystemDescriptor system() {
+        return system;
+    }
+
+    Ground ground() {
+        return ground;
+    }
+
+    Optional<Timeouts> timeouts() {
+        return timeouts;
+    }
+
     /** The certificate that nodes show clients, and its key. */
     void keep(NodeCertificate made) {
         secrets.put(CERTIFICATE, made.certificate());

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -130,15 +129,12 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
 
     @Override
     public Deployment deploy(Ground ground, NodeOptions options, Streams random) {
-        return deploy(ground, options, random, Map.of(), Optional.empty());
+        ClusterNames names = names(ground, options, random);
+        return new DescribedDeployment(names, images, certify(names));
     }
 
-    /**
-     * @param secrets by the names that texts have for them, beside those that its set-up makes
-     * @param trust of its nodes; empty: they are asked without TLS
-     */
-    DescribedDeployment deploy(Ground ground, NodeOptions options, Streams random, Map<String, String> secrets,
-            Optional<SSLContext> trust) {
+    /** Fetches the client libraries, and creates the variables and secrets of a new cluster. */
+    ClusterNames names(Ground ground, NodeOptions options, Streams random) {
         descriptor.prepare().ifPresent(missing -> {
             throw new SystemFailure(name() + " " + missing);
         });
@@ -147,14 +143,16 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
                 .map(wanted -> descriptor.timing().orElseThrow(() -> new IllegalArgumentException(name()
                         + " has no configurable election timeout. Remove -Dtimeouts.")).of(name(), wanted));
         String run = "longhaul-" + Long.toHexString(random.named("run").seed());
-        ClusterNames names = new ClusterNames(descriptor, ground, run, chosen);
-        secrets.forEach(names::keep);
+        return new ClusterNames(descriptor, ground, run, chosen);
+    }
+
+    /** Creates the nodes' certificate if clients use TLS, and returns the context that trusts it. */
+    Optional<SSLContext> certify(ClusterNames names) {
         Optional<NodeCertificate> made = descriptor.requirements().tls()
-                ? Optional.of(NodeCertificate.of(hosts(ground)))
+                ? Optional.of(NodeCertificate.of(hosts(names.ground())))
                 : Optional.empty();
         made.ifPresent(names::keep);
-        return new DescribedDeployment(descriptor, images, names, ground, chosen,
-                made.map(NodeCertificate::trust).or(() -> trust));
+        return made.map(NodeCertificate::trust);
     }
 
     /** By which clients and other nodes reach the nodes. */

@@ -4,9 +4,10 @@ import dev.longhaul.chaos.cluster.Withdrawable;
 import dev.longhaul.results.record.Access.Answer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 
 /** A token of a described system, which is revoked. There is one at a time. */
-record DescribedToken(Tokens tokens, ClusterSetUp setUp, DescribedDeployment cluster) implements Withdrawable {
+record DescribedToken(Tokens tokens, DescribedNodes cluster) implements Withdrawable {
     @Override
     public String kind() {
         return "token";
@@ -24,7 +25,7 @@ record DescribedToken(Tokens tokens, ClusterSetUp setUp, DescribedDeployment clu
 
     private boolean asked(SetUpStep step, int leader) throws InterruptedException {
         try {
-            setUp.ask(step, leader, "token request failed", () -> false);
+            cluster.setUp.ask(step, leader, "token request failed", () -> false);
             return true;
         } catch (SystemFailure refused) {
             return false;
@@ -33,8 +34,15 @@ record DescribedToken(Tokens tokens, ClusterSetUp setUp, DescribedDeployment clu
 
     @Override
     public Answer use(int node, String name, Duration patience) throws InterruptedException {
+        Map<String, String> values = cluster.names.of(node);
         try {
-            return cluster.ask(node, tokens.use(), patience);
+            HttpAnswer answer = cluster.send(node, tokens.use().ask().with(values), patience);
+            return tokens.use().answers().stream().filter(one -> one.when().holds(answer, values)).findFirst()
+                    .map(meaning -> switch (meaning.is()) {
+                        case DONE -> Answer.HONOURED;
+                        case REFUSED -> Answer.REFUSED;
+                        case ABSENT, CONFLICT, NOT_LEADER, UNKNOWN -> Answer.NONE;
+                    }).orElse(Answer.NONE);
         } catch (IOException silent) {
             return Answer.NONE;
         }

@@ -17,19 +17,19 @@ final class DescriptorProof {
 
     private static final long STAYS_WRONG = 4_000_000_000L;
 
-    private final DescribedDeployment cluster;
+    private final DescribedNodes cluster;
     private final Preflight preflight;
     private final Recognition recognition;
     private final boolean isLed;
 
-    DescriptorProof(DescribedDeployment cluster, int size) {
+    DescriptorProof(DescribedNodes cluster, int size) {
         this(cluster, size, STAYS_WRONG);
     }
 
     /** @param staysWrong nanoseconds for which the cluster has to contradict it, from the first time on */
-    DescriptorProof(DescribedDeployment cluster, int size, long staysWrong) {
+    DescriptorProof(DescribedNodes cluster, int size, long staysWrong) {
         this.cluster = cluster;
-        Blame blame = new Blame(cluster.system(), cluster::shown, cluster::named);
+        Blame blame = new Blame(cluster.system(), cluster.setUp::shown, cluster::named);
         boolean installed = cluster.life(0).isEmpty();
         boolean looked = cluster.stay().isEmpty() && cluster.system().tellsWhoLeads();
         isLed = !cluster.system().roles().leaderless();

@@ -21,11 +21,6 @@ public final class Dialect {
     private final Map<String, String> values;
     private final ToIntFunction<String> nodes;
 
-    /** One of nodes that are called n0, n1 and so on. */
-    Dialect(Map<Kind, Operation> operations, Map<String, String> values) {
-        this(operations, values, ClusterNames::nodeIn);
-    }
-
     /**
      * @param values what the set-up has left, by name
      * @param nodes the node that a text names, -1 for none

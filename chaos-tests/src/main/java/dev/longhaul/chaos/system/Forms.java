@@ -8,11 +8,14 @@ import dev.longhaul.text.Nearest;
 import dev.longhaul.text.WordList;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -31,6 +34,17 @@ final class Forms {
     static boolean yes(Fields fields, String key) {
         return fields.has(key) && WordList.onOrOff(fields.word(key, List.of("yes", "no", "true", "false", "on", "off")))
                 .equals("on");
+    }
+
+    /** Reads an enum constant, which a descriptor writes in lowercase. */
+    static <E extends Enum<E>> E constant(Fields fields, String key, Class<E> type) {
+        List<String> words = EnumSet.allOf(type).stream().map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
+        return type.getEnumConstants()[words.indexOf(fields.word(key, words))];
+    }
+
+    /** Reads the time limit of a step in nanoseconds. The default is one minute. */
+    static long within(Fields step) {
+        return step.has("within") ? step.duration("within", 1_000_000, 600_000_000_000L) : 60_000_000_000L;
     }
 
     /** The value of a key that may be missing. */
@@ -139,13 +153,9 @@ final class Forms {
         return pattern;
     }
 
-    private interface Reading<T> {
-        T read();
-    }
-
-    private static <T> T told(Fields fields, String key, Yaml.Place place, Reading<T> reading) {
+    private static <T> T told(Fields fields, String key, Yaml.Place place, Supplier<T> reading) {
         try {
-            return reading.read();
+            return reading.get();
         } catch (ProfileException told) {
             throw told;
         } catch (IllegalArgumentException wrong) {

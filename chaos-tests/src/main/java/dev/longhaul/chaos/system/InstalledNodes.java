@@ -1,30 +1,18 @@
 package dev.longhaul.chaos.system;
 
-import dev.longhaul.chaos.cluster.Deployment;
-import dev.longhaul.chaos.cluster.RunNotes;
 import dev.longhaul.chaos.cluster.Watch;
-import dev.longhaul.chaos.cluster.Withdrawable;
 import dev.longhaul.chaos.engine.Launch;
-import dev.longhaul.chaos.workload.Answer;
-import dev.longhaul.chaos.workload.Transport;
-import dev.longhaul.chaos.workload.Transport.Call;
-import dev.longhaul.chaos.workload.Wires;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import javax.net.ssl.SSLContext;
 
-/** The nodes of a system that already runs: they are asked, and neither started nor set up. */
-final class InstalledNodes implements Deployment {
-    private final DescribedDeployment nodes;
-
-    InstalledNodes(DescribedDeployment nodes) {
-        this.nodes = nodes;
-    }
-
-    @Override
-    public void begin(RunNotes notes) {
-        nodes.begin(notes);
+/** The nodes of an existing cluster. Longhaul sends requests to them, but neither starts them nor sets them up. */
+final class InstalledNodes extends DescribedNodes {
+    /** @throws SystemFailure if a node rejects Longhaul's connection */
+    InstalledNodes(ClusterNames names, Optional<SSLContext> trust) {
+        super(names, trust);
+        nodes.stream().flatMap(node -> connector.refusal(node).stream()).findFirst().ifPresent(refusal -> {
+            throw new SystemFailure(shown(refusal));
+        });
     }
 
     @Override
@@ -38,52 +26,12 @@ final class InstalledNodes implements Deployment {
     }
 
     @Override
-    public void rehearse() {
-        nodes.rehearse();
-    }
-
-    @Override
-    public void compareLeaders() {
-        nodes.compareLeaders();
-    }
-
-    @Override
-    public Optional<Answer> status(int node, Duration patience) throws InterruptedException {
-        return nodes.status(node, patience);
-    }
-
-    @Override
-    public boolean answers(int node, Duration patience) {
-        return nodes.answers(node, patience);
-    }
-
-    @Override
-    public List<Withdrawable> withdrawables() {
-        return nodes.withdrawables();
-    }
-
-    @Override
-    public OptionalLong stay() {
-        return nodes.stay();
-    }
-
-    @Override
-    public boolean answersLate() {
-        return nodes.answersLate();
+    Optional<DescribedWatch> life(int node) {
+        return Optional.empty();
     }
 
     @Override
     public boolean readsLocally() {
-        return nodes.readsLocally() || nodes.system().shipsLocalReads();
-    }
-
-    @Override
-    public Transport.Maker clients(Wires wires) {
-        return nodes.clients(wires);
-    }
-
-    @Override
-    public void end() {
-        nodes.end();
+        return super.readsLocally() || system.shipsLocalReads();
     }
 }

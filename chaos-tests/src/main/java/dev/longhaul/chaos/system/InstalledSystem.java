@@ -67,8 +67,8 @@ public final class InstalledSystem implements ForeignSystem {
 
     @Override
     public Deployment deploy(Ground ground, NodeOptions options, Streams random) {
-        DescribedDeployment nodes = described.deploy(ground, options, random, secrets, trust);
-        nodes.knock();
-        return new InstalledNodes(nodes);
+        ClusterNames names = described.names(ground, options, random);
+        secrets.forEach(names::keep);
+        return new InstalledNodes(names, described.certify(names).or(() -> trust));
     }
 }

@@ -20,13 +20,9 @@ final class ManualForms {
     private static final List<String> KEYS = List.of("step", "for", "after", "at", "of", "most", "run", "prints",
             "within");
     private static final int MOST = 50;
-    private static final long USUAL_WITHIN = 60_000_000_000L;
-    private static final long LONGEST = 600_000_000_000L;
     /** The ways of losing the active node that every system goes through. */
     private static final Set<FaultKind> LOSSES = EnumSet.of(FaultKind.KILL, FaultKind.CUT_OFF, FaultKind.REGION_LOSS);
     private static final List<String> PURPOSES = List.of("recovery", "return");
-    private static final List<String> PLACES = Stream.of(At.values()).map(at -> at.name().toLowerCase(Locale.ROOT))
-            .toList();
     private static final List<String> KINDS = Stream.of(FaultKind.values()).map(FaultKind::text).toList();
     private static final List<String> FAULTS = Stream.concat(KINDS.stream(), Stream.of(ManualTask.REGION_CUT_OFF))
             .toList();
@@ -57,10 +53,10 @@ final class ManualForms {
         return new ManualTask(step.text("step"), Purpose.valueOf(step.word("for", PURPOSES).toUpperCase(Locale.ROOT)),
                 step.has("after") ? after(step) : LOSSES,
                 step.has("after") && faults(step).contains(ManualTask.REGION_CUT_OFF),
-                step.has("at") ? At.values()[PLACES.indexOf(step.word("at", PLACES))] : At.LEFT, kind,
+                step.has("at") ? Forms.constant(step, "at", At.class) : At.LEFT, kind,
                 Forms.templates(step, "most", known), Forms.templates(step, "run", known),
                 Forms.optional(step, "prints", key -> Forms.pattern(step, key)),
-                step.has("within") ? step.duration("within", 1_000_000, LONGEST) : USUAL_WITHIN);
+                Forms.within(step));
     }
 
     private static List<String> faults(Fields step) {

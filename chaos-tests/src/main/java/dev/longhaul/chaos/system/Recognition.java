@@ -22,12 +22,12 @@ final class Recognition {
     private static final long PAUSE_MILLIS = 50;
     private static final String NEVER = "leader not detected: ";
 
-    private final DescribedDeployment cluster;
+    private final DescribedNodes cluster;
     private final int size;
     private final long within;
 
     /** @param within nanoseconds that logs and polls have for it */
-    Recognition(DescribedDeployment cluster, int size, long within) {
+    Recognition(DescribedNodes cluster, int size, long within) {
         this.within = within;
         this.cluster = cluster;
         this.size = size;
@@ -79,7 +79,8 @@ final class Recognition {
     }
 
     private boolean isFollowed(int leader) {
-        List<Integer> voting = IntStream.range(0, size).filter(cluster::votes).boxed().toList();
+        List<Integer> voting = IntStream.range(0, size).filter(node -> cluster.names.role(node).votes()).boxed()
+                .toList();
         int enough = cluster.system().roles().alone() ? 1 : voting.size() / 2 + 1;
         return voting.stream().filter(node -> follows(node, leader)).count() >= enough;
     }
@@ -196,7 +197,7 @@ final class Recognition {
 
     /** What is wrong with a node's answer to a poll; empty if it names a node. */
     private Optional<String> misread(int node, Poll poll) throws InterruptedException {
-        HttpAsked asked = poll.ask().with(cluster.names(node));
+        HttpAsked asked = poll.ask().with(cluster.names.of(node));
         HttpAnswer answer;
         try {
             answer = cluster.send(node, asked, PATIENCE);
@@ -204,7 +205,7 @@ final class Recognition {
             return Optional.of("The follower did not respond to " + cluster.shown(asked));
         }
         String named = poll.leader().map(answer::text).orElse("");
-        if (poll.when().holds(answer, cluster.names(node)) && cluster.named(named) >= 0) {
+        if (poll.when().holds(answer, cluster.names.of(node)) && cluster.named(named) >= 0) {
             return Optional.empty();
         }
         return Optional.of((named.isEmpty() ? "This key selects nothing" : "This key selects no node name")

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -31,10 +30,6 @@ final class RequestForms {
     /** Of {@code value}: the whole answer. */
     private static final String WHOLE = "body";
     private static final Pattern STATUS = Pattern.compile("([1-5])(\\d\\d|xx)");
-    private static final List<String> CODED = Stream.of(Meaning.Coded.values())
-            .map(coded -> coded.name().toLowerCase(Locale.ROOT)).toList();
-    private static final List<String> OUTCOMES = Stream.of(Answer.Kind.values())
-            .map(kind -> kind.name().toLowerCase(Locale.ROOT)).toList();
 
     private RequestForms() {
     }
@@ -122,9 +117,9 @@ final class RequestForms {
     static Meaning meaning(Fields fields, Collection<String> known) {
         boolean itself = fields.has("leader") && fields.text("leader").equals(ITSELF);
         Meaning.Coded coded = fields.has("coded")
-                ? Meaning.Coded.values()[CODED.indexOf(fields.word("coded", CODED))]
+                ? Forms.constant(fields, "coded", Meaning.Coded.class)
                 : Meaning.Coded.PLAIN;
-        Answer.Kind outcome = Answer.Kind.values()[OUTCOMES.indexOf(fields.word("is", OUTCOMES))];
+        Answer.Kind outcome = Forms.constant(fields, "is", Answer.Kind.class);
         boolean whole = fields.has("value") && fields.text("value").equals(WHOLE);
         return new Meaning(condition(fields, List.of(), known), outcome,
                 whole ? Optional.of(JsonPointer.empty()) : place(fields, "value"), coded,

@@ -33,9 +33,7 @@ final class SystemReader {
             "vendored", "tls", "stay", "keys"};
     /** In {@code connect}: host and port of a node. */
     static final String ADDRESS = "address";
-    private static final List<String> PLACES = List.of("first", "each", "any");
     private static final long LONGEST = 600_000_000_000L;
-    private static final long USUAL_WITHIN = 60_000_000_000L;
     private static final int MOST_SECRET = 1024;
     /** Of the environment, as it can be exported. */
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
@@ -205,10 +203,8 @@ final class SystemReader {
     }
 
     private static SetUpStep step(Fields step, Set<String> known) {
-        SetUpStep.At at = step.has("at")
-                ? SetUpStep.At.values()[PLACES.indexOf(step.word("at", PLACES))]
-                : SetUpStep.At.FIRST;
-        long within = step.has("within") ? step.duration("within", 1_000_000, LONGEST) : USUAL_WITHIN;
+        SetUpStep.At at = step.has("at") ? Forms.constant(step, "at", SetUpStep.At.class) : SetUpStep.At.FIRST;
+        long within = Forms.within(step);
         Map<String, com.fasterxml.jackson.core.JsonPointer> keep = new LinkedHashMap<>();
         if (step.has("keep")) {
             Fields named = step.fields("keep");

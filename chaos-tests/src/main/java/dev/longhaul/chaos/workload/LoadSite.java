@@ -70,7 +70,7 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
             this(region, distances, sorted(distances));
         }
 
-        private static List<Integer> sorted(List<Long> ways) {
+        static List<Integer> sorted(List<Long> ways) {
             return IntStream.range(0, ways.size()).boxed().sorted(Comparator.comparing(ways::get)).toList();
         }
 

@@ -3,8 +3,6 @@ package dev.longhaul.chaos.workload;
 import dev.longhaul.chaos.workload.LoadSite.ClientSite;
 import dev.longhaul.chaos.workload.Transport.Call;
 import dev.longhaul.chaos.workload.Transport.Handle;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -33,11 +31,7 @@ final class Scouts {
         this.site = site;
         this.reports = reports;
         out = new boolean[site.distances().size()];
-        order = new ArrayList<>();
-        for (int node = 0; node < out.length; node++) {
-            order.add(node);
-        }
-        order.sort(Comparator.comparing(site.distances()::get));
+        order = ClientSite.sorted(site.distances());
     }
 
     /** Looks until {@link #stop()}. */

@@ -48,7 +48,7 @@ class ClientProgramTest {
 
     @Test
     void itIsToldWhatAnOperationHasAndTextStaysText() {
-        Dialect dialect = new Dialect(read(SYSTEM).operations(), Map.of());
+        Dialect dialect = new Dialect(read(SYSTEM).operations(), Map.of(), ClusterNames::nodeIn);
 
         assertEquals("{\"key\":\"k\",\"value\":\"a\\\"b\\n\",\"version\":7}",
                 dialect.request(new Call.PutIf("k", 7, "a\"b\n", 1)).body());
@@ -59,7 +59,7 @@ class ClientProgramTest {
     @CsvSource({"done, DONE, 200", "absent, ABSENT, 500", "conflict, CONFLICT, 500", "refused, REFUSED, 500",
             "not_leader, NOT_LEADER, 500"})
     void itSaysItselfWhatBecameOfAnOperation(String is, Answer.Kind kind, int status) {
-        Dialect dialect = new Dialect(read(SYSTEM).operations(), Map.of());
+        Dialect dialect = new Dialect(read(SYSTEM).operations(), Map.of(), ClusterNames::nodeIn);
 
         assertEquals(new Answer(kind, 3, 1, 9, "v"), dialect.answer(new Call.Get("k", false, 1), 0, status,
                 "{\"id\":4,\"is\":\"" + is + "\",\"value\":\"v\",\"version\":9,\"term\":3,\"leader\":\"n1\"}"));
@@ -101,7 +101,7 @@ class ClientProgramTest {
     /** Where the program says itself what answers mean there is no such place in the file. */
     @Test
     void aStatusThatNamesNoLeaderIsToldAtItsOperation() {
-        Dialect dialect = new Dialect(read(SYSTEM).operations(), Map.of());
+        Dialect dialect = new Dialect(read(SYSTEM).operations(), Map.of(), ClusterNames::nodeIn);
         HttpAnswer said = HttpAnswer.of(200, "{\"id\":3,\"is\":\"done\"}");
         Call status = new Call.Status();
         Heard heard = new Heard(0, status, "PROGRAM status", said,

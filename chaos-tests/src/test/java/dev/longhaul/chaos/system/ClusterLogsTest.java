@@ -52,7 +52,7 @@ class ClusterLogsTest {
         SystemDescriptor system = SystemReader.read("store.yaml", "store", Yaml.parse("store.yaml", SYSTEM));
         store = new MadeUpStore();
         names = new ClusterNames(system, store, "run", Optional.empty());
-        cluster = new DescribedDeployment(system, List.of("none"), names, store, Optional.empty());
+        cluster = new DescribedDeployment(names, List.of("none"), Optional.empty());
         cluster.keepLogs(Optional.of(run), "c1");
         file = run.resolve("logs/c1-store/n0--db.log");
     }

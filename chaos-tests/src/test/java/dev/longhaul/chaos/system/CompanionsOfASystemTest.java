@@ -56,7 +56,7 @@ class CompanionsOfASystemTest {
         Ground ground = new With(new Loopback(3), SYSTEM.beside(WORLD));
         ClusterNames names = new ClusterNames(SYSTEM.descriptor(), ground, "run", Optional.empty());
         names.keep("database", "a+b/c=");
-        return new DescribedDeployment(SYSTEM.descriptor(), SYSTEM.images(), names, ground, Optional.empty());
+        return new DescribedDeployment(names, SYSTEM.images(), Optional.empty());
     }
 
     @Test

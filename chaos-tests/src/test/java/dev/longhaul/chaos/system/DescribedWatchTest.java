@@ -54,9 +54,7 @@ class DescribedWatchTest {
         SystemDescriptor system = SystemReader.read("made-up.yaml", "made-up",
                 Yaml.parse("made-up.yaml", SYSTEM.replace("POLLS", polls)));
         Loopback ground = new Loopback(1);
-        return new DescribedDeployment(system, List.of("none"),
-                new ClusterNames(system, ground, "run", Optional.empty()),
-                ground,
+        return new DescribedDeployment(new ClusterNames(system, ground, "run", Optional.empty()), List.of("none"),
                 Optional.empty());
     }
 
@@ -179,7 +177,7 @@ class DescribedWatchTest {
     @Test
     void whatANodePrintedIsShownWithoutSecrets() {
         DescribedDeployment cluster = cluster("");
-        String secret = cluster.names(0).get("secret.seal");
+        String secret = cluster.names.of(0).get("secret.seal");
 
         assertEquals("key = (secret)", cluster.shown("key = " + secret));
     }

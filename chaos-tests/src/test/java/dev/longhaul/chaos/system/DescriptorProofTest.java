@@ -70,8 +70,8 @@ class DescriptorProofTest {
 
     private DescriptorProof proof(String text) {
         SystemDescriptor system = SystemReader.read("made-up.yaml", "made-up", Yaml.parse("made-up.yaml", text));
-        DescribedDeployment cluster = new DescribedDeployment(system, List.of("none"),
-                new ClusterNames(system, store, "run", Optional.empty()), store, Optional.empty());
+        DescribedDeployment cluster = new DescribedDeployment(new ClusterNames(system, store, "run", Optional.empty()),
+                List.of("none"), Optional.empty());
         for (int node = 0; node < store.size(); node++) {
             Watch life = cluster.watch(node);
             Watch.Running process = store.process(node);

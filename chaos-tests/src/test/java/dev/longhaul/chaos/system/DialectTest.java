@@ -24,7 +24,8 @@ class DialectTest {
     private static final String LOST = "{\"errors\":[\"1 error occurred:\\n\\t* leadership lost while committing log\\n\\n\"]}";
 
     private static Dialect dialect(String system) {
-        return new Dialect(SystemFiles.load(system).operations(), Map.of("secret.token", "s.abc"));
+        return new Dialect(SystemFiles.load(system).operations(), Map.of("secret.token", "s.abc"),
+                ClusterNames::nodeIn);
     }
 
     @Test

@@ -100,8 +100,7 @@ class ManualStepsTest {
         Ground ground = new Machines(system.beside(World.load("us-eu-ap")), answers);
         ClusterNames names = new ClusterNames(system.descriptor(), ground, "run", Optional.empty());
         names.keep("token", "told-at-set-up");
-        DescribedDeployment cluster = new DescribedDeployment(system.descriptor(), system.images(), names, ground,
-                Optional.empty());
+        DescribedDeployment cluster = new DescribedDeployment(names, system.images(), Optional.empty());
         List<Optional<String>> came = new ArrayList<>();
         for (Step step : cluster.steps(new Effect(fault, List.of(hit), 1, 1, 1, 0, 0, ""), purpose)) {
             came.add(step.take());

@@ -68,8 +68,7 @@ class MemberListTest {
     void aProgramGetsListsInItsCommandItsEnvironmentAndItsSetupSteps(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("client.sh"), CLIENT);
         SystemDescriptor system = read(SYSTEM).in(folder);
-        DescribedDeployment cluster = new DescribedDeployment(system, List.of("none"), names(system), new Loopback(3),
-                Optional.empty());
+        DescribedDeployment cluster = new DescribedDeployment(names(system), List.of("none"), Optional.empty());
         try {
             cluster.setUp();
         } finally {

@@ -60,8 +60,7 @@ class NodeRoleSetupTest {
     }
 
     private static DescribedDeployment cluster(String system, NodeRole... roles) {
-        return new DescribedDeployment(SystemFiles.load(system), List.of("none"), names(system, roles),
-                new WithRoles(List.of(roles)), Optional.empty());
+        return new DescribedDeployment(names(system, roles), List.of("none"), Optional.empty());
     }
 
     @Test

@@ -33,8 +33,8 @@ class PrivilegesTest {
         SystemDescriptor system = SystemReader.read("store.yaml", "store",
                 Yaml.parse("store.yaml", SYSTEM.formatted(image, keys)));
         Loopback ground = new Loopback(1);
-        DescribedDeployment cluster = new DescribedDeployment(system, List.of(image),
-                new ClusterNames(system, ground, "run", Optional.empty()), ground, Optional.empty());
+        DescribedDeployment cluster = new DescribedDeployment(new ClusterNames(system, ground, "run", Optional.empty()),
+                List.of(image), Optional.empty());
         try {
             return cluster.launch(0);
         } finally {

@@ -112,7 +112,7 @@ class ProgramPlacesTest {
         Transport.Maker made = connectors.clients(
                 new Wires(loop, System::nanoTime, List.of(List.of(at(11), at(12)), List.of(at(21), at(22))),
                         List.of("Dublin", "Paris")),
-                new Dialect(system.operations(), Map.of()));
+                new Dialect(system.operations(), Map.of(), ClusterNames::nodeIn));
 
         assertEquals("DONE region:Dublin,nodes:[127.0.0.1:11,127.0.0.1:12]} t1", ask(made.of(0, node -> {}), "k"));
         assertEquals("DONE region:Paris,nodes:[127.0.0.1:21,127.0.0.1:22]} t1", ask(made.of(1, node -> {}), "k"));

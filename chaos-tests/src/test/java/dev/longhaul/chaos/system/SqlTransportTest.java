@@ -63,7 +63,7 @@ class SqlTransportTest {
         SystemDescriptor system = SystemReader.read("made-up.yaml", "made-up", Yaml.parse("made-up.yaml", SYSTEM));
         Wires wires = new Wires(loop, System::nanoTime, List.of(List.of(new InetSocketAddress("localhost", 1))));
         transport = new Connectors(new Contact(system, wires.addresses().get(0), Map::of, Optional.empty()))
-                .clients(wires, new Dialect(system.operations(), Map.of())).of(0, node -> {});
+                .clients(wires, new Dialect(system.operations(), Map.of(), ClusterNames::nodeIn)).of(0, node -> {});
     }
 
     @AfterEach

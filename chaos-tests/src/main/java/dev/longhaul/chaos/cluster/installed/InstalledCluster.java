@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cluster.installed;
 
-import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.ClusterView;
@@ -143,11 +142,6 @@ final class InstalledCluster extends RealTimeCluster {
     @Override
     public List<Traffic> traffic() {
         return List.of();
-    }
-
-    @Override
-    public Backend backend() {
-        return backend;
     }
 
     /** Leaves the installation as it was: faults that last are taken away. */

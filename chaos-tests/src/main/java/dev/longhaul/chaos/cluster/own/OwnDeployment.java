@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cluster.own;
 import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.StoredSecret;
 import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.cluster.Withdrawable;
 import dev.longhaul.chaos.engine.Launch;
@@ -14,9 +15,11 @@ import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.Timeouts;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -98,14 +101,26 @@ record OwnDeployment(OwnSystem system, Ground ground, NodeOptions options, Strea
 
     @Override
     public boolean handOver(int leader, int to) {
-        return system.nodes().ask(rest(leader), "POST", "/leader?to=" + to, "", HANDED_OVER_WITHIN)
-                .filter(answer -> answer.statusCode() == 200).isPresent();
+        return ok(leader, "POST", "/leader?to=" + to, "", HANDED_OVER_WITHIN).isPresent();
     }
 
     @Override
     public List<Withdrawable> withdrawables() {
-        return List.of(new OwnSecret(system.nodes(), this::rest, false),
-                new OwnSecret(system.nodes(), this::rest, true));
+        return List.of(new StoredSecret(this::put, this::get, false), new StoredSecret(this::put, this::get, true));
+    }
+
+    private boolean put(int node, String key, String value, Duration timeout) {
+        return ok(node, "PUT", "/kv/" + key, value, timeout).isPresent();
+    }
+
+    private String get(int node, String key, boolean local, Duration timeout) {
+        return ok(node, "GET", "/kv/" + key + (local ? "?stale=true" : ""), "", timeout).orElse("");
+    }
+
+    /** Sends a request, and returns the body of the response if its status is 200. */
+    private Optional<String> ok(int node, String method, String path, String body, Duration timeout) {
+        return system.nodes().ask(rest(node), method, path, body, timeout)
+                .filter(answer -> answer.statusCode() == 200).map(HttpResponse::body);
     }
 
     @Override

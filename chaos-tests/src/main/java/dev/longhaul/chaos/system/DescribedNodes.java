@@ -1,0 +1,178 @@
+package dev.longhaul.chaos.system;
+
+import dev.longhaul.chaos.cluster.Deployment;
+import dev.longhaul.chaos.cluster.Ground;
+import dev.longhaul.chaos.cluster.RunNotes;
+import dev.longhaul.chaos.cluster.StoredSecret;
+import dev.longhaul.chaos.cluster.Withdrawable;
+import dev.longhaul.chaos.system.Ask.HttpAsked;
+import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.Transport;
+import dev.longhaul.chaos.workload.Transport.Call;
+import dev.longhaul.chaos.workload.Wires;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The part of a deployment that sends requests to the nodes, as the system's descriptor defines them. It serves the
+ * clusters that Longhaul starts ({@link DescribedDeployment}) and existing clusters ({@link InstalledNodes}).
+ */
+abstract class DescribedNodes implements Deployment {
+    final SystemDescriptor system;
+    final ClusterNames names;
+    final Ground ground;
+    final List<InetSocketAddress> nodes;
+    final Connector connector;
+    final ClusterSetUp setUp;
+    private final Leaderships leaderships = new Leaderships();
+    private volatile Optional<RunNotes> notes = Optional.empty();
+
+    /** @param trust verifies the nodes' certificates; if empty, requests do not use TLS */
+    DescribedNodes(ClusterNames names, Optional<SSLContext> trust) {
+        this.names = names;
+        system = names.system();
+        ground = names.ground();
+        nodes = IntStream.range(0, ground.size())
+                .mapToObj(node -> ground.reached(node, system.nodes().clientPort())).toList();
+        connector = new Connectors(new Contact(system, nodes, names::secrets, trust, () -> names.lists(0)));
+        setUp = new ClusterSetUp(system, names, nodes, connector);
+    }
+
+    /** Returns the watch of a node's latest process, or nothing if Longhaul did not start the node. */
+    abstract Optional<DescribedWatch> life(int node);
+
+    @Override
+    public void begin(RunNotes given) {
+        notes = Optional.of(given);
+        connector.begin(given);
+    }
+
+    SystemDescriptor system() {
+        return system;
+    }
+
+    Leaderships leaderships() {
+        return leaderships;
+    }
+
+    @Override
+    public void rehearse() {
+        new DescriptorProof(this, nodes.size()).first();
+    }
+
+    @Override
+    public void compareLeaders() {
+        new DescriptorProof(this, nodes.size()).afterFault();
+    }
+
+    @Override
+    public boolean answers(int node, Duration patience) {
+        try {
+            send(node, system.ready().ask().with(names.of(node)), patience);
+            return true;
+        } catch (IOException silent) {
+            return false;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    @Override
+    public Optional<Answer> status(int node, Duration patience) throws InterruptedException {
+        return call(node, new Call.Status(), patience);
+    }
+
+    @Override
+    public List<Withdrawable> withdrawables() {
+        List<Withdrawable> things = new ArrayList<>();
+        system.tokens().ifPresent(tokens -> things.add(new DescribedToken(tokens, this)));
+        things.add(new StoredSecret(this::put, this::get, false));
+        if (system.operations().containsKey(Operation.Kind.STALE_GET)) {
+            things.add(new StoredSecret(this::put, this::get, true));
+        }
+        return things;
+    }
+
+    private boolean put(int node, String key, String value, Duration timeout) throws InterruptedException {
+        return call(node, new Call.Put(key, value, timeout.toNanos()), timeout)
+                .filter(answer -> answer.kind() == Answer.Kind.DONE).isPresent();
+    }
+
+    private String get(int node, String key, boolean local, Duration timeout) throws InterruptedException {
+        return call(node, new Call.Get(key, local, timeout.toNanos()), timeout).map(Answer::body).orElse("");
+    }
+
+    /** Sends a client's call directly to a node. The result is empty if the node does not respond. */
+    private Optional<Answer> call(int node, Call call, Duration timeout) throws InterruptedException {
+        Dialect dialect = dialect();
+        try {
+            HttpAnswer answer = send(node, dialect.request(call), timeout);
+            return Optional.of(dialect.answer(call, node, answer.status(), answer.body()));
+        } catch (IOException silent) {
+            return Optional.empty();
+        }
+    }
+
+    /** Sends a request directly to a node, without the emulated latency. */
+    HttpAnswer send(int node, HttpAsked asked, Duration timeout) throws IOException, InterruptedException {
+        return connector.ask(nodes.get(node), asked, timeout);
+    }
+
+    /** Returns the ID of the node that a text names, or -1 if the text names none. */
+    int named(String text) {
+        if (text.startsWith(Connector.NUMBER)) {
+            return IntStream.range(0, nodes.size()).filter(node -> text.equals(Connector.NUMBER + node)).findFirst()
+                    .orElse(-1);
+        }
+        return ground.names().orElse(ClusterNames::nodeIn).applyAsInt(text);
+    }
+
+    @Override
+    public String shown(String printed) {
+        return names.withoutSecrets(printed);
+    }
+
+    /** Formats a request for an error message, without secrets. */
+    String shown(HttpAsked asked) {
+        return shown(asked.toString());
+    }
+
+    Dialect dialect() {
+        return new Dialect(system.operations(), names.secrets(), this::named);
+    }
+
+    @Override
+    public OptionalLong stay() {
+        return system.stay();
+    }
+
+    /** A node may have to wait for another process, such as a remote database. */
+    @Override
+    public boolean answersLate() {
+        return true;
+    }
+
+    @Override
+    public boolean readsLocally() {
+        return system.readsLocally();
+    }
+
+    @Override
+    public Transport.Maker clients(Wires wires) {
+        return connector.clients(wires, dialect());
+    }
+
+    @Override
+    public void end() {
+        connector.close();
+        notes.ifPresent(kept -> kept.redactPrinted(names.redaction()::apply));
+    }
+}
