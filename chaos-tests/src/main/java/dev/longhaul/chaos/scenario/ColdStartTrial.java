@@ -14,21 +14,20 @@ import java.util.Set;
  * @param begun when the first node was started, ns since the run's origin
  * @param lastUp when the last node answered its first request
  */
-record ColdStartTrial(TrialLimits limits, long begun, long lastUp) implements Trial {
+record ColdStartTrial(Trials trials, long begun, long lastUp) implements Trial {
     static final TrialType TYPE = new TrialType(TrialKind.COLD_START, Stage.START, Set.of(Suite.TIME_TO_LEADER),
             Optional.of("cold-start"), Set.of(Need.LEADER, Need.COLD_START), configuration -> 1,
             trials -> 3 * Trials.SECOND + trials.timeouts().max(),
-            request -> new ColdStartTrial(request.trials().limits(), request.opened(), request.lastUp()));
+            request -> new ColdStartTrial(request.trials(), request.opened(), request.lastUp()));
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = new TrialSteps(cluster, limits, begun);
+        TrialSteps course = new TrialSteps(cluster, trials, begun);
         course.begin(lastUp);
-        if (!course.servesBy(lastUp + limits.cap())) {
+        if (!course.servesBy(lastUp + trials.leaderWait())) {
             course.censored();
         }
         course.end();
-        course.calibrateAfter();
-        return course.result();
+        return course.finish();
     }
 }

@@ -5,7 +5,6 @@ import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.scenario.TrialType.Request;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.FaultNature;
@@ -23,27 +22,14 @@ import java.util.random.RandomGenerator;
  *
  * <p>A cut is held after the new leader is recognised until the old one has stepped down, at most for 2 T_max: what two leaders do to
  * clients is measured in the same trial.
+ *
+ * @param index the number of valid trials of this kind so far
  */
-final class FaultTrial implements Trial {
-    private final TrialKind kind;
-    private final Function<Target, Fault> fault;
-    private final Target target;
-    private final TrialLimits limits;
-    private final Workload load;
-    private final Clients clients;
-    private final Traits traits;
-
-    FaultTrial(TrialKind kind, Function<Target, Fault> fault, Request request) {
-        Trials trials = request.trials();
-        this.kind = kind;
-        this.fault = fault;
-        target = target(kind, trials, request.index());
-        limits = trials.limits();
-        clients = trials.clients();
-        traits = trials.traits();
-        Workload own = trials.workload().withKeyPrefix(request.name() + "-");
-        load = kind == TrialKind.KILL ? own : trials.withLocalReads(own);
-    }
+record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, String name, int index)
+        implements
+            Trial {
+    /** With adaptive timeouts, a new leader needs ten heartbeat replies to measure its links. This is three times that. */
+    private static final int MEASURING_HEARTBEATS = 30;
 
     /** In a leaderless system, each node or region fails in turn, because any of them may be the worst to lose. */
     static Target target(TrialKind kind, Trials trials, int index) {
@@ -65,8 +51,12 @@ final class FaultTrial implements Trial {
                 ? trials.cap(kind)
                 : Math.min(trials.cap(kind), 2 * trials.election());
         boolean slowRestart = kind.nature().leader() == FaultNature.Leader.ENDS && trials.traits().steadiesLate();
-        return Trials.OVERHEAD + trials.limits().measures() + phase + 8 * trials.longestRtt() + failover
+        return Trials.OVERHEAD + measuring(trials) + phase + 8 * trials.longestRtt() + failover
                 + (slowRestart ? 2 * timeout : 0);
+    }
+
+    private static long measuring(Trials trials) {
+        return trials.timeouts().adaptive() ? MEASURING_HEARTBEATS * trials.timeouts().heartbeat() : 0;
     }
 
     /** Whether the two nodes furthest apart cannot keep a leader between them: after a kill their clients are waited for in vain. */
@@ -77,56 +67,48 @@ final class FaultTrial implements Trial {
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = new TrialSteps(cluster, limits);
-        course.calibrateBefore();
-        if (clients == Clients.NONE) {
-            if (course.warm()) {
-                loseTheLeader(cluster, random, course, Optional.empty());
-            }
-            course.calibrateAfter();
-        } else {
-            underClients(cluster, random, course);
-        }
-        return course.result();
-    }
-
-    private void underClients(Cluster cluster, Streams random, TrialSteps course) {
-        Load running = cluster.start(load);
+        TrialSteps course = TrialSteps.start(cluster, trials);
         try {
-            if (course.warm(running)) {
-                if (clients == Clients.RESTING) {
-                    running.stop();
+            if (course.warm(load())) {
+                if (trials.clients() == Clients.RESTING) {
+                    course.stopClients();
                 }
-                loseTheLeader(cluster, random, course, Optional.of(running));
+                loseTheLeader(cluster, random, course);
             }
-            running.finish();
-            course.calibrateAfter();
+            return course.finish();
         } finally {
-            running.stop();
+            course.stopClients();
         }
     }
 
-    private void loseTheLeader(Cluster cluster, Streams random, TrialSteps course, Optional<Load> running) {
+    private Workload load() {
+        Workload load = trials.workload().withKeyPrefix(name + "-");
+        return kind == TrialKind.KILL ? load : trials.withLocalReads(load);
+    }
+
+    private void loseTheLeader(Cluster cluster, Streams random, TrialSteps course) {
         if (!course.allVote()) {
             return;
         }
-        if (limits.measures() > 0) {
-            cluster.advanceTo(cluster.now() + limits.measures());
+        if (measuring(trials) > 0) {
+            cluster.advanceTo(cluster.now() + measuring(trials));
         }
-        if (clients != Clients.WORKING) {
+        if (trials.clients() != Clients.WORKING) {
             // until the last entry's acknowledgements are in, and a whole heartbeat interval has gone by
-            cluster.advanceTo(cluster.now() + 2 * limits.heartbeat());
+            cluster.advanceTo(cluster.now() + 2 * trials.timeouts().heartbeat());
         }
         if (servesAtRandomPhase(cluster, random.named("phase").generator(), course)) {
-            breakAndMend(cluster, course, running);
+            breakAndMend(cluster, course);
         }
     }
 
     /** A nervous cluster may be between two leaders just then: another phase is drawn when it has the next. */
     private boolean servesAtRandomPhase(Cluster cluster, RandomGenerator phases, TrialSteps course) {
-        long deadline = cluster.now() + limits.cap();
+        long deadline = cluster.now() + trials.leaderWait();
+        // The fault begins at a random point of whichever cycle decides how soon the followers notice it.
+        long period = trials.traits().timersRunOn() ? trials.timeouts().max() : trials.timeouts().heartbeat();
         do {
-            cluster.advanceTo(cluster.now() + phases.nextLong(limits.phase(traits)));
+            cluster.advanceTo(cluster.now() + phases.nextLong(period));
             if (course.serves()) {
                 return true;
             }
@@ -134,56 +116,52 @@ final class FaultTrial implements Trial {
         return course.stillServes();
     }
 
-    private void breakAndMend(Cluster cluster, TrialSteps course, Optional<Load> running) {
+    private void breakAndMend(Cluster cluster, TrialSteps course) {
         Optional<ClusterView> before = course.inject(fault.apply(aim(cluster)));
         if (kind == TrialKind.BRIDGE) {
             // With PreVote and stickiness nothing is to happen here: watch for as long as an election would take.
-            cluster.advanceTo(cluster.now() + Math.max(limits.settle(), 1_000_000_000L));
+            cluster.advanceTo(cluster.now() + Math.max(trials.settle(), 1_000_000_000L));
         } else if (before.isPresent()) {
             course.attend(ManualStep.Purpose.RECOVERY);
-            awaitService(cluster, course, running, before.get());
+            awaitService(cluster, course, before.get());
         }
         course.end();
         if (course.heal()) {
             course.attend(ManualStep.Purpose.RETURN);
-            proveLive(cluster, course, running);
+            proveLive(cluster, course);
         }
     }
 
-    private void proveLive(Cluster cluster, TrialSteps course, Optional<Load> running) {
-        switch (clients) {
-            case WORKING -> {
-                course.live(running.orElseThrow());
-                if (kind == TrialKind.REGION_LOSS) {
-                    course.everybodyServed(running.orElseThrow());
-                }
+    private void proveLive(Cluster cluster, TrialSteps course) {
+        if (trials.clients() == Clients.RESTING) {
+            Load again = cluster.start(load());
+            try {
+                course.live(Optional.of(again));
+            } finally {
+                again.stop();
             }
-            case NONE -> course.live();
-            case RESTING -> {
-                Load again = cluster.start(load);
-                try {
-                    course.live(again);
-                } finally {
-                    again.stop();
-                }
+        } else {
+            course.live();
+            if (trials.clients() == Clients.WORKING && kind == TrialKind.REGION_LOSS) {
+                course.everybodyServed();
             }
         }
     }
 
-    private void awaitService(Cluster cluster, TrialSteps course, Optional<Load> running, ClusterView before) {
+    private void awaitService(Cluster cluster, TrialSteps course, ClusterView before) {
         long begun = cluster.now();
-        long deadline = begun + limits.cap();
+        long deadline = begun + trials.leaderWait();
         if (!course.servesAgain(before, deadline)) {
             return;
         }
-        if (clients == Clients.WORKING) {
-            Load load = running.orElseThrow();
-            long since = traits.mayAnswerCutOff() ? cluster.now() : begun;
+        if (trials.clients() == Clients.WORKING) {
+            Load load = course.clients();
+            long since = trials.traits().mayAnswerCutOff() ? cluster.now() : begun;
             // clients that are cut off together with the leader cannot be waited for
             cluster.await(deadline, view -> kind.nature().onLinks()
                     ? load.acknowledgedSince(since)
                     : load.everyClientAcknowledgedSince(begun));
-            if (kind.nature().onLinks() && traits.mayAnswerCutOff()) {
+            if (kind.nature().onLinks() && trials.traits().mayAnswerCutOff()) {
                 course.othersServed(before);
             }
         }
@@ -192,7 +170,8 @@ final class FaultTrial implements Trial {
 
     /** Some systems are partitioned together with the leader's whole region. */
     private Target aim(Cluster cluster) {
-        if (kind != TrialKind.CUT_OFF || !traits.isCutByRegion()) {
+        Target target = target(kind, trials, index);
+        if (kind != TrialKind.CUT_OFF || !trials.traits().isCutByRegion()) {
             return target;
         }
         OptionalInt leader = cluster.view().recognisedLeader();

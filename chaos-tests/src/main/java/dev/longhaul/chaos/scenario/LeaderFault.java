@@ -40,14 +40,14 @@ final class LeaderFault {
             Need... needs) {
         return new TrialType(kind, Stage.FAILOVER, suites, Optional.ofNullable(word), Set.of(needs),
                 LeaderFault::failovers, trials -> FaultTrial.estimate(kind, trials),
-                request -> new FaultTrial(kind, fault, request));
+                request -> new FaultTrial(kind, fault, request.trials(), request.name(), request.index()));
     }
 
     private static TrialType asymmetric(TrialKind kind, Function<Target, Fault> fault, String word, int count,
             Need... needs) {
         return new TrialType(kind, Stage.ASYMMETRIC, Set.of(Suite.SPLIT_BRAIN), Optional.of(word), Set.of(needs),
                 configuration -> configuration.middle() ? count : 0, trials -> FaultTrial.estimate(kind, trials),
-                request -> new FaultTrial(kind, fault, request));
+                request -> new FaultTrial(kind, fault, request.trials(), request.name(), request.index()));
     }
 
     /** Returns the number of trials of each failover type. By default, each node of a leaderless system fails. */

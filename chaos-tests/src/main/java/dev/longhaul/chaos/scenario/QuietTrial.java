@@ -15,7 +15,7 @@ import java.util.Set;
  * @param first the longest wait for the first election, which is not part of the steady state, in nanoseconds
  * @param patience the longest extension if no node leads at the end, so that an election is not cut in two
  */
-record QuietTrial(TrialLimits limits, long first, long length, long patience) implements Trial {
+record QuietTrial(Trials trials, long first, long length, long patience) implements Trial {
     private static final long LENGTH = 15 * Trials.SECOND;
     /** The first election may take this many maximum election timeouts. */
     private static final long FIRST_ELECTIONS = 10;
@@ -31,15 +31,14 @@ record QuietTrial(TrialLimits limits, long first, long length, long patience) im
 
     /** Creates a trial that is shortened to fit {@code available} nanoseconds, but not below a useful length. */
     static Trial within(Trials trials, long available) {
-        return new QuietTrial(trials.limits(), FIRST_ELECTIONS * trials.timeouts().max(),
+        return new QuietTrial(trials, FIRST_ELECTIONS * trials.timeouts().max(),
                 Math.min(LENGTH, Math.max(Trials.LEAST_QUIET, available) - Trials.SECOND), 0);
     }
 
     /** A setting that never elects is watched as well: its leaderless share is the result. */
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = new TrialSteps(cluster, limits);
-        course.calibrateBefore();
+        TrialSteps course = TrialSteps.start(cluster, trials);
         Service service = Service.of(cluster);
         cluster.await(cluster.now() + first, service::isWhole);
         course.begin();
@@ -48,7 +47,6 @@ record QuietTrial(TrialLimits limits, long first, long length, long patience) im
             cluster.await(cluster.now() + patience, view -> service.isThere(view, Optional.empty(), 0));
         }
         course.end();
-        course.calibrateAfter();
-        return course.result();
+        return course.finish();
     }
 }

@@ -1,11 +1,9 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.Cluster;
-import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.schedule.Schedule;
-import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
@@ -23,40 +21,21 @@ record ScheduleTrial(Trials trials, Schedule schedule, String name) implements T
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = new TrialSteps(cluster, trials.limits());
-        course.calibrateBefore();
+        TrialSteps course = TrialSteps.start(cluster, trials);
         Workload load = schedule.workload().orElseGet(() -> trials.withLocalReads(trials.workload()));
-        Optional<Load> running = trials.clients() == Clients.NONE
-                ? Optional.empty()
-                : Optional.of(cluster.start(load.withKeyPrefix(name + "-")));
         try {
-            if (running.map(course::warm).orElseGet(course::warm)) {
-                play(cluster, course, random);
+            if (course.warm(load.withKeyPrefix(name + "-"))) {
+                course.begin();
+                SchedulePlayer.play(schedule, cluster, trials.timeouts().heartbeat(),
+                        random.named("schedule").generator(), course);
                 course.end();
                 if (course.heal()) {
-                    running.ifPresentOrElse(course::live, course::live);
+                    course.live();
                 }
             }
         } finally {
-            running.ifPresent(Load::stop);
+            course.stopClients();
         }
-        course.calibrateAfter();
-        return course.result();
-    }
-
-    private void play(Cluster cluster, TrialSteps course, Streams random) {
-        course.begin();
-        SchedulePlayer.play(schedule, cluster, trials.timeouts().heartbeat(), random.named("schedule").generator(),
-                new SchedulePlayer.Hands() {
-                    @Override
-                    public int apply(Fault fault, long planned) {
-                        return course.apply(fault, planned);
-                    }
-
-                    @Override
-                    public void heal(int number) {
-                        course.heal(number);
-                    }
-                });
+        return course.finish();
     }
 }

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -18,9 +19,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** The steps that all trials share, and the moments at which each was done. One per trial, on the trial's thread. */
-final class TrialSteps {
+final class TrialSteps implements SchedulePlayer.Hands {
     private final Cluster cluster;
-    private final TrialLimits limits;
+    private final Trials trials;
     private final long begun;
     private final Service service;
     /** Clients at work; empty before they are started, and where there are none. */
@@ -34,6 +35,8 @@ final class TrialSteps {
     private Outcome outcome = Outcome.OK;
     private int leader = RunEvent.NO_LEADER;
     private final List<Effect> effects = new ArrayList<>();
+    /** The latest fault of {@link #inject}. */
+    private Effect injected;
     private List<Traffic> trafficAtFrom = List.of();
     private List<Traffic> traffic = List.of();
     private long calibrated;
@@ -42,59 +45,74 @@ final class TrialSteps {
     private long to;
     private long healed;
     private long live;
-    private long end;
 
-    TrialSteps(Cluster cluster, TrialLimits limits) {
-        this(cluster, limits, cluster.now());
-    }
-
-    TrialSteps(Cluster cluster, TrialLimits limits, long begun) {
+    /** Creates the steps of a trial that began at {@code begun}, without probing the links first. */
+    TrialSteps(Cluster cluster, Trials trials, long begun) {
         this.cluster = cluster;
-        this.limits = limits;
+        this.trials = trials;
         this.begun = begun;
         service = Service.of(cluster);
     }
 
-    TrialLimits limits() {
-        return limits;
+    /** Starts a trial now, and probes the latency of its links. */
+    static TrialSteps start(Cluster cluster, Trials trials) {
+        TrialSteps steps = new TrialSteps(cluster, trials, cluster.now());
+        steps.before = steps.calibrate("before");
+        steps.calibrated = cluster.now();
+        return steps;
+    }
+
+    /** Probes the links again while the clients complete their last operations, and returns the result. */
+    TrialResult finish() {
+        clients.ifPresent(Load::finish);
+        after = calibrate("after");
+        stopClients();
+        return result();
+    }
+
+    /** Stops the clients, if there are any. A trial with clients calls this in a {@code finally} block. */
+    void stopClients() {
+        clients.ifPresent(Load::stop);
     }
 
     /**
      * Probes every pair of nodes. How far a link is off is the error of the trial's figures; one that does not answer makes the trial invalid.
      */
-    void calibrateBefore() {
+    private List<PairProbe> calibrate(String when) {
         Calibration calibration = cluster.calibrate();
-        before = calibration.pairs();
-        judge(calibration, "before");
-        calibrated = cluster.now();
-    }
-
-    void calibrateAfter() {
-        Calibration calibration = cluster.calibrate();
-        after = calibration.pairs();
-        judge(calibration, "after");
-    }
-
-    private void judge(Calibration calibration, String when) {
         if (!calibration.silent().isEmpty()) {
             invalid("the latency probe " + when + " the trial got no response between nodes " + calibration.silent());
         }
+        return calibration.pairs();
+    }
+
+    /**
+     * Starts clients, unless the configuration has none. Then waits until the system serves and has acknowledged a
+     * write of every client.
+     *
+     * @return whether the cluster is ready for the trial
+     */
+    boolean warm(Workload workload) {
+        return trials.clients() == Clients.NONE ? warm() : warm(cluster.start(workload));
     }
 
     /** Waits until the system serves, and for an acknowledgement of every client; without them there is nothing to break. */
     boolean warm(Load load) {
-        long since = cluster.now();
         clients = Optional.of(load);
-        servedFrom = since;
-        long deadline = since + limits.cap();
+        servedFrom = cluster.now();
+        long deadline = servedFrom + trials.leaderWait();
         boolean ready = servesBy(deadline)
-                && cluster.await(deadline, view -> load.everyClientAcknowledgedSince(since));
+                && cluster.await(deadline, view -> load.everyClientAcknowledgedSince(servedFrom));
         warm = cluster.now();
         if (!ready) {
-            outcome = Outcome.FAILED_TO_START;
-            reason(service.wanting() + " or no acknowledged write within " + seconds(limits.cap()));
+            fail(Outcome.FAILED_TO_START, service.wanting() + " or no acknowledged write");
         }
         return ready;
+    }
+
+    /** Returns the clients that {@link #warm(Load)} has waited for. */
+    Load clients() {
+        return clients.orElseThrow();
     }
 
     /** Whether the system serves now, as far as nodes and clients tell. */
@@ -123,7 +141,7 @@ final class TrialSteps {
 
     /** A node that was away follows again before the next fault, unless the cluster is too nervous for that. */
     private void awaitFollowers() {
-        cluster.await(cluster.now() + limits.settle(), service::isWhole);
+        cluster.await(cluster.now() + trials.settle(), service::isWhole);
     }
 
     /**
@@ -133,14 +151,14 @@ final class TrialSteps {
      * @return whether all vote in time; else the trial does not count
      */
     boolean allVote() {
-        long deadline = cluster.now() + limits.cap();
+        long deadline = cluster.now() + trials.leaderWait();
         List<Integer> waiting = cluster.notVotingYet();
         while (!waiting.isEmpty() && cluster.now() < deadline) {
-            cluster.advanceTo(cluster.now() + limits.heartbeat());
+            cluster.advanceTo(cluster.now() + trials.timeouts().heartbeat());
             waiting = cluster.notVotingYet();
         }
         waiting.forEach(node -> invalid("node " + node + " started without data and did not become a voter within "
-                + seconds(limits.cap())));
+                + seconds(trials.leaderWait())));
         return waiting.isEmpty();
     }
 
@@ -150,10 +168,9 @@ final class TrialSteps {
      * @return whether it does
      */
     boolean stillServes() {
-        boolean there = servesBy(cluster.now() + limits.cap());
+        boolean there = servesBy(cluster.now() + trials.leaderWait());
         if (!there) {
-            outcome = Outcome.FAILED_TO_START;
-            reason(service.wanting() + " within " + seconds(limits.cap()));
+            fail(Outcome.FAILED_TO_START, service.wanting());
         }
         return there;
     }
@@ -176,14 +193,14 @@ final class TrialSteps {
      */
     Optional<ClusterView> inject(Fault fault) {
         begin();
-        Effect applied = cluster.apply(fault);
-        effects.add(applied);
-        if (!applied.tookEffect()) {
-            invalid("the fault did not take effect: " + applied.proof());
+        injected = cluster.apply(fault);
+        effects.add(injected);
+        if (!injected.tookEffect()) {
+            invalid("the fault did not take effect: " + injected.proof());
             return Optional.empty();
         }
         leader = cluster.aimedAt().leader();
-        from = applied.inEffect();
+        from = injected.inEffect();
         return Optional.of(cluster.aimedAt());
     }
 
@@ -193,8 +210,7 @@ final class TrialSteps {
      * @param before the nodes when the fault was aimed at them
      */
     boolean servesAgain(ClusterView before, long deadline) {
-        Effect fault = effects.get(effects.size() - 1);
-        boolean there = cluster.await(deadline, view -> service.isBack(view, before, clients, fault));
+        boolean there = cluster.await(deadline, view -> service.isBack(view, before, clients, injected));
         if (!there) {
             censored();
         }
@@ -203,15 +219,13 @@ final class TrialSteps {
 
     /** After {@link #servesAgain}: for a while until the furthest region is served, too, or its wait would have no end on record. */
     void othersServed(ClusterView before) {
-        Effect fault = effects.get(effects.size() - 1);
         Service regions = Service.ofClients(cluster);
-        cluster.await(cluster.now() + limits.settle(), view -> regions.isBack(view, before, clients, fault));
+        cluster.await(cluster.now() + trials.settle(), view -> regions.isBack(view, before, clients, injected));
     }
 
     /** After {@link #servesAgain}: for a while until nobody goes by what was before the fault. */
     void settle(ClusterView before) {
-        Effect fault = effects.get(effects.size() - 1);
-        cluster.await(cluster.now() + limits.settle(), view -> service.isSettled(view, before, clients, fault));
+        cluster.await(cluster.now() + trials.settle(), view -> service.isSettled(view, before, clients, injected));
     }
 
     /** Ends the measured window now. */
@@ -222,17 +236,17 @@ final class TrialSteps {
 
     /** The system did not serve within the cap. */
     void censored() {
-        outcome = Outcome.CENSORED;
-        reason(service.wanting() + " within " + seconds(limits.cap()));
+        fail(Outcome.CENSORED, service.wanting());
     }
 
-    /**
-     * Brings one of several faults about; the window goes on.
-     *
-     * @param planned when it was to begin
-     * @return by which {@link #heal(int)} knows it
-     */
-    int apply(Fault fault, long planned) {
+    private void fail(Outcome how, String missing) {
+        outcome = how;
+        reason(missing + " within " + seconds(trials.leaderWait()));
+    }
+
+    /** Brings one of several faults about; the window goes on. */
+    @Override
+    public int apply(Fault fault, long planned) {
         Effect applied = cluster.apply(fault).planned(planned);
         effects.add(applied);
         if (!applied.tookEffect()) {
@@ -247,7 +261,8 @@ final class TrialSteps {
     }
 
     /** Heals one of several faults. Whether that could be verified is a matter of {@link #heal()}, which tries again. */
-    void heal(int number) {
+    @Override
+    public void heal(int number) {
         Effect effect = effects.get(number);
         if (effect.tookEffect() && effect.healed() == 0) {
             effects.set(number, cluster.heal(effect));
@@ -259,28 +274,16 @@ final class TrialSteps {
         for (int number = effects.size() - 1; number >= 0; number--) {
             heal(number);
         }
-        boolean up = cluster.await(cluster.now() + limits.recovery(), view -> view.allUp());
-        boolean healedNow = up && allHealed();
-        if (healedNow) {
+        boolean up = cluster.await(cluster.now() + trials.leaderWait(), view -> view.allUp());
+        List<Effect> left = effects.stream().filter(effect -> effect.tookEffect() && effect.healed() == 0).toList();
+        if (up && left.isEmpty()) {
             healed = cluster.now();
-        } else {
-            outcome = Outcome.NOT_HEALED;
-            boolean node = effects.stream()
-                    .anyMatch(effect -> effect.healed() == 0 && !effect.fault().kind().nature().onLinks());
-            reason(up
-                    ? node ? "a node did not recover in time" : "a link was not restored"
-                    : "a node did not restart");
+            return true;
         }
-        return healedNow;
-    }
-
-    private boolean allHealed() {
-        for (Effect effect : effects) {
-            if (effect.tookEffect() && effect.healed() == 0) {
-                return false;
-            }
-        }
-        return true;
+        outcome = Outcome.NOT_HEALED;
+        boolean node = left.stream().anyMatch(effect -> !effect.fault().kind().nature().onLinks());
+        reason(up ? node ? "a node did not recover in time" : "a link was not restored" : "a node did not restart");
+        return false;
     }
 
     /** Whoever runs the system does what it needs after the faults, or after their end; what was not done is told, and is a result. */
@@ -292,33 +295,28 @@ final class TrialSteps {
         }
     }
 
-    /** After {@link #live(Load)}: gives every client the time to be served, those of a region that has returned too. How long they wait is a figure. */
-    void everybodyServed(Load load) {
-        cluster.await(healed + limits.recovery(), view -> load.everyClientAcknowledgedSince(healed));
+    /** After {@link #live()}: gives every client the time to be served, those of a region that has returned too. How long they wait is a figure. */
+    void everybodyServed() {
+        cluster.await(healed + trials.leaderWait(), view -> clients().everyClientAcknowledgedSince(healed));
     }
 
-    /** After healing: the system serves, and there is an acknowledged write, within the bound. */
-    void live(Load load) {
-        long deadline = healed + limits.recovery();
-        if (cluster.await(deadline, view -> service.isThere(view, Optional.of(load), healed))
-                && cluster.await(deadline, view -> load.acknowledgedSince(healed))) {
-            live = cluster.now();
-        } else if (outcome == Outcome.OK) {
-            outcome = Outcome.NOT_RECOVERED;
-            reason("after the fault was healed, there was " + service.wanting() + " or no acknowledged write within "
-                    + seconds(limits.recovery()));
-        }
-    }
-
-    /** Without clients: after healing the system serves within the bound, and for a while until every node has its part in that. */
+    /** After healing, waits until the system serves again and has acknowledged a write of the trial's clients. */
     void live() {
-        if (cluster.await(healed + limits.recovery(), view -> service.isThere(view, Optional.empty(), healed))) {
-            awaitFollowers();
+        live(clients);
+    }
+
+    /** Like {@link #live()} for other clients. Without clients, it also gives every node some time to follow. */
+    void live(Optional<Load> load) {
+        long deadline = healed + trials.leaderWait();
+        if (cluster.await(deadline, view -> service.isThere(view, load, healed))
+                && (load.isEmpty() || cluster.await(deadline, view -> load.get().acknowledgedSince(healed)))) {
+            if (load.isEmpty()) {
+                awaitFollowers();
+            }
             live = cluster.now();
         } else if (outcome == Outcome.OK) {
-            outcome = Outcome.NOT_RECOVERED;
-            reason("after the fault was healed, there was " + service.wanting() + " within "
-                    + seconds(limits.recovery()));
+            fail(Outcome.NOT_RECOVERED, "after the fault was healed, there was " + service.wanting()
+                    + (load.isEmpty() ? "" : " or no acknowledged write"));
         }
     }
 
@@ -328,8 +326,8 @@ final class TrialSteps {
     }
 
     TrialResult result() {
-        end = cluster.now();
-        return new TrialResult(begun, new Phases(calibrated, warm, from, to, healed, live, end), outcome, valid,
+        return new TrialResult(begun, new Phases(calibrated, warm, from, to, healed, live, cluster.now()), outcome,
+                valid,
                 String.join("; ", reasons), leader, before, after, traffic, List.copyOf(effects));
     }
 

@@ -114,7 +114,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
      * @param length nanoseconds for which it goes on at most
      */
     public Trial withdrawal(String name, Meanwhile meanwhile, long length) {
-        return new WithdrawalTrial(limits(), name, meanwhile, length);
+        return new WithdrawalTrial(this, name, meanwhile, length);
     }
 
     /** A trial that watches. */
@@ -129,12 +129,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** A trial that watches for {@code length} nanoseconds, and on until somebody leads: one of many that make a long watch. */
     public Trial quiet(long length) {
-        return new QuietTrial(limits(), 0, length, leaderWait());
+        return new QuietTrial(this, 0, length, leaderWait());
     }
 
     /** One window of writes while {@code leader} leads. */
     public Trial writes(int leader, String name) {
-        return writes(leader, name, Long.MAX_VALUE);
+        return new WritesTrial(this, name, leader, Long.MAX_VALUE);
     }
 
     /** The same; {@code until} that, ns since the run's origin, it may be tried to make the node leader. */
@@ -144,16 +144,17 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** The start of the cluster itself; {@code begun} is when its first node was started, {@code lastUp} when its last one answered. */
     public Trial coldStart(long begun, long lastUp) {
-        return new ColdStartTrial(limits(), begun, lastUp);
+        return new ColdStartTrial(this, begun, lastUp);
     }
 
-    TrialLimits limits() {
-        return TrialLimits.of(timeouts);
-    }
-
-    /** Returns the longest time that a trial waits for a leader, in nanoseconds. */
+    /** Returns the longest wait for a leader, and for recovery after healing, in nanoseconds. */
     public long leaderWait() {
-        return limits().cap();
+        return Math.max(10 * SECOND, 10 * timeouts.max());
+    }
+
+    /** Returns how long a trial waits for all nodes to follow a new leader, or for the old one to step down. */
+    long settle() {
+        return 2 * timeouts.max();
     }
 
     /** Most nanoseconds from the fault until a leader must be recognised; 0 for kinds that wait for none. */

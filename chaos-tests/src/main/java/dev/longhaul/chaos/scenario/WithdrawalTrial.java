@@ -22,7 +22,7 @@ import java.util.Set;
  *
  * @param length nanoseconds from the withdrawal, or from the next leader on, at most; with a region cut off just that
  */
-record WithdrawalTrial(TrialLimits limits, String name, Meanwhile meanwhile, long length) implements Trial {
+record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long length) implements Trial {
     /** For so long everybody uses a thing before it is withdrawn: it has to be known everywhere. */
     private static final long USED = 1_500_000_000L;
     /** Where a copy takes over, it has to have been shipped there: products do that every few seconds, or as often as a descriptor says. */
@@ -35,7 +35,7 @@ record WithdrawalTrial(TrialLimits limits, String name, Meanwhile meanwhile, lon
 
     static final TrialType TYPE = new TrialType(TrialKind.WITHDRAWAL, Stage.OPERATION, Set.of(Suite.REVOCATION),
             Optional.empty(), Set.of(Need.CLIENTS, Need.LEADER, Need.NETWORK_FAULTS), WithdrawalTrial::count,
-            trials -> Trials.OVERHEAD + USUAL_LENGTH, request -> new WithdrawalTrial(request.trials().limits(),
+            trials -> Trials.OVERHEAD + USUAL_LENGTH, request -> new WithdrawalTrial(request.trials(),
                     request.name(), Meanwhile.values()[request.index()], request.revocation() + MARGIN));
 
     /** One trial has no fault and one has a partition. A third loses a region, if a replica elsewhere takes over. */
@@ -50,8 +50,7 @@ record WithdrawalTrial(TrialLimits limits, String name, Meanwhile meanwhile, lon
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = new TrialSteps(cluster, limits);
-        course.calibrateBefore();
+        TrialSteps course = TrialSteps.start(cluster, trials);
         Optional<Withdrawals> things = course.warm() ? cluster.withdrawals(name) : Optional.empty();
         if (things.isPresent()) {
             try (Withdrawals used = things.get()) {
@@ -64,13 +63,12 @@ record WithdrawalTrial(TrialLimits limits, String name, Meanwhile meanwhile, lon
         } else {
             course.invalid("the system has no token or secret to revoke");
         }
-        course.calibrateAfter();
-        return course.result();
+        return course.finish();
     }
 
     private void withdraw(Cluster cluster, TrialSteps course, Withdrawals things) {
         int leader = cluster.view().leader();
-        if (!things.grant(leader, cluster.now() + limits.cap())) {
+        if (!things.grant(leader, cluster.now() + trials.leaderWait())) {
             course.invalid("the leader did not create the token or secret to revoke");
             return;
         }
@@ -80,7 +78,7 @@ record WithdrawalTrial(TrialLimits limits, String name, Meanwhile meanwhile, lon
         } else if (course.inject(new Fault.CutOff(Target.FOLLOWER)).isEmpty()) {
             return;
         }
-        if (!things.withdraw(leader, cluster.now() + limits.cap())) {
+        if (!things.withdraw(leader, cluster.now() + trials.leaderWait())) {
             course.invalid("the leader did not acknowledge the revocation");
         } else if (meanwhile == Meanwhile.REGION_LOST && !recovered(cluster, course)) {
             return;
@@ -99,7 +97,7 @@ record WithdrawalTrial(TrialLimits limits, String name, Meanwhile meanwhile, lon
             return false;
         }
         course.attend(ManualStep.Purpose.RECOVERY);
-        boolean led = course.servesAgain(before.get(), cluster.now() + limits.cap());
+        boolean led = course.servesAgain(before.get(), cluster.now() + trials.leaderWait());
         if (led) {
             // whoever leads since just now has yet to answer
             cluster.advanceTo(cluster.now() + USED);

@@ -56,16 +56,14 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = new TrialSteps(cluster, trials.limits());
-        course.calibrateBefore();
+        TrialSteps course = TrialSteps.start(cluster, trials);
         if (!course.stillServes()) {
             return course.result();
         }
         if (place(cluster, course)) {
             write(cluster, course);
         }
-        course.calibrateAfter();
-        return course.result();
+        return course.finish();
     }
 
     private void write(Cluster cluster, TrialSteps course) {
