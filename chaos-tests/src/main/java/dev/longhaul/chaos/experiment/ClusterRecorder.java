@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What one cluster has reported so far: everything goes on to the run directory. Of it is kept what a trial's line is told from, by the code that
@@ -41,14 +42,11 @@ final class ClusterRecorder implements RunSink {
     /** More events than a line can be told from. */
     static final int MOST_EVENTS = 100_000;
 
-    /** An acknowledged write: its trial, intended start and latency. */
-    private record Write(String trial, String client, long t, long latency) {}
-
     private final RunWriter writer;
     private final RunHeader header;
     private List<RunEvent> events = new ArrayList<>();
     private boolean crowded;
-    private final Deque<Write> writes = new ArrayDeque<>();
+    private final Deque<Operation> writes = new ArrayDeque<>();
     /** Of the trial under way. */
     private final List<Access> accesses = new ArrayList<>();
     private long lastUp;
@@ -71,10 +69,8 @@ final class ClusterRecorder implements RunSink {
                 keep(event);
             } else if (line instanceof Access access) {
                 accesses.add(access);
-            } else if (line instanceof Operation operation && operation.writes()
-                    && operation.outcome() == Operation.Outcome.OK) {
-                writes.addLast(new Write(operation.trial(), operation.client(), operation.t(),
-                        operation.end() - operation.t()));
+            } else if (line instanceof Operation operation && operation.writes()) {
+                writes.addLast(operation);
                 if (writes.size() > MOST_WRITES) {
                     writes.removeFirst();
                 }
@@ -122,9 +118,11 @@ final class ClusterRecorder implements RunSink {
 
     /** A trial's result in half a line. */
     synchronized String told(TrialRecord trial, List<FaultRecord> faults) {
-        List<Write> own = writes.stream().filter(write -> write.trial().equals(trial.trial())).toList();
+        List<Operation> own = writes.stream().filter(write -> write.trial().equals(trial.trial())).toList();
         Run run = Run.of(writer.directory(), header).withTrials(List.of(trial)).withEvents(events).withFaults(faults);
-        latest = crowded ? Optional.empty() : Analysis.of(run, Safety.quick(run)).trials().stream().findFirst();
+        // Only the line of a leaderless system needs its writes measured, and measuring them takes time.
+        Run measured = isLeaderless(trial) && trial.kind().takesTheLeader() ? run.withOperations(own) : run;
+        latest = crowded ? Optional.empty() : Analysis.of(measured, Safety.quick(run)).trials().stream().findFirst();
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"
                 : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");
@@ -156,7 +154,7 @@ final class ClusterRecorder implements RunSink {
         return kept;
     }
 
-    private String told(TrialResult result, List<Write> own, int faults) {
+    private String told(TrialResult result, List<Operation> own, int faults) {
         TrialRecord trial = result.trial();
         if (!trial.valid()) {
             return NotCounted.told(trial);
@@ -183,9 +181,9 @@ final class ClusterRecorder implements RunSink {
         return String.join(", ", parts);
     }
 
-    private String failover(TrialResult result, List<Write> own) {
+    private String failover(TrialResult result, List<Operation> own) {
         return isLeaderless(result.trial())
-                ? served(result.trial(), result.fault(), own)
+                ? served(result, own)
                 : result.takeover().map(ClusterRecorder::takeover).orElse("no failover") + error(result);
     }
 
@@ -213,27 +211,19 @@ final class ClusterRecorder implements RunSink {
         return header.system(trial.cell()).filter(SystemRecord::leaderless).isPresent();
     }
 
-    /** Where nobody leads: when the clients of the last region had a write acknowledged that began after the fault; nobody can serve those it cuts off. */
-    private String served(TrialRecord trial, Optional<FaultRecord> hit, List<Write> own) {
+    /** Reports the longest time to first write of any client region. A leaderless system has no time to leader. */
+    private static String served(TrialResult result, List<Operation> own) {
         if (own.size() == MOST_WRITES) {
             return "more than " + MOST_WRITES + " writes; see the report for the result";
         }
-        long fault = trial.phases().from();
-        Map<String, Long> first = new LinkedHashMap<>();
-        WorldRecord world = header.worlds().stream().filter(one -> one.name().equals(trial.cell().world())).findFirst()
-                .orElseThrow();
-        world.clients().stream().filter(client -> hit.filter(one -> one.cutsOff(client, world.nodes())).isEmpty())
-                .forEach(client -> first.put(client, Long.MAX_VALUE));
-        String all = first.size() == world.clients().size() ? "all regions" : "all other regions";
-        own.stream().filter(write -> write.t() >= fault && write.t() + write.latency() <= trial.phases().to())
-                .forEach(write -> first.computeIfPresent(write.client(),
-                        (client, before) -> Math.min(before, write.t() + write.latency() - fault)));
-        return first.entrySet().stream().max(Map.Entry.comparingByValue())
-                .map(last -> last.getValue() == Long.MAX_VALUE
+        boolean isolated = !result.cutOffClients().isEmpty();
+        return Stream.of(result.firstWrite(), result.lateClients()).flatMap(clients -> clients.entrySet().stream())
+                .max(Comparator.comparingLong(client -> client.getValue().longest()))
+                .map(last -> (last.getValue().censoredCount() > 0
                         ? "no write from " + last.getKey() + " succeeded in "
-                                + Console.time(trial.phases().to() - fault)
-                        : "writes resumed in " + all + " after " + Console.time(last.getValue()))
-                .orElse(world.clients().isEmpty() ? "no clients" : "all clients were isolated with the failed node");
+                        : "writes resumed in all " + (isolated ? "other " : "") + "regions after ")
+                        + Console.time(last.getValue().longest()))
+                .orElse(isolated ? "all clients were isolated with the failed node" : "no client writes");
     }
 
     private static String takeover(Takeover takeover) {
@@ -271,10 +261,10 @@ final class ClusterRecorder implements RunSink {
                 + Math.round(100.0 * leaderless / Math.max(1, window.length())) + "% of the time without a leader";
     }
 
-    private static String writes(TrialRecord trial, List<Write> own) {
-        long[] latencies = own.stream()
+    private static String writes(TrialRecord trial, List<Operation> own) {
+        long[] latencies = own.stream().filter(write -> write.outcome() == Operation.Outcome.OK)
                 .filter(write -> write.t() >= trial.phases().from() && write.t() < trial.phases().to())
-                .mapToLong(Write::latency).sorted().toArray();
+                .mapToLong(write -> write.end() - write.t()).sorted().toArray();
         return latencies.length == 0
                 ? "no write acknowledged"
                 : (own.size() < MOST_WRITES ? "" : "the last ") + latencies.length + " writes"
