@@ -12,7 +12,7 @@ changes:
       }
   - file: dev/longhaul/node/PendingOperations.java
     snippet: |-
-      results.get((int) (index - firstResult))
+      machine.result(index)
     replacement: |-
       new Result.Written(index)
 trial: cut-leader.yaml

@@ -14,7 +14,7 @@ changes:
       if (entry.index() < 0) {
   - file: dev/longhaul/node/PendingOperations.java
     snippet: |-
-      results.get((int) (index - firstResult))
+      machine.result(index)
     replacement: |-
       new Result.Written(index)
 trial: left-behind.yaml

@@ -1,9 +1,9 @@
 what: A node applies the entries of a batch in reverse order.
-file: dev/longhaul/chaos/simulation/KeyValueStore.java
+file: dev/longhaul/node/KeyValueMachine.java
 snippet: |-
-  Entry entry = entries.get(i);
+  apply(entries.get(i))
 replacement: |-
-  Entry entry = entries.get(entries.size() - 1 - i);
-invariant: linearizable
-seed: 5
-events: 11106
+  apply(entries.get(entries.size() - 1 - i))
+invariant: assertion
+seed: 6000000000000
+events: 196

@@ -6,4 +6,4 @@ replacement: |-
   session.lastUsed = one.id();
 invariant: snapshot-equals-log
 seed: 1000000000011
-events: 1103
+events: 517

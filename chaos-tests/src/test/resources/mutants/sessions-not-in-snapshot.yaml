@@ -1,9 +1,9 @@
 what: A node that starts from a snapshot loses all client sessions.
-file: dev/longhaul/chaos/simulation/KeyValueStore.java
+file: dev/longhaul/node/KeyValueMachine.java
 snippet: |-
-  sessions.restore(all);
+  sessions.restore(SavedSessions.read(in));
 replacement: |-
   sessions.restore(List.of());
 invariant: snapshot-equals-log
-seed: 1000000000011
-events: 1103
+seed: 6000000000000
+events: 1377

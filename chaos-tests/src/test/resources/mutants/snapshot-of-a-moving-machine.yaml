@@ -1,9 +1,9 @@
 what: A snapshot includes changes that were applied after the snapshot began.
-file: dev/longhaul/chaos/simulation/Node.java
+file: dev/longhaul/node/Slots.java
 snippet: |-
-  arrived(new SimDisk.Stored(snapshot, content));
+  frozen = true;
 replacement: |-
-  arrived(new SimDisk.Stored(snapshot, requests.machine().save()));
+  frozen = false;
 invariant: snapshot-equals-log
-seed: 1000000000001
-events: 3042
+seed: 6000000000004
+events: 943

@@ -1,9 +1,10 @@
-what: A restarted node keeps the state machine that it had before the restart.
-file: dev/longhaul/chaos/simulation/SimulatedRest.java
+what: A node that installs a leader's snapshot keeps the keys that the snapshot no longer has.
+file: dev/longhaul/node/KeyValueMachine.java
 snippet: |-
-  private final KeyValueStore machine = new KeyValueStore();
+  slots = new Slots();
+          for (
 replacement: |-
-  private static final KeyValueStore machine = new KeyValueStore();
-invariant: linearizable
-seed: 1
-events: 4398
+  for (
+invariant: snapshot-equals-log
+seed: 6000000000003
+events: 2307

@@ -1,7 +1,9 @@
 package dev.longhaul.chaos;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -102,7 +104,13 @@ class HouseTest {
             .resideInAPackage("dev.longhaul.chaos.simulation..")
             .should().dependOnClassesThat()
             .resideInAnyPackage("dev.longhaul.chaos.cluster..", "dev.longhaul.chaos.scenario..",
-                    "dev.longhaul.chaos.experiment..", ENGINE, LINKS, NODE);
+                    "dev.longhaul.chaos.experiment..", ENGINE, LINKS);
+
+    @ArchTest
+    static final ArchRule theSimulatorUsesOnlyTheStateMachineOfTheNode = noClasses().that()
+            .resideInAPackage("dev.longhaul.chaos.simulation..").should()
+            .dependOnClassesThat(resideInAPackage(NODE).and(not(nameMatching(
+                    ".*[.](KeyValueMachine|PaxosMachine|KeyOperation|OperationCodec|Result|Slots)([$].*)?"))));
 
     @ArchTest
     static final ArchRule trialsSeeOnlyTheSeam = noClasses().that().implement(dev.longhaul.chaos.scenario.Trial.class)

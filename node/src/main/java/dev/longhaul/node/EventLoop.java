@@ -244,7 +244,7 @@ final class EventLoop implements Runnable {
         }
         send(out.send());
         if (!out.apply().isEmpty()) {
-            clients.apply(out.apply());
+            clients.machine().apply(out.apply());
         }
         long stepped = clock.now();
         watch.check(at, stepped, StallWatch.Where.STEP);

@@ -4,9 +4,11 @@ import dev.longhaul.raft.Bytes;
 import dev.longhaul.raft.ReadKind;
 import dev.longhaul.raft.Sessions;
 import java.util.OptionalLong;
+import org.apiguardian.api.API;
 
 /** What a client asks of one key: a {@link Command}, which changes it, or a read; or what it asks of its session. */
-sealed interface KeyOperation {
+@API(status = API.Status.INTERNAL)
+public sealed interface KeyOperation {
     /** Most bytes of a key. */
     int MAX_KEY = 512;
     /** Most bytes of a value. */
@@ -98,7 +100,7 @@ sealed interface KeyOperation {
 
     /** Opens a session, whose id is the version that is written. */
     record OpenSession() implements Command {
-        static final OpenSession INSTANCE = new OpenSession();
+        public static final OpenSession INSTANCE = new OpenSession();
 
         @Override
         public Bytes key() {

@@ -8,30 +8,36 @@ import dev.longhaul.raft.Snapshot;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * The replicated state machine: keys with values and versions. Deterministic: its state follows from the entries alone. A key's
- * version is the index of the entry that changed it last. Used by one thread.
+ * version is the index of the entry that changed it last. Used by one thread. The simulator runs this class too.
  */
-final class KeyValueMachine {
+@API(status = API.Status.INTERNAL)
+public final class KeyValueMachine {
     /** So that all changes are back in place long before the next snapshot, and no entry waits for them. */
     private static final int SETTLED_WITH_EACH = 4;
 
     private static final int MOST_SESSIONS = 10_000;
 
     private Slots slots = new Slots();
-    private final Sessions<Result> sessions = new Sessions<>(MOST_SESSIONS);
+    private final Sessions<Result> sessions;
+    /** The results of the latest batch of entries, which starts at index {@link #firstResult}. */
+    private final List<Result> results = new ArrayList<>();
+    private long firstResult;
     private long lastApplied;
     private long lastTerm;
     /** The last one applied; empty: none was. */
     private Bytes configuration = Bytes.EMPTY;
 
     /** All that it holds at one moment; can be written by another thread. */
-    record Frozen(long lastApplied, long lastTerm, Bytes configuration, Map<Bytes, Slot> slots,
+    public record Frozen(long lastApplied, long lastTerm, Bytes configuration, Map<Bytes, Slot> slots,
             List<Sessions.Saved<Result>> sessions) {
-        void write(DataOutputStream out) throws IOException {
+        public void write(DataOutputStream out) throws IOException {
             out.writeInt(slots.size());
             for (Map.Entry<Bytes, Slot> one : slots.entrySet()) {
                 out.writeInt(one.getKey().length());
@@ -44,17 +50,31 @@ final class KeyValueMachine {
         }
     }
 
+    KeyValueMachine() {
+        this(MOST_SESSIONS);
+    }
+
+    /** @param maxSessions the limit on open sessions, which must be the same on every node */
+    public KeyValueMachine(int maxSessions) {
+        sessions = new Sessions<>(maxSessions);
+    }
+
+    /** Returns a copy of the state, to compare with another machine's. It needs no {@link #thaw}. */
+    public Frozen copy() {
+        return new Frozen(lastApplied, lastTerm, configuration, slots.copy(), sessions.save());
+    }
+
     /** To be followed by {@link #thaw}. */
-    Frozen freeze() {
+    public Frozen freeze() {
         return new Frozen(lastApplied, lastTerm, configuration, slots.freeze(), sessions.save());
     }
 
-    void thaw() {
+    public void thaw() {
         slots.thaw();
     }
 
     /** Becomes what {@link Frozen#write} wrote for this snapshot. */
-    void restore(Snapshot snapshot, DataInputStream in) throws IOException {
+    public void restore(Snapshot snapshot, DataInputStream in) throws IOException {
         slots = new Slots();
         for (int left = in.readInt(); left > 0; left--) {
             Bytes key = readBytes(in);
@@ -70,6 +90,20 @@ final class KeyValueMachine {
         byte[] bytes = new byte[in.readInt()];
         in.readFully(bytes);
         return Bytes.of(bytes);
+    }
+
+    /** Applies a batch of committed entries, and keeps their results until the next batch. */
+    public void apply(List<Entry> entries) {
+        results.clear();
+        firstResult = lastApplied + 1;
+        for (int i = 0; i < entries.size(); i++) {
+            results.add(apply(entries.get(i)));
+        }
+    }
+
+    /** Returns the result of an entry of the latest batch. */
+    public Result result(long index) {
+        return results.get((int) (index - firstResult));
     }
 
     /** Applies the next entry. A no-op gives {@link Result.Absent}. */
@@ -89,7 +123,7 @@ final class KeyValueMachine {
         return change(entry.index(), OperationCodec.decodeCommand(entry.command()));
     }
 
-    long lastApplied() {
+    public long lastApplied() {
         return lastApplied;
     }
 
@@ -98,7 +132,7 @@ final class KeyValueMachine {
         return sessions.lastUsed();
     }
 
-    Result read(Bytes key) {
+    public Result read(Bytes key) {
         Slot slot = slots.get(key);
         return slot == null ? Result.Absent.INSTANCE : new Result.Value(slot.version(), slot.value());
     }

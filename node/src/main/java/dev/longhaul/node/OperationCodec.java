@@ -6,9 +6,11 @@ import dev.longhaul.raft.Sessions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.OptionalLong;
+import org.apiguardian.api.API;
 
 /** Operations as bytes: in the log, and where a follower forwards them. */
-final class OperationCodec {
+@API(status = API.Status.INTERNAL)
+public final class OperationCodec {
     private static final byte READ = 1;
     private static final byte PUT = 2;
     private static final byte DELETE = 3;
@@ -41,7 +43,7 @@ final class OperationCodec {
                 || operation instanceof KeyOperation.CloseSession;
     }
 
-    static Bytes encode(KeyOperation operation) {
+    public static Bytes encode(KeyOperation operation) {
         ByteBuf out = Unpooled.buffer(operation.size() + OVERHEAD);
         write(operation, out);
         byte[] bytes = new byte[out.readableBytes()];
@@ -50,7 +52,7 @@ final class OperationCodec {
     }
 
     /** @throws BadFrame when they are not exactly one command */
-    static KeyOperation.Command decodeCommand(Bytes bytes) {
+    public static KeyOperation.Command decodeCommand(Bytes bytes) {
         ByteBuf in = Unpooled.wrappedBuffer(bytes.array());
         KeyOperation operation = Wire.exactly(in, OperationCodec::read);
         if (operation instanceof KeyOperation.Command command) {

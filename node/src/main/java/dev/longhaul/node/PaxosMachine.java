@@ -6,9 +6,11 @@ import dev.longhaul.raft.Bytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** Operations on keys as the Paxos core sees them: bytes in, bytes out. A key's version is the number of its changes. */
-final class PaxosMachine implements Machine {
+@API(status = API.Status.INTERNAL)
+public final class PaxosMachine implements Machine {
     @Override
     public Applied apply(Optional<Bytes> data, long changes, Bytes operation) {
         KeyOperation wanted = Wire.exactly(Unpooled.wrappedBuffer(operation.array()), OperationCodec::read);
@@ -21,7 +23,7 @@ final class PaxosMachine implements Machine {
         return new Applied(false, data, encode(read(data, changes)));
     }
 
-    static Result read(Optional<Bytes> data, long changes) {
+    public static Result read(Optional<Bytes> data, long changes) {
         return data.isPresent() ? new Result.Value(changes, data.get()) : Result.Absent.INSTANCE;
     }
 
@@ -34,7 +36,7 @@ final class PaxosMachine implements Machine {
         return Bytes.of(bytes);
     }
 
-    static Result decode(Bytes result) {
+    public static Result decode(Bytes result) {
         return Wire.exactly(Unpooled.wrappedBuffer(result.array()), AnswerCodec::readResult);
     }
 }

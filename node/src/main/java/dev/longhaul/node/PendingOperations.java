@@ -1,6 +1,5 @@
 package dev.longhaul.node;
 
-import dev.longhaul.raft.Entry;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.ReadKind;
 import dev.longhaul.raft.Refusal;
@@ -8,10 +7,8 @@ import dev.longhaul.raft.Reply;
 import dev.longhaul.raft.RequestId;
 import dev.longhaul.raft.ServerId;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -34,8 +31,6 @@ final class PendingOperations {
     private final Map<RequestId, ClientCall> waiting = new HashMap<>();
     private final Map<Long, Forwarded> forwarded = new HashMap<>();
     private final Map<RequestId, Consumer<Reply>> orders = new HashMap<>();
-    private final List<Result> results = new ArrayList<>();
-    private long firstResult;
     /** From a number of chance on: a leader's late answer to an earlier life of this node must not be taken for one to this. */
     private long lastNumber = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
     private Optional<ServerId> leader = Optional.empty();
@@ -97,16 +92,7 @@ final class PendingOperations {
         return new Input.ChangeMembership(request, wanted.server(), wanted.wanted());
     }
 
-    /** Applies committed entries; their results are kept until the next ones, for the replies that follow. */
-    void apply(List<Entry> entries) {
-        results.clear();
-        firstResult = entries.get(0).index();
-        for (int i = 0; i < entries.size(); i++) {
-            results.add(machine.apply(entries.get(i)));
-        }
-    }
-
-    /** Of this node alone; what it holds is changed by {@link #apply}. */
+    /** The state machine of this node. */
     KeyValueMachine machine() {
         return machine;
     }
@@ -138,7 +124,7 @@ final class PendingOperations {
     private Result result(KeyOperation operation, long index) {
         return operation instanceof KeyOperation.Read
                 ? machine.read(operation.key())
-                : results.get((int) (index - firstResult));
+                : machine.result(index);
     }
 
     private void notLeader(ClientCall call, Optional<ServerId> leader) {

@@ -1,17 +1,18 @@
 package dev.longhaul.node;
 
+import dev.longhaul.raft.Bytes;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
-
-import dev.longhaul.raft.Bytes;
+import org.apiguardian.api.API;
 
 /**
  * Keys and what they hold. One thread changes them, while another may read them as they were at one moment: what changes from then on is kept
  * apart, and put back bit by bit when the other is done. So a snapshot costs the event loop next to nothing, however much there is.
  */
-final class Slots {
+@API(status = API.Status.INTERNAL)
+public final class Slots {
     /** What a key holds that was removed. */
     private static final Slot GONE = new Slot(0, Bytes.EMPTY);
 
@@ -20,7 +21,7 @@ final class Slots {
     private boolean frozen;
 
     /** @param version index of the entry that wrote the value */
-    record Slot(long version, Bytes value) {}
+    public record Slot(long version, Bytes value) {}
 
     /** Null when the key holds nothing. */
     Slot get(Bytes key) {
@@ -57,6 +58,14 @@ final class Slots {
         settle(Integer.MAX_VALUE);
         frozen = true;
         return Collections.unmodifiableMap(slots);
+    }
+
+    /** Returns the current contents, without disturbing a snapshot that is being written. */
+    Map<Bytes, Slot> copy() {
+        Map<Bytes, Slot> copy = new HashMap<>(slots);
+        copy.putAll(changes);
+        copy.values().removeIf(slot -> slot == GONE);
+        return copy;
     }
 
     void thaw() {

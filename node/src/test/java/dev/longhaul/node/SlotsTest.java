@@ -46,6 +46,7 @@ class SlotsTest {
             if (seen != null) {
                 assertEquals(then, seen);
             }
+            assertEquals(expected, slots.copy());
             for (byte any = 0; any < 6; any++) {
                 assertEquals(expected.get(Bytes.of(new byte[]{any})), slots.get(Bytes.of(new byte[]{any})));
             }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.simulation;
 
+import dev.longhaul.node.KeyValueMachine;
 import dev.longhaul.raft.Bytes;
 import dev.longhaul.raft.Configuration;
 import dev.longhaul.raft.Entry;
@@ -13,6 +14,10 @@ import dev.longhaul.raft.ServerId;
 import dev.longhaul.raft.ServerView;
 import dev.longhaul.raft.Snapshot;
 import dev.longhaul.raft.SnapshotChunk;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -22,9 +27,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /** A node that runs the core of Raft, with its log and its state machine. */
 public final class Node extends Host {
+    /** Lower than the number of clients in some simulations, so that the state machine evicts sessions in use. */
+    private static final int MAX_SESSIONS = 2;
+
     private final ServerId serverId;
     private final SortedSet<ServerId> members = new TreeSet<>();
     private final Simulation simulation;
@@ -35,7 +44,7 @@ public final class Node extends Host {
     private Configuration initial;
     private RaftServer core;
     private SimulatedRest requests;
-    private long lastApplied;
+    private KeyValueMachine machine = new KeyValueMachine(MAX_SESSIONS);
     private boolean takingSnapshot;
 
     /** What may leave when the write of this sequence is durable. */
@@ -107,7 +116,7 @@ public final class Node extends Host {
 
     /** Index of the last entry that its state machine has; 0 for none. */
     public long lastApplied() {
-        return lastApplied;
+        return machine.lastApplied();
     }
 
     /**
@@ -188,11 +197,8 @@ public final class Node extends Host {
         core = simulation.setup().behaviour().changes() || !initial.equals(Configuration.of(members))
                 ? new RaftServer(serverId, initial, options(), found, timeouts::nextLong)
                 : new RaftServer(serverId, members, options(), found, timeouts::nextLong);
-        requests = new SimulatedRest(simulation);
-        lastApplied = disk.snapshot().lastIncludedIndex();
-        if (lastApplied > 0) {
-            requests.machine().restore(disk.content());
-        }
+        machine = restored(disk.snapshot(), disk.content());
+        requests = new SimulatedRest(simulation, machine);
         simulation.up(this);
         Output out = core.start(localTime());
         simulation.stepped(this, null, out);
@@ -242,7 +248,7 @@ public final class Node extends Host {
             Output out = core.step(localTime(), input);
             simulation.stepped(this, input, out);
             carryOut(out);
-            input = out.apply().isEmpty() ? null : new Input.Applied(lastApplied);
+            input = out.apply().isEmpty() ? null : new Input.Applied(lastApplied());
         }
     }
 
@@ -254,8 +260,7 @@ public final class Node extends Host {
         }
         leave(out.send());
         if (!out.apply().isEmpty()) {
-            requests.apply(out.apply());
-            lastApplied = out.apply().get(out.apply().size() - 1).index();
+            machine.apply(simulation.payloads().unwrap(out.apply()));
             if (simulation.setup().behaviour().snapshots()) {
                 simulation.applied(out.apply());
                 takeSnapshotIfDue();
@@ -264,8 +269,8 @@ public final class Node extends Host {
         if (out.write().isPresent()) {
             disk.write(out.write().get());
             if (out.write().get().snapshot().isPresent() && out.write().get().snapshot().get().isLast()) {
-                requests.machine().restore(disk.arrived(out.write().get().sequence()));
-                lastApplied = out.write().get().snapshot().get().snapshot().lastIncludedIndex();
+                restore(machine, out.write().get().snapshot().get().snapshot(),
+                        disk.arrived(out.write().get().sequence()));
             }
         }
         if (!out.sendAfterWrite().isEmpty()) {
@@ -291,34 +296,44 @@ public final class Node extends Host {
         }
     }
 
-    /** The state machine goes on while its snapshot is written, which takes as long as a sync. */
+    /** The state machine goes on while its snapshot is written and synced, as in the real node. */
     private void takeSnapshotIfDue() {
         long before = disk.snapshot().lastIncludedIndex();
         if (takingSnapshot || disk.holdsUnsyncedSnapshot()
-                || lastApplied - before < simulation.setup().behaviour().snapshotAfter()
+                || lastApplied() - before < simulation.setup().behaviour().snapshotAfter()
                 || core.isSendingSnapshot()) {
             return;
         }
         takingSnapshot = true;
         int owner = life();
-        Bytes content = requests.machine().save();
-        Snapshot snapshot = new Snapshot(lastApplied, disk.log().get((int) lastApplied - 1).term(), content.length(),
-                configurationApplied());
-        simulation.schedule(1 + disk.syncTime(), () -> {
+        KeyValueMachine.Frozen frozen = machine.freeze();
+        simulation.schedule(1 + simulation.snapshotTime() + disk.syncTime(), () -> {
             if (owner == life()) {
+                Bytes content = simulation.payloads().of(frozen);
+                machine.thaw();
                 takingSnapshot = false;
-                arrived(new SimDisk.Stored(snapshot, content));
+                arrived(new SimDisk.Stored(
+                        new Snapshot(frozen.lastApplied(), frozen.lastTerm(), content.length(), frozen.configuration()),
+                        content));
             }
         });
     }
 
-    private Bytes configurationApplied() {
-        for (int i = simulation.setup().behaviour().changes() ? (int) lastApplied : 0; i > 0; i--) {
-            if (disk.log().get(i - 1).kind() == Entry.Kind.CONFIGURATION) {
-                return disk.log().get(i - 1).command();
-            }
+    private KeyValueMachine restored(Snapshot snapshot, Bytes content) {
+        KeyValueMachine restored = new KeyValueMachine(MAX_SESSIONS);
+        if (snapshot.lastIncludedIndex() > 0) {
+            restore(restored, snapshot, content);
         }
-        return Bytes.EMPTY;
+        return restored;
+    }
+
+    private void restore(KeyValueMachine target, Snapshot snapshot, Bytes content) {
+        try {
+            target.restore(snapshot,
+                    new DataInputStream(new ByteArrayInputStream(simulation.payloads().unwrap(content).array())));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Message filled(Message.InstallSnapshot message) {
@@ -331,23 +346,29 @@ public final class Node extends Host {
 
     /** Whether its state machine holds what the entries make that it has applied. */
     public boolean holdsWhatItsLogSays() {
-        return replayed(lastApplied).equals(requests.machine().save());
+        return replayed(lastApplied()).equals(machine.copy());
     }
 
     /** Whether its latest snapshot says what the entries make that it stands for. */
     public boolean snapshotSaysWhatItsLogSays() {
-        return replayed(disk.snapshot().lastIncludedIndex()).equals(disk.content());
+        return replayed(disk.snapshot().lastIncludedIndex()).equals(restored(disk.snapshot(), disk.content()).copy());
     }
 
-    private Bytes replayed(long index) {
-        KeyValueStore machine = new KeyValueStore();
-        machine.apply(disk.log().subList(0, (int) index));
-        return machine.save();
+    private KeyValueMachine.Frozen replayed(long index) {
+        KeyValueMachine replayed = new KeyValueMachine(MAX_SESSIONS);
+        replayed.apply(simulation.payloads().unwrap(disk.log().subList(0, (int) index)));
+        return replayed.copy();
+    }
+
+    /** Returns entries as the state machine gets them, with commands in the node's encoding. */
+    @API(status = API.Status.INTERNAL)
+    public List<Entry> unwrap(List<Entry> entries) {
+        return simulation.payloads().unwrap(entries);
     }
 
     /** Whether a key of its state machine holds what the entry at {@code index} made of it. */
     public boolean isChangedBy(long index) {
-        return requests.machine().isChangedBy(index);
+        return machine.copy().slots().values().stream().anyMatch(slot -> slot.version() == index);
     }
 
     @Override

@@ -80,9 +80,9 @@ public final class PaxosNode extends Host {
 
     @Override
     void begin() {
-        core = new PaxosServer(new ServerId(id()), members, simulation.setup().paxos().orElseThrow(), new PaxosKeys(),
-                disk.begin(random), random::nextLong);
-        requests = new PaxosRest(core);
+        core = new PaxosServer(new ServerId(id()), members, simulation.setup().paxos().orElseThrow(), 
+                simulation.payloads().paxosMachine(), disk.begin(random), random::nextLong);
+        requests = new PaxosRest(core, simulation.payloads());
         echoes = new Echoes();
         simulation.up(this);
         late();

@@ -1,9 +1,10 @@
 package dev.longhaul.chaos.simulation;
 
-import dev.longhaul.chaos.simulation.KeyValueStore.Result;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Answer.Kind;
 import dev.longhaul.chaos.workload.Transport.Call;
+import dev.longhaul.node.KeyOperation;
+import dev.longhaul.node.PaxosMachine;
 import dev.longhaul.paxos.Input;
 import dev.longhaul.paxos.PaxosServer;
 import dev.longhaul.paxos.Reply;
@@ -18,18 +19,19 @@ import java.util.function.Consumer;
 
 /** One life's requests of clients at a node that runs Paxos: the real node's REST interface without its sockets. */
 final class PaxosRest {
-    private static final int NOBODY = -1;
     /** How long a node works on a request, as the real one's clients ask it to, ns. */
     private static final long PATIENCE = 10_000_000_000L;
 
     private final PaxosServer core;
+    private final Payloads payloads;
     private final Map<RequestId, Asked> waiting = new LinkedHashMap<>();
     private long lastNumber;
 
     private record Asked(Bytes key, long until, Consumer<Answer> answer) {}
 
-    PaxosRest(PaxosServer core) {
+    PaxosRest(PaxosServer core, Payloads payloads) {
         this.core = core;
+        this.payloads = payloads;
     }
 
     /** What the core is to be told; null when the answer needs nobody else. */
@@ -38,25 +40,28 @@ final class PaxosRest {
             call.answer().accept(answer(Kind.REFUSED));
         } else if (call.call() instanceof Call.Status) {
             call.answer().accept(answer(Kind.DONE));
-        } else if (call.call() instanceof Call.Get get) {
-            Bytes key = Bytes.ofUtf8(get.key());
-            if (!get.stale()) {
-                return ask(key, PaxosKeys.READ, call, now);
-            }
-            Value value = core.held(key).value();
-            call.answer().accept(answer(PaxosKeys.read(value.data(), value.changes())));
-        } else if (call.call() instanceof Call.Write write) {
-            return ask(Bytes.ofUtf8(write.key()), KeyValueStore.command(write), call, now);
+        } else if (call.call() instanceof Call.Get get && get.stale()) {
+            Value value = core.held(Bytes.ofUtf8(get.key())).value();
+            call.answer().accept(Operations.answer(PaxosMachine.read(value.data(), value.changes()), 0));
         } else {
-            throw new AssertionError(call.call());
+            return ask(call, now);
         }
         return null;
     }
 
-    private Input ask(Bytes key, Bytes operation, SimulatedCall call, long now) {
+    private Input ask(SimulatedCall call, long now) {
+        KeyOperation operation;
+        try {
+            operation = call.call() instanceof Call.Get get
+                    ? new KeyOperation.Read(Bytes.ofUtf8(get.key()))
+                    : Operations.command((Call.Write) call.call());
+        } catch (IllegalArgumentException invalid) {
+            call.answer().accept(answer(Kind.REFUSED));
+            return null;
+        }
         RequestId request = new RequestId(++lastNumber);
-        waiting.put(request, new Asked(key, now + PATIENCE, call.answer()));
-        return new Input.Ask(request, key, operation, operation.equals(PaxosKeys.READ));
+        waiting.put(request, new Asked(operation.key(), now + PATIENCE, call.answer()));
+        return new Input.Ask(request, operation.key(), payloads.of(operation), operation instanceof KeyOperation.Read);
     }
 
     /** Gives up what has taken too long. */
@@ -78,7 +83,7 @@ final class PaxosRest {
             return;
         }
         if (reply instanceof Reply.Done done) {
-            asked.answer().accept(answer(PaxosKeys.decode(done.result())));
+            asked.answer().accept(Operations.answer(PaxosMachine.decode(payloads.unwrap(done.result())), 0));
         } else if (reply instanceof Reply.Unknown) {
             asked.answer().accept(answer(Kind.UNKNOWN));
         } else if (reply instanceof Reply.Refused) {
@@ -89,10 +94,6 @@ final class PaxosRest {
     }
 
     private static Answer answer(Kind kind) {
-        return new Answer(kind, 0, NOBODY, 0, "");
-    }
-
-    private static Answer answer(Result result) {
-        return new Answer(result.kind(), 0, NOBODY, result.version(), result.value());
+        return Operations.answer(kind, 0);
     }
 }

@@ -3,8 +3,9 @@ package dev.longhaul.chaos.simulation;
 import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Answer.Kind;
 import dev.longhaul.chaos.workload.Transport.Call;
+import dev.longhaul.node.KeyOperation;
+import dev.longhaul.node.KeyValueMachine;
 import dev.longhaul.raft.Bytes;
-import dev.longhaul.raft.Entry;
 import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.ReadKind;
@@ -17,21 +18,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One life's requests of clients and its state machine: the real node's REST interface without its sockets. */
+/** Serves the clients of one Raft process from its state machine, in place of the real node's REST API. */
 final class SimulatedRest {
-    private static final int NOBODY = -1;
     /** How long a node works on the opening of a session, ns. */
     private static final long OPENING = 1_000_000_000;
 
     private final Simulation simulation;
-    private final KeyValueStore machine = new KeyValueStore();
+    private final KeyValueMachine machine;
     private final Map<RequestId, SimulatedCall> waiting = new HashMap<>();
     private Optional<ServerId> leader = Optional.empty();
     private RoleName role = RoleName.FOLLOWER;
     private long term;
     private long lastNumber;
 
-    SimulatedRest(Simulation simulation) {
+    SimulatedRest(Simulation simulation, KeyValueMachine machine) {
+        this.machine = machine;
         this.simulation = simulation;
     }
 
@@ -53,7 +54,7 @@ final class SimulatedRest {
     /** What the core is to be told; null when the answer needs no log. */
     Input begin(SimulatedCall call) {
         if (call.call() == null) {
-            return new Input.Propose(wait(call, OPENING), SessionCommands.open());
+            return new Input.Propose(wait(call, OPENING), simulation.payloads().of(KeyOperation.OpenSession.INSTANCE));
         }
         if (call.call() instanceof Call.Status) {
             call.answer().accept(new Answer(Kind.DONE, term, leaderId(), 0, ""));
@@ -69,11 +70,21 @@ final class SimulatedRest {
             return new Input.Read(request, kinds.get((int) (request.value() % kinds.size())));
         }
         if (call.call() instanceof Call.Write write) {
-            Bytes command = KeyValueStore.command(write);
-            return new Input.Propose(wait(call, write.remaining()),
-                    call.once() == null ? command : SessionCommands.of(call.once(), command));
+            return propose(call, write);
         }
         throw new AssertionError(call.call());
+    }
+
+    private Input propose(SimulatedCall call, Call.Write write) {
+        KeyOperation.Command command;
+        try {
+            command = Operations.command(write);
+        } catch (IllegalArgumentException invalid) {
+            call.answer().accept(Operations.answer(Kind.REFUSED, term));
+            return null;
+        }
+        return new Input.Propose(wait(call, write.remaining()),
+                simulation.payloads().of(call.once() == null ? command : new KeyOperation.Once(call.once(), command)));
     }
 
     /** Names a request of whoever runs the cluster; nobody waits for its answer. */
@@ -91,40 +102,26 @@ final class SimulatedRest {
     private void answer(RequestId request, Kind kind) {
         SimulatedCall call = waiting.remove(request);
         if (call != null) {
-            int known = kind == Kind.NOT_LEADER ? leaderId() : NOBODY;
+            int known = kind == Kind.NOT_LEADER ? leaderId() : Operations.NOBODY;
             call.answer().accept(new Answer(kind, term, known, 0, ""));
         }
     }
 
     private int leaderId() {
-        return leader.map(ServerId::value).orElse(NOBODY);
+        return leader.map(ServerId::value).orElse(Operations.NOBODY);
     }
 
     private Answer read(String key) {
-        KeyValueStore.Slot slot = machine.read(key);
-        return slot == null
-                ? new Answer(Kind.ABSENT, term, NOBODY, 0, "")
-                : new Answer(Kind.DONE, term, NOBODY, slot.version(), slot.value());
-    }
-
-    private Answer written(KeyValueStore.Result result) {
-        return new Answer(result.kind(), term, NOBODY, result.version(), result.value());
-    }
-
-    KeyValueStore machine() {
-        return machine;
-    }
-
-    void apply(List<Entry> entries) {
-        machine.apply(entries);
+        return Operations.answer(machine.read(Bytes.ofUtf8(key)), term);
     }
 
     void reply(Reply reply) {
         if (reply instanceof Reply.Done done) {
             SimulatedCall call = waiting.remove(done.request());
             if (call != null) {
-                call.answer().accept(
-                        call.call() instanceof Call.Get get ? read(get.key()) : written(machine.result(done.index())));
+                call.answer().accept(call.call() instanceof Call.Get get
+                        ? read(get.key())
+                        : Operations.answer(machine.result(done.index()), term));
             }
         } else if (reply instanceof Reply.MayRead) {
             SimulatedCall call = waiting.remove(reply.request());

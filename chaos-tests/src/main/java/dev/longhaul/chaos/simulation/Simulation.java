@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * A cluster in virtual time: the cores that run in production, on simulated clocks, disks and links, one thread, one heap of events. The
@@ -40,6 +41,8 @@ public final class Simulation {
     /** Those that look at messages which leave: few of many. */
     private Invariant[] readers = new Invariant[0];
     private List<PaxosInvariant> ofPaxos = List.of();
+    private Payloads payloads = new Payloads();
+    private long snapshotTime;
     private Timeline timeline = Timeline.NONE;
     private long now;
     private long events;
@@ -85,6 +88,26 @@ public final class Simulation {
     /** From now on all that happens is written here. */
     public void tell(Timeline to) {
         timeline = to;
+    }
+
+    /** Gives payloads the sizes with which the fuzzer's older seeds were recorded. Call it before the run. */
+    @API(status = API.Status.INTERNAL)
+    public void useLegacyPayloads() {
+        payloads = new LegacyPayloads();
+    }
+
+    /** Makes each snapshot take this many nanoseconds to write, in addition to its sync. */
+    @API(status = API.Status.INTERNAL)
+    public void snapshotTime(long nanos) {
+        snapshotTime = nanos;
+    }
+
+    long snapshotTime() {
+        return snapshotTime;
+    }
+
+    Payloads payloads() {
+        return payloads;
     }
 
     Setup setup() {

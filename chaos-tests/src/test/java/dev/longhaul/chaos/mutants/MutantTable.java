@@ -12,9 +12,9 @@ final class MutantTable {
             the simulator invariant that the mutant violates. The Seed column gives the first fuzzer seed that exposes
             the mutant. The Events column counts the simulated events before the violation.
 
-            The mutants change the Raft core or the simulated node's request handling. Mutants whose names start with
-            `paxos-` change the Paxos node. In the table, "section" and "Figure" refer to the Raft paper, and "thesis"
-            refers to Ongaro's dissertation.
+            The mutants change the Raft core, the node's state machine or the simulated node's request handling. Mutants
+            whose names start with `paxos-` change the Paxos node. In the table, "section" and "Figure" refer to the Raft
+            paper, and "thesis" refers to Ongaro's dissertation. The invariant `assertion` is one of the node's own checks.
 
             `mvn verify -Dlong=true` replays every mutant with its listed seed. The mutants are defined in
             `chaos-tests/src/test/resources/mutants`. The following command searches for a seed that exposes each mutant,

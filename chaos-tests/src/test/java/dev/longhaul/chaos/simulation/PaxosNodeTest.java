@@ -82,6 +82,19 @@ class PaxosNodeTest {
     }
 
     @Test
+    void clientsGetTheResultsOfTheNodesStateMachine() {
+        assertEquals(new Answer(Kind.ABSENT, 0, -1, 0, ""), ask(0, new Call.Delete("k", MILLI)).answer());
+        assertEquals(new Answer(Kind.DONE, 0, -1, 1, "3"), ask(0, new Call.Add("k", "3", MILLI)).answer());
+        assertEquals(new Answer(Kind.DONE, 0, -1, 2, ""), ask(0, new Call.Append("k", "x", MILLI)).answer());
+        Answer conflict = new Answer(Kind.CONFLICT, 0, -1, 2, "");
+        assertEquals(conflict, ask(0, new Call.Add("k", "1", MILLI)).answer());
+        assertEquals(conflict, ask(0, new Call.PutIf("k", 1, "y", MILLI)).answer());
+        assertEquals(conflict, ask(0, new Call.Append("k", "x".repeat(1 << 20), MILLI)).answer());
+        assertEquals(Kind.REFUSED, ask(0, new Call.Put("k".repeat(513), "y", MILLI)).answer().kind());
+        assertEquals(new Answer(Kind.DONE, 0, -1, 2, "3x"), ask(1, get()).answer());
+    }
+
+    @Test
     void whoWroteLastNeedsOneRoundTripToTheNearestAndItsOwnSyncAndThatOfTheOther() {
         assertEquals(Kind.DONE, ask(0, put("a")).answer().kind());
         Told again = ask(0, put("b"));

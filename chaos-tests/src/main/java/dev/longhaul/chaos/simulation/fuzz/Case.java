@@ -41,11 +41,12 @@ record Case(long seed, Setup setup, Topology topology, Workload load, long lengt
     /** From this seed on syncs may fail, too. */
     static final long FAILED_SYNCS = LOST_DISKS;
     /** From this seed on the election timeouts of many clusters follow their links. */
-    static final long ADAPTIVE = Fuzzer.FIRST_SEED;
+    static final long ADAPTIVE = 5_000_000_000_000L;
     private static final long MILLI = 1_000_000;
     private static final int MOST_CLIENTS = 3;
     /** Between nodes that run Paxos, as long as they have not measured it. */
     private static final long ROUND_TRIP = 200 * MILLI;
+    private static final long SLOW_SNAPSHOT = 500 * MILLI;
     private static final int[] SIZES = {3, 3, 3, 3, 5, 5, 5, 1, 2, 4, 6, 7};
     private static final long[] TIMEOUTS = {50, 100, 150, 300};
     private static final int[] SNAPSHOTS = {0, 5, 20, 60};
@@ -159,6 +160,18 @@ record Case(long seed, Setup setup, Topology topology, Workload load, long lengt
         return options.lease() > 0 && step.kind() == FuzzStep.Kind.CLOCK_STEP
                 || options.lease() > options.electionTimeoutMin() / 10 * SHORT_LEASE
                         && step.kind() == FuzzStep.Kind.CLOCK_RATE;
+    }
+
+    /** Whether the seed was recorded before simulated messages had the sizes of the node's encoding. */
+    boolean hasLegacyPayloads() {
+        return seed < (setup.paxos().isPresent() ? Fuzzer.DEFAULT_PAXOS_SEED : Fuzzer.FIRST_SEED);
+    }
+
+    /** Returns how long a snapshot takes to write, in nanoseconds. During a slow one, many commands are applied. */
+    long snapshotTime() {
+        return seed >= Fuzzer.FIRST_SEED && new Streams(seed).named("snapshot time").generator().nextBoolean()
+                ? SLOW_SNAPSHOT
+                : 0;
     }
 
     /** The same with other steps. */

@@ -11,15 +11,19 @@ import dev.longhaul.results.history.History;
 import dev.longhaul.results.history.HistoryFormatException;
 import dev.longhaul.results.record.Operation;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
-/** What the clients of a case were answered: the one invariant that is looked at when all is over. */
+/** What the clients of a case were answered: the invariants that are checked when all is over. */
 final class ClientHistory {
-    /** Its name. */
     static final String LINEARIZABLE = "linearizable";
+    static final String UNIQUE_VERSIONS = "unique-versions";
     /** Hundreds of operations take milliseconds and little memory, which ends first: so it ends at the same place on every machine. */
     private static final Limits LIMITS = new Limits(Duration.ofSeconds(60), 16 << 20);
+
+    private record KeyVersion(String key, long version) {}
 
     private ClientHistory() {
     }
@@ -27,7 +31,7 @@ final class ClientHistory {
     /**
      * @param now nanoseconds since the simulation's start
      * @return whether it is known: false if the search became too large
-     * @throws Violation if no order of the operations explains all answers
+     * @throws Violation if no order of the operations explains all answers, or two writes have the same version
      */
     static boolean check(List<Operation> operations, long now) {
         try {
@@ -36,9 +40,22 @@ final class ClientHistory {
             found.contradiction().ifPresent(contradiction -> {
                 throw new Violation(LINEARIZABLE, now, 0, ContradictionText.lines(contradiction, true).get(0));
             });
+            checkVersions(operations, now);
             return found.answer() != Answer.UNKNOWN;
         } catch (HistoryFormatException notOurs) {
             throw new IllegalStateException(notOurs);
+        }
+    }
+
+    /** The linearizability check compares values, but compare-and-set relies on versions. */
+    private static void checkVersions(List<Operation> operations, long now) {
+        Set<KeyVersion> written = new HashSet<>();
+        for (Operation operation : operations) {
+            if (operation.writes() && operation.outcome() == Operation.Outcome.OK && operation.version() > 0
+                    && !written.add(new KeyVersion(operation.key(), operation.version()))) {
+                throw new Violation(UNIQUE_VERSIONS, now, operation.node(), "two writes of key " + operation.key()
+                        + " were acknowledged with version " + operation.version());
+            }
         }
     }
 }

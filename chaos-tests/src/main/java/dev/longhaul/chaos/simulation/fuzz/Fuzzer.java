@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /** Plays cases and shrinks those that end badly. */
 public final class Fuzzer {
     /** The first whose case may draw all that nodes can do. Those below it are of an earlier version, and do what they always did. */
-    public static final long FIRST_SEED = 5_000_000_000_000L;
+    public static final long FIRST_SEED = 6_000_000_000_000L;
     /** From this one on the nodes run Paxos. */
     public static final long FIRST_PAXOS_SEED = 1_000_000_000_000_000L;
+    /** The first Paxos seed whose messages have the sizes of the node's encoding. */
+    @API(status = API.Status.INTERNAL)
+    public static final long DEFAULT_PAXOS_SEED = 2 * FIRST_PAXOS_SEED;
     /** How many plays shrinking may take. */
     private static final int MOST_PLAYS = 1000;
     /** An exception that a core or the simulator threw by itself, or a heap that it filled. */
@@ -54,8 +58,8 @@ public final class Fuzzer {
             invariant = ASSERTION;
             text = thrown.toString();
         }
-        return new Finding(what.seed(), invariant, text, play.simulation().events(),
-                Long.toHexString(play.simulation().traceHash()), play.decided(), Optional.empty());
+        return new Finding(what.seed(), invariant, text, play.simulation.events(),
+                Long.toHexString(play.simulation.traceHash()), play.decided(), Optional.empty());
     }
 
     /** The same violation with as few steps as can be found in bounded time; what has no end stays as it is. */

@@ -2,69 +2,36 @@ package dev.longhaul.chaos.simulation.fuzz;
 
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.Host;
-import dev.longhaul.chaos.simulation.Observer;
 import dev.longhaul.chaos.simulation.SimTransport;
-import dev.longhaul.chaos.simulation.Simulation;
 import dev.longhaul.chaos.simulation.Timeline;
 import dev.longhaul.chaos.simulation.invariant.Violation;
 import dev.longhaul.chaos.simulation.invariant.paxos.PaxosInvariant;
 import dev.longhaul.chaos.workload.ClientGroup;
 import dev.longhaul.chaos.workload.LoadSite;
-import dev.longhaul.chaos.workload.LoadSite.ClientSite;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.Event;
-import dev.longhaul.results.record.HistoryLine;
-import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.RunEvent;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.OptionalLong;
-import java.util.random.RandomGenerator;
 
 /** One case of nodes that run Paxos: the cluster begins, has its faults, and when all is healed each client is served within bounded time. */
-final class PaxosPlay implements Played, Observer {
-    private static final long MILLI = 1_000_000;
-    private static final long SECOND = 1000 * MILLI;
-    /** Operations a second of each client when all is healed. */
-    private static final double GENTLE = 2;
+final class PaxosPlay extends Played {
     /** Clients wait so long for an answer of the node nearest to them. */
     private static final long STAY = SECOND;
     private static final long BEGIN_WITHIN = 60 * SECOND;
     /** Longer than anybody is suspected or awaited. */
     private static final long SERVED_WITHIN = 30 * SECOND;
-    private static final long MOST_APART = 3_600 * SECOND;
     private static final long LONGEST_SYNC = 2 * MILLI;
     private static final long LONGEST_WAY = 50 * MILLI;
-    private static final long MOST_EVENTS = 5_000_000;
-
-    private final Case what;
-    private final Timeline timeline;
-    private final Simulation simulation;
-    private final FuzzLinks links;
-    private final FuzzFaults faults;
-    private final List<Operation> history = new ArrayList<>();
-    private boolean decided = true;
 
     PaxosPlay(Case what, Timeline timeline) {
-        this.what = what;
-        this.timeline = timeline;
-        Streams streams = new Streams(what.seed());
-        simulation = new Simulation(what.setup(), purpose -> streams.named(purpose).generator(), this);
+        super(what, timeline);
         simulation.checkPaxos(PaxosInvariant.all());
-        simulation.trace();
-        simulation.tell(timeline);
-        simulation.limit(MOST_EVENTS);
-        links = new FuzzLinks(simulation, what.setup(), what.topology());
-        faults = new FuzzFaults(simulation, links);
     }
 
     private ClientGroup clients(String name, Workload load) {
         Streams streams = new Streams(what.seed()).named(name);
-        ClientSite site = new ClientSite("anywhere",
-                Collections.nCopies(what.setup().nodes(), 4 * what.topology().longest()));
-        LoadSite sites = new LoadSite("c1", Collections.nCopies(what.setup().clients(), site), simulation::now,
-                () -> "", () -> RunEvent.NO_LEADER, this::told, OptionalLong.of(STAY), true, false, true);
+        LoadSite sites = new LoadSite("c1", clientSites(), simulation::now, () -> "", () -> RunEvent.NO_LEADER,
+                this::record, OptionalLong.of(STAY), true, false, true);
         ClientGroup clients = new ClientGroup(name, sites, load,
                 client -> streams.named("client " + client).generator(),
                 (client, idleLost) -> new SimTransport(simulation, client, 0, idleLost));
@@ -72,25 +39,8 @@ final class PaxosPlay implements Played, Observer {
         return clients;
     }
 
-    private void told(HistoryLine line) {
-        if (line instanceof Operation operation) {
-            history.add(operation);
-            simulation.stir();
-        }
-    }
-
     @Override
-    public Simulation simulation() {
-        return simulation;
-    }
-
-    @Override
-    public boolean decided() {
-        return decided;
-    }
-
-    @Override
-    public void run() {
+    void injectFaultsAndHeal() {
         begin();
         for (FuzzStep step : what.steps()) {
             simulation.schedule(step.at(), () -> take(step));
@@ -100,16 +50,10 @@ final class PaxosPlay implements Played, Observer {
         // the load itself may be more than this cluster can do
         clients.end();
         live();
-        decided = ClientHistory.check(history, simulation.now());
     }
 
     /** A cluster begins when all are there; what is done to it comes later. */
     private void begin() {
-        RandomGenerator booted = new Streams(what.seed()).named("clocks").generator();
-        for (Host node : simulation.hosts()) {
-            node.clockStep(booted.nextLong(MOST_APART));
-            node.start();
-        }
         while (!simulation.hosts().stream().allMatch(Host::takesPart)) {
             simulation.runUntil(simulation.now() + SECOND / 10);
             if (simulation.now() > BEGIN_WITHIN) {
@@ -120,9 +64,7 @@ final class PaxosPlay implements Played, Observer {
     }
 
     private void take(FuzzStep step) {
-        if (timeline != Timeline.NONE) {
-            timeline.note(simulation.now(), step.text().strip());
-        }
+        note(step);
         // what is meant for a leader hits anybody
         faults.take(step, step.node() == FuzzStep.LEADER ? (int) (step.at() % what.setup().nodes()) : step.node());
     }

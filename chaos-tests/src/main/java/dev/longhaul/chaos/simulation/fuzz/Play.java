@@ -2,84 +2,49 @@ package dev.longhaul.chaos.simulation.fuzz;
 
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.Node;
-import dev.longhaul.chaos.simulation.Observer;
 import dev.longhaul.chaos.simulation.SessionTransport;
 import dev.longhaul.chaos.simulation.SimTransport;
-import dev.longhaul.chaos.simulation.Simulation;
 import dev.longhaul.chaos.simulation.Timeline;
 import dev.longhaul.chaos.simulation.invariant.Invariants;
 import dev.longhaul.chaos.simulation.invariant.Violation;
 import dev.longhaul.chaos.workload.ClientGroup;
 import dev.longhaul.chaos.workload.LoadSite;
-import dev.longhaul.chaos.workload.LoadSite.ClientSite;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.Configuration;
 import dev.longhaul.raft.Event;
 import dev.longhaul.raft.RoleName;
 import dev.longhaul.raft.ServerId;
-import dev.longhaul.results.record.HistoryLine;
-import dev.longhaul.results.record.Operation;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 
 /** One case, played to its end: faults, then everything healed and a leader and a write within bounded time. */
-final class Play implements Played, Observer {
-    private static final long MILLI = 1_000_000;
-    private static final long SECOND = 1000 * MILLI;
+final class Play extends Played {
     private static final int LIVE_TIMEOUTS = 60;
-    /** Operations a second of each client when all is healed. */
-    private static final double GENTLE = 2;
     private static final long CATCH_UP = 3 * SECOND;
-    /** Each machine counts from its own boot, ns. */
-    private static final long MOST_APART = 3_600 * SECOND;
-    /** Some hundred times what a case takes: one that takes more does not come to an end. */
-    private static final long MOST_EVENTS = 5_000_000;
 
-    private final Case what;
-    private final Simulation simulation;
     private final boolean[] leads;
     private final long[] terms;
-    private final List<Operation> history = new ArrayList<>();
     private final ClientGroup clients;
-    private final FuzzLinks links;
-    private final FuzzFaults faults;
     /** Of all disks, ns. */
     private long sync;
-    private final Timeline timeline;
-    private boolean decided = true;
     /** Whether a majority was without data at once: nobody may ever lead again. */
     private boolean maimed;
 
     /** @param timeline where it is told */
     Play(Case what, Timeline timeline) {
-        this.what = what;
-        this.timeline = timeline;
-        Streams streams = new Streams(what.seed());
+        super(what, timeline);
         int nodes = what.setup().nodes();
         leads = new boolean[nodes];
         terms = new long[nodes];
-        simulation = new Simulation(what.setup(), purpose -> streams.named(purpose).generator(), this);
         simulation.check(Invariants.all(nodes, what.setup().behaviour()));
-        simulation.trace();
-        simulation.tell(timeline);
-        simulation.limit(MOST_EVENTS);
+        simulation.snapshotTime(what.snapshotTime());
         sync = what.setup().disk().syncs().get(0);
-        links = new FuzzLinks(simulation, what.setup(), what.topology());
-        faults = new FuzzFaults(simulation, links);
         clients = clients("w", what.load());
     }
 
     private ClientGroup clients(String name, Workload load) {
         Streams streams = new Streams(what.seed()).named(name);
-        ClientSite site = new ClientSite("anywhere",
-                Collections.nCopies(what.setup().nodes(), 4 * what.topology().longest()));
-        LoadSite sites = new LoadSite("c1", Collections.nCopies(what.setup().clients(), site), simulation::now,
-                () -> "", this::leader, this::told);
+        LoadSite sites = new LoadSite("c1", clientSites(), simulation::now, () -> "", this::leader, this::record);
         return new ClientGroup(name, sites, load,
                 client -> streams.named("client " + client).generator(),
                 (client, idleLost) -> transport(new SimTransport(simulation, client, 0, idleLost)));
@@ -89,30 +54,8 @@ final class Play implements Played, Observer {
         return what.setup().behaviour().sessions() ? new SessionTransport(line, what.setup().nodes()) : line;
     }
 
-    private void told(HistoryLine line) {
-        if (line instanceof Operation operation) {
-            history.add(operation);
-            simulation.stir();
-        }
-    }
-
     @Override
-    public Simulation simulation() {
-        return simulation;
-    }
-
-    @Override
-    public boolean decided() {
-        return decided;
-    }
-
-    @Override
-    public void run() {
-        RandomGenerator booted = new Streams(what.seed()).named("clocks").generator();
-        for (Node node : simulation.nodes()) {
-            node.clockStep(booted.nextLong(MOST_APART));
-            node.start();
-        }
+    void injectFaultsAndHeal() {
         for (FuzzStep step : what.steps()) {
             simulation.schedule(step.at(), () -> take(step));
         }
@@ -123,7 +66,6 @@ final class Play implements Played, Observer {
         } else {
             live();
         }
-        decided = ClientHistory.check(history, simulation.now());
     }
 
     /** Nothing is left that would excuse a cluster without a leader: no fault, and nothing that takes long beside the timeouts. */
@@ -192,9 +134,7 @@ final class Play implements Played, Observer {
         if (whom < 0) {
             return;
         }
-        if (timeline != Timeline.NONE) {
-            timeline.note(simulation.now(), step.text().strip());
-        }
+        note(step);
         Node node = simulation.nodes().get(whom);
         switch (step.kind()) {
             case TRANSFER -> node.transferLeadership(step.other());
@@ -248,10 +188,5 @@ final class Play implements Played, Observer {
     @Override
     public void ended(int node) {
         leads[node] = false;
-    }
-
-    @Override
-    public String toString() {
-        return what.text() + " leads " + Arrays.toString(leads);
     }
 }

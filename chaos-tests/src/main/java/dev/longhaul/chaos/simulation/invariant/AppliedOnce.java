@@ -39,8 +39,10 @@ final class AppliedOnce extends Invariant {
                     () -> "the node applied the command at index " + index + " a second time");
         }
         own.clear();
-        for (int i = 0; i < output.apply().size(); i++) {
-            Entry entry = output.apply().get(i);
+        if (output.apply().isEmpty()) {
+            return;
+        }
+        for (Entry entry : node.unwrap(output.apply())) {
             SessionCommands.of(entry).map(AppliedOnce::command).ifPresent(command -> {
                 if (first.computeIfAbsent(command, any -> entry.index()) < entry.index()) {
                     own.add(entry.index());

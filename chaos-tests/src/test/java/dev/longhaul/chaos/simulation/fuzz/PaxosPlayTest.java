@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PaxosPlayTest {
-    private static final long FIRST = Fuzzer.FIRST_PAXOS_SEED;
+    private static final long FIRST = Fuzzer.DEFAULT_PAXOS_SEED;
     private static final int SEEDS = 150;
 
     @Tag("long")

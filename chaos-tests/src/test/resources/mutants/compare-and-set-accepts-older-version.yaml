@@ -1,0 +1,9 @@
+what: A compare-and-set succeeds although the key has a newer version than expected.
+file: dev/longhaul/node/KeyChange.java
+snippet: |-
+  expected.getAsLong() != version(before)
+replacement: |-
+  expected.getAsLong() > version(before)
+invariant: linearizable
+seed: 6000000000003
+events: 29202

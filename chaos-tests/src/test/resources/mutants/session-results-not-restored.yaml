@@ -1,0 +1,9 @@
+what: A node restores sessions from a snapshot without their results, so it cannot detect duplicates.
+file: dev/longhaul/node/SavedSessions.java
+snippet: |-
+  one.results().put(number, Wire.exactly(Unpooled.wrappedBuffer(bytes.array()), AnswerCodec::readResult));
+replacement: |-
+  ;
+invariant: snapshot-equals-log
+seed: 6000000000000
+events: 1377
