@@ -25,8 +25,9 @@ public final class ClientLine {
         to = new SimLink[nodes];
         from = new SimLink[nodes];
         for (int node = 0; node < nodes; node++) {
-            to[node] = new SimLink(simulation, simulation.heap(), random, requests(node));
-            from[node] = new SimLink(simulation, simulation.heap(), random, answers());
+            int id = node;
+            to[node] = new SimLink(simulation, simulation.heap(), random, message -> asked(id, (Asked) message));
+            from[node] = new SimLink(simulation, simulation.heap(), random, message -> ((Runnable) message).run());
         }
     }
 
@@ -76,20 +77,6 @@ public final class ClientLine {
         from[node].send((Runnable) () -> List.copyOf(whenClosed).forEach(told -> told.accept(node)));
     }
 
-    private SimLink.Receiver requests(int node) {
-        return new SimLink.Receiver() {
-            @Override
-            public int life() {
-                return 0;
-            }
-
-            @Override
-            public void arrived(Object message) {
-                asked(node, (Asked) message);
-            }
-        };
-    }
-
     private void asked(int id, Asked asked) {
         Host node = simulation.hosts().get(id);
         if (!node.isUp() || node.life() != asked.life()) {
@@ -99,19 +86,5 @@ public final class ClientLine {
         node.arrived(
                 new SimulatedCall(asked.call(), asked.once(),
                         answer -> from[id].send((Runnable) () -> asked.answer().accept(answer))));
-    }
-
-    private static SimLink.Receiver answers() {
-        return new SimLink.Receiver() {
-            @Override
-            public int life() {
-                return 0;
-            }
-
-            @Override
-            public void arrived(Object message) {
-                ((Runnable) message).run();
-            }
-        };
     }
 }

@@ -1,7 +1,10 @@
 package dev.longhaul.chaos.simulation;
 
+import dev.longhaul.raft.ServerId;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * What a node of any protocol runs on: a process, a clock and a disk. It works as the real node's event loop does: each input is a step; what the steps
@@ -12,8 +15,10 @@ public abstract class Host implements SimLink.Receiver {
     /** What waits at most while the node is busy or paused; the oldest is dropped. */
     private static final int MOST_WAITING = 4096;
 
+    final Simulation simulation;
+    /** The IDs of all nodes of the simulation. */
+    final SortedSet<ServerId> members = new TreeSet<>();
     private final int id;
-    private final Simulation simulation;
     private final SimClock clock = new SimClock();
     private final Timer wake = new Wake(this);
     private final Timer sync;
@@ -31,6 +36,9 @@ public abstract class Host implements SimLink.Receiver {
     Host(int id, Simulation simulation) {
         this.id = id;
         this.simulation = simulation;
+        for (int member = 0; member < simulation.setup().nodes(); member++) {
+            members.add(new ServerId(member));
+        }
         sync = new Scheduled(simulation.heap(), this::synced);
         boot = new Scheduled(simulation.heap(), this::boot);
     }

@@ -118,31 +118,17 @@ final class Network {
     }
 
     void delay(LinkId link, long nanos, long jitter) {
-        if (link.betweenNodes()) {
-            int at = link.from().index() * nodes + link.to().index();
-            now[at].delay(nanos, jitter);
-            bulk[at].delay(nanos, jitter);
-        } else {
-            ofClient(link).delay(nanos, jitter);
-        }
+        streams(link).forEach(stream -> stream.delay(nanos, jitter));
     }
 
     void cut(LinkId link, boolean cut) {
-        if (link.betweenNodes()) {
-            int at = link.from().index() * nodes + link.to().index();
-            now[at].cut(cut);
-            bulk[at].cut(cut);
-        } else {
-            ofClient(link).cut(cut);
-        }
+        streams(link).forEach(stream -> stream.cut(cut));
     }
 
     /** Of a client's link both ways: requests and answers go over one connection. */
     void refuse(LinkId link, boolean refused) {
         if (link.betweenNodes()) {
-            int at = link.from().index() * nodes + link.to().index();
-            now[at].refuse(refused);
-            bulk[at].refuse(refused);
+            streams(link).forEach(stream -> stream.refuse(refused));
         } else {
             LinkId there = link.to().isNode() ? link : link.reversed();
             clients.get(there.from().index()).refuse(there.to().index(), refused);
@@ -150,41 +136,21 @@ final class Network {
     }
 
     void rate(LinkId link, long bytes) {
-        if (link.betweenNodes()) {
-            int at = link.from().index() * nodes + link.to().index();
-            now[at].rate(bytes);
-            bulk[at].rate(bytes);
-        } else {
-            ofClient(link).rate(bytes);
-        }
+        streams(link).forEach(stream -> stream.rate(bytes));
     }
 
     void loss(LinkId link, double share, long roundTrip) {
+        streams(link).forEach(stream -> stream.loss(share, roundTrip, link.betweenNodes() ? 1 : SimTransport.MOST));
+    }
+
+    /** Returns both streams of a link between nodes, or the one stream of a client's link. */
+    private List<SimLink> streams(LinkId link) {
+        int from = link.from().index();
+        int to = link.to().index();
         if (link.betweenNodes()) {
-            int at = link.from().index() * nodes + link.to().index();
-            now[at].loss(share, roundTrip, 1);
-            bulk[at].loss(share, roundTrip, 1);
-        } else {
-            ofClient(link).loss(share, roundTrip, SimTransport.MOST);
+            return List.of(now[from * nodes + to], bulk[from * nodes + to]);
         }
-    }
-
-    boolean isCut(LinkId link) {
-        return link.betweenNodes()
-                ? now[link.from().index() * nodes + link.to().index()].isCut()
-                : ofClient(link).isCut();
-    }
-
-    long delay(LinkId link) {
-        return link.betweenNodes()
-                ? now[link.from().index() * nodes + link.to().index()].delay()
-                : ofClient(link).delay();
-    }
-
-    private SimLink ofClient(LinkId link) {
-        return link.from().isNode()
-                ? clients.get(link.to().index()).from(link.from().index())
-                : clients.get(link.from().index()).to(link.to().index());
+        return List.of(link.from().isNode() ? clients.get(to).from(from) : clients.get(from).to(to));
     }
 
     void crashed(int node) {

@@ -23,8 +23,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
@@ -35,8 +33,6 @@ public final class Node extends Host {
     private static final int MAX_SESSIONS = 2;
 
     private final ServerId serverId;
-    private final SortedSet<ServerId> members = new TreeSet<>();
-    private final Simulation simulation;
     private final SimDisk disk;
     private final RandomGenerator timeouts;
     private final Deque<Held> afterWrite = new ArrayDeque<>();
@@ -53,10 +49,6 @@ public final class Node extends Host {
     Node(int id, Simulation simulation, Function<String, RandomGenerator> random) {
         super(id, simulation);
         this.serverId = new ServerId(id);
-        this.simulation = simulation;
-        for (int member = 0; member < simulation.setup().nodes(); member++) {
-            members.add(new ServerId(member));
-        }
         options = simulation.setup().options();
         initial = firstConfiguration();
         disk = new SimDisk(id, simulation.setup().disk(), random.apply("disk " + id),

@@ -10,8 +10,6 @@ import dev.longhaul.raft.ServerId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -21,8 +19,6 @@ public final class PaxosNode extends Host {
     /** What machines and disks add to a round trip, at least, as the real node takes it. */
     private static final long LEAST_DELAY = SECOND / 100;
 
-    private final Simulation simulation;
-    private final SortedSet<ServerId> members = new TreeSet<>();
     private final PaxosDisk disk;
     private final RandomGenerator random;
     private final Deque<Held> afterSync = new ArrayDeque<>();
@@ -40,10 +36,6 @@ public final class PaxosNode extends Host {
 
     PaxosNode(int id, Simulation simulation, Function<String, RandomGenerator> random) {
         super(id, simulation);
-        this.simulation = simulation;
-        for (int member = 0; member < simulation.setup().nodes(); member++) {
-            members.add(new ServerId(member));
-        }
         disk = new PaxosDisk(simulation.setup().disk(), random.apply("disk " + id),
                 (key, before, held) -> simulation.stored(this, key, before, held));
         this.random = random.apply("paxos " + id);
@@ -80,7 +72,7 @@ public final class PaxosNode extends Host {
 
     @Override
     void begin() {
-        core = new PaxosServer(new ServerId(id()), members, simulation.setup().paxos().orElseThrow(), 
+        core = new PaxosServer(new ServerId(id()), members, simulation.setup().paxos().orElseThrow(),
                 simulation.payloads().paxosMachine(), disk.begin(random), random::nextLong);
         requests = new PaxosRest(core, simulation.payloads());
         echoes = new Echoes();

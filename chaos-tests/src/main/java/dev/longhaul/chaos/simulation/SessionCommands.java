@@ -13,8 +13,9 @@ public final class SessionCommands {
 
     /** Which command of which session an entry is; empty: of none. */
     public static Optional<Sessions.Once> of(Entry entry) {
-        return entry.kind() == Entry.Kind.COMMAND && OperationCodec.decodeCommand(entry.command()) instanceof KeyOperation.Once once
-                ? Optional.of(once.once())
-                : Optional.empty();
+        return entry.kind() == Entry.Kind.COMMAND
+                && OperationCodec.decodeCommand(entry.command()) instanceof KeyOperation.Once once
+                        ? Optional.of(once.once())
+                        : Optional.empty();
     }
 }

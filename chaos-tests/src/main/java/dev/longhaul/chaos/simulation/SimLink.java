@@ -43,8 +43,10 @@ final class SimLink extends Timer {
 
     /** Who gets what arrives. */
     interface Receiver {
-        /** Which life of the receiver takes what is sent now. */
-        int life();
+        /** Which life of the receiver takes what is sent now. A receiver that never restarts has one life. */
+        default int life() {
+            return 0;
+        }
 
         void arrived(Object message);
     }

@@ -7,17 +7,15 @@ import dev.longhaul.raft.ReadKind;
 import dev.longhaul.raft.Reply;
 import dev.longhaul.raft.Snapshot;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Section 8: a client's write is acknowledged when its entry is committed and applied there; a read sees every write that was acknowledged
  * to anybody before the read was asked for.
  */
-final class AcknowledgedIsCommitted extends Invariant {
+final class AcknowledgedIsCommitted extends RaftInvariant {
     private final Commits commits;
     /** Per node: of each request under way, how many entries were acknowledged when it came. */
     private final List<Map<Long, Long>> asked = new ArrayList<>();
@@ -25,21 +23,12 @@ final class AcknowledgedIsCommitted extends Invariant {
     private long acknowledged;
 
     AcknowledgedIsCommitted(Commits commits, int nodes) {
+        super("acknowledged-is-committed", Part.REQUEST, Part.WRITES, Part.APPLIES, Part.REPLIES);
         this.commits = commits;
         applied = new long[nodes];
         for (int node = 0; node < nodes; node++) {
             asked.add(new HashMap<>());
         }
-    }
-
-    @Override
-    public String name() {
-        return "acknowledged-is-committed";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.REQUEST, Part.WRITES, Part.APPLIES, Part.REPLIES);
     }
 
     @Override

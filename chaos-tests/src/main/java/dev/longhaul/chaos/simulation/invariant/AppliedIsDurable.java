@@ -4,20 +4,12 @@ import dev.longhaul.chaos.simulation.Node;
 import dev.longhaul.raft.Entry;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /** Thesis 10.2.1: a state machine does not run ahead of its own durable log. */
-final class AppliedIsDurable extends Invariant {
-    @Override
-    public String name() {
-        return "applied-is-durable";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.APPLIES);
+final class AppliedIsDurable extends RaftInvariant {
+    AppliedIsDurable() {
+        super("applied-is-durable", Part.APPLIES);
     }
 
     @Override

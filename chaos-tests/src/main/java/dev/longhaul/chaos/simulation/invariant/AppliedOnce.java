@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Thesis 6.3: a command of a session that is in the log again, since its client got no answer, changes nothing at any node. */
-final class AppliedOnce extends Invariant {
+final class AppliedOnce extends RaftInvariant {
     private record Command(long session, long number) {}
 
     /** The first entry of each command. */
@@ -21,14 +21,10 @@ final class AppliedOnce extends Invariant {
     private final List<List<Long>> again = new ArrayList<>();
 
     AppliedOnce(int nodes) {
+        super("applied-once", Part.values());
         for (int node = 0; node < nodes; node++) {
             again.add(new ArrayList<>());
         }
-    }
-
-    @Override
-    public String name() {
-        return "applied-once";
     }
 
     @Override

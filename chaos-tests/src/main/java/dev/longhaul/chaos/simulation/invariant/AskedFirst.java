@@ -7,33 +7,22 @@ import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
 import java.util.BitSet;
-import java.util.EnumSet;
-import java.util.Set;
 
 /**
  * Thesis 9.6: where PreVote is on, whoever stands for a term was promised the votes of a majority for that term, or was told to stand by its leader;
  * where it is off, nobody asks.
  */
-final class AskedFirst extends Invariant {
+final class AskedFirst extends RaftInvariant {
     private final long[] asked;
     private final BitSet[] willing;
 
     AskedFirst(int nodes) {
+        super("asked-first", Part.OTHER_MESSAGE, Part.EVENTS);
         asked = new long[nodes];
         willing = new BitSet[nodes];
         for (int node = 0; node < nodes; node++) {
             willing[node] = new BitSet();
         }
-    }
-
-    @Override
-    public String name() {
-        return "asked-first";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.OTHER_MESSAGE, Part.EVENTS);
     }
 
     @Override
@@ -54,8 +43,8 @@ final class AskedFirst extends Invariant {
                 willing[id].set(received.envelope().from().value());
             }
         }
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.TermChanged changed && stands(output, changed.term())) {
+        for (Event.TermChanged changed : events(output, Event.TermChanged.class)) {
+            if (stands(output, changed.term())) {
                 askedFor(id, changed.term());
                 willing[id].set(id);
                 boolean told = input instanceof Input.Received order

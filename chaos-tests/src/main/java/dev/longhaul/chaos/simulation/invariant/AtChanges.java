@@ -5,28 +5,17 @@ import dev.longhaul.raft.Envelope;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
-import java.util.EnumSet;
-import java.util.Set;
 
 /**
  * Some that have nothing to look at while only heartbeats are exchanged, which is nearly always: they are told of steps that write, apply or tell
  * something, and of messages about votes.
  */
-final class AtChanges extends Invariant {
+final class AtChanges extends RaftInvariant {
     private final Invariant[] all;
 
     AtChanges(Invariant... all) {
+        super("at-changes", Part.EVENTS, Part.WRITES, Part.APPLIES);
         this.all = all;
-    }
-
-    @Override
-    public String name() {
-        return "at-changes";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS, Part.WRITES, Part.APPLIES);
     }
 
     @Override

@@ -10,15 +10,13 @@ import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
 import dev.longhaul.raft.Snapshot;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Section 5.3: a leader commits an entry of its term as soon as it is durable on a majority, and says so in all it sends from then on; a follower
  * commits what it hears so, as far as its log is known to match. Both apply at once what is committed and durable there.
  */
-final class CommitIsPrompt extends Invariant {
+final class CommitIsPrompt extends RaftInvariant {
     /** The term that a node leads, else 0. */
     private final long[] leads;
     /** What each follower acknowledged to the leader. */
@@ -28,6 +26,8 @@ final class CommitIsPrompt extends Invariant {
     private final long[] scratch;
 
     CommitIsPrompt(int nodes) {
+        super("commit-is-prompt", Part.ENTRIES, Part.ANSWER, Part.NEWS, Part.EVENTS, Part.WRITES, Part.APPLIES,
+                Part.SENDS);
         leads = new long[nodes];
         match = new long[nodes][nodes];
         committed = new long[nodes];
@@ -36,23 +36,11 @@ final class CommitIsPrompt extends Invariant {
     }
 
     @Override
-    public String name() {
-        return "commit-is-prompt";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.ENTRIES, Part.ANSWER, Part.NEWS, Part.EVENTS, Part.WRITES, Part.APPLIES, Part.SENDS);
-    }
-
-    @Override
     public void stepped(Node node, Input input, Output output) {
         int id = node.id();
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed) {
-                leads[id] = changed.role() == RoleName.LEADER ? changed.term() : 0;
-                Arrays.fill(match[id], 0);
-            }
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            leads[id] = changed.role() == RoleName.LEADER ? changed.term() : 0;
+            Arrays.fill(match[id], 0);
         }
         Snapshot restored = restored(node, input, output);
         if (restored != null) {

@@ -6,12 +6,10 @@ import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /** What has been committed by anybody so far; other invariants ask it. To be told before them. */
-final class Commits extends Invariant {
+final class Commits extends RaftInvariant {
     /** An entry and the term of the node that first handed it to its state machine. */
     record Commit(Entry entry, long term) {}
 
@@ -19,17 +17,8 @@ final class Commits extends Invariant {
     private final long[] terms;
 
     Commits(int nodes) {
+        super("state-machine-safety", Part.EVENTS, Part.APPLIES);
         terms = new long[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "state-machine-safety";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS, Part.APPLIES);
     }
 
     /** State Machine Safety (Figure 3): no two servers apply different entries at one index. */

@@ -6,22 +6,14 @@ import dev.longhaul.raft.Entry;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.ServerId;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /** Section 5.3 with thesis 3.8: what is applied anywhere is durable on a majority. */
-final class CommittedOnQuorum extends Invariant {
+final class CommittedOnQuorum extends RaftInvariant {
     private long known;
 
-    @Override
-    public String name() {
-        return "committed-on-quorum";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.APPLIES);
+    CommittedOnQuorum() {
+        super("committed-on-quorum", Part.APPLIES);
     }
 
     @Override

@@ -4,30 +4,19 @@ import dev.longhaul.chaos.simulation.Node;
 import dev.longhaul.raft.Entry;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Leader Append-Only and what follows from Figure 3 for followers: no log loses an entry that is committed. A server of an earlier term than the
  * one in which it was committed may: it obeys the leader of a term in between, whose message was long on its way and who need not have the entry;
  * the quorum that committed it is of later terms, and listens to that leader no more.
  */
-final class CommittedStays extends Invariant {
+final class CommittedStays extends RaftInvariant {
     private final Commits commits;
 
     CommittedStays(Commits commits) {
+        super("committed-stays", Part.WRITES);
         this.commits = commits;
-    }
-
-    @Override
-    public String name() {
-        return "committed-stays";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.WRITES);
     }
 
     @Override

@@ -9,16 +9,14 @@ import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * End of section 5.3: a follower that refuses entries names the end of its log, if that is too short, or else the term of its entry that conflicts
  * and the first index of that term, but none that is committed. The leader steps back to behind its own last entry of that term, or, having none, to
  * the index named; but in a probe behind the last try at least, and never below what has matched. It does so at once when its last try is refused.
  */
-final class ConflictIsSkipped extends Invariant {
+final class ConflictIsSkipped extends RaftInvariant {
     private final Commits commits;
     /** The term that each node leads, else 0. */
     private final long[] leads;
@@ -30,6 +28,7 @@ final class ConflictIsSkipped extends Invariant {
     private final long[][] triedAt;
 
     ConflictIsSkipped(Commits commits, int nodes) {
+        super("conflict-is-skipped", Part.ENTRIES, Part.ANSWER, Part.EVENTS, Part.SENDS);
         this.commits = commits;
         leads = new long[nodes];
         match = new long[nodes][nodes];
@@ -39,25 +38,13 @@ final class ConflictIsSkipped extends Invariant {
     }
 
     @Override
-    public String name() {
-        return "conflict-is-skipped";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.ENTRIES, Part.ANSWER, Part.EVENTS, Part.SENDS);
-    }
-
-    @Override
     public void stepped(Node node, Input input, Output output) {
         int id = node.id();
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed) {
-                leads[id] = changed.role() == RoleName.LEADER ? changed.term() : 0;
-                Arrays.fill(match[id], 0);
-                Arrays.fill(end[id], node.disk().log().size());
-                Arrays.fill(triedAt[id], -1);
-            }
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            leads[id] = changed.role() == RoleName.LEADER ? changed.term() : 0;
+            Arrays.fill(match[id], 0);
+            Arrays.fill(end[id], node.disk().log().size());
+            Arrays.fill(triedAt[id], -1);
         }
         Envelope received = input instanceof Input.Received one ? one.envelope() : null;
         if (received != null && received.message() instanceof Message.AppendEntries append) {

@@ -3,19 +3,11 @@ package dev.longhaul.chaos.simulation.invariant;
 import dev.longhaul.chaos.simulation.Node;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
-import java.util.EnumSet;
-import java.util.Set;
 
 /** The contract of {@link Output#deadline}: one that was reached is followed by a later one, or the driver would turn round at one moment for ever. */
-final class DeadlineLiesAhead extends Invariant {
-    @Override
-    public String name() {
-        return "deadline-lies-ahead";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.TIME);
+final class DeadlineLiesAhead extends RaftInvariant {
+    DeadlineLiesAhead() {
+        super("deadline-lies-ahead", Part.TIME);
     }
 
     @Override

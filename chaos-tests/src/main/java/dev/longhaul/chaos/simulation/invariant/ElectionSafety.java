@@ -5,29 +5,21 @@ import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 
 /** Election Safety (Figure 3): at most one leader can be elected in a given term. */
-final class ElectionSafety extends Invariant {
+final class ElectionSafety extends RaftInvariant {
     private final Map<Long, Integer> leaders = new HashMap<>();
 
-    @Override
-    public String name() {
-        return "election-safety";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS);
+    ElectionSafety() {
+        super("election-safety", Part.EVENTS);
     }
 
     @Override
     public void stepped(Node node, Input input, Output output) {
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed && changed.role() == RoleName.LEADER) {
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            if (changed.role() == RoleName.LEADER) {
                 Integer before = leaders.putIfAbsent(changed.term(), node.id());
                 hold(before == null, node, () -> "the node became leader in term " + changed.term()
                         + ", which already had node " + before + " as its leader");

@@ -6,29 +6,18 @@ import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.Snapshot;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /** What failovers are measured by: once in a term a server tells that the first entry of it is committed, and which one that is, before it applies it. */
-final class FirstCommitIsTold extends Invariant {
+final class FirstCommitIsTold extends RaftInvariant {
     private final Commits commits;
     /** The last term in which each node told. */
     private final long[] told;
 
     FirstCommitIsTold(Commits commits, int nodes) {
+        super("first-commit-is-told", Part.EVENTS, Part.WRITES, Part.APPLIES);
         this.commits = commits;
         told = new long[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "first-commit-is-told";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS, Part.WRITES, Part.APPLIES);
     }
 
     @Override
@@ -39,14 +28,12 @@ final class FirstCommitIsTold extends Invariant {
             // which entry was the first is not known to who has the snapshot alone
             told[id] = Math.max(told[id], restored.lastIncludedTerm());
         }
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.FirstCommit first) {
-                hold(first.term() == commits.term(node, output) && first.term() > told[id]
-                        && isFirst(node, output, first), node,
-                        () -> "the node emitted an unexpected " + first + "; its previous FirstCommit was for term "
-                                + told[id]);
-                told[id] = first.term();
-            }
+        for (Event.FirstCommit first : events(output, Event.FirstCommit.class)) {
+            hold(first.term() == commits.term(node, output) && first.term() > told[id]
+                    && isFirst(node, output, first), node,
+                    () -> "the node emitted an unexpected " + first + "; its previous FirstCommit was for term "
+                            + told[id]);
+            told[id] = first.term();
         }
         if (!output.apply().isEmpty()) {
             long last = output.apply().get(output.apply().size() - 1).term();

@@ -15,7 +15,7 @@ import java.util.List;
  * Section 5.2: a leader sends every follower a heartbeat each interval, from its election on, and no more: a late one does not shift those after it,
  * and what it missed is not made up for.
  */
-final class HeartbeatsAreDue extends Invariant {
+final class HeartbeatsAreDue extends RaftInvariant {
     private static final long NEVER = Long.MAX_VALUE;
 
     /** When the next ones are due at each node, by its clock; {@link #NEVER} at one that does not lead. */
@@ -23,23 +23,17 @@ final class HeartbeatsAreDue extends Invariant {
     private final BitSet sent = new BitSet();
 
     HeartbeatsAreDue(int nodes) {
+        super("heartbeats-are-due", Part.values());
         due = new long[nodes];
         Arrays.fill(due, NEVER);
-    }
-
-    @Override
-    public String name() {
-        return "heartbeats-are-due";
     }
 
     @Override
     public void stepped(Node node, Input input, Output output) {
         int id = node.id();
         long interval = node.options().heartbeat();
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed) {
-                due[id] = changed.role() == RoleName.LEADER ? node.localTime() + interval : NEVER;
-            }
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            due[id] = changed.role() == RoleName.LEADER ? node.localTime() + interval : NEVER;
         }
         boolean now = node.localTime() >= due[id];
         if (now || !output.send().isEmpty()) {

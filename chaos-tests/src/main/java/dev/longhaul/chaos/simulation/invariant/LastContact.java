@@ -2,19 +2,17 @@ package dev.longhaul.chaos.simulation.invariant;
 
 import dev.longhaul.chaos.simulation.Node;
 import dev.longhaul.raft.ElectionTimer;
-import dev.longhaul.raft.Envelope;
 import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
-import java.util.List;
 
 /**
  * {@link ElectionTimer#LAST_CONTACT}: a follower's election timer begins with the role and with its own end, each time at T_min to T_max from then, and
  * nothing else moves it. At its end the follower goes on if it heard a leader or gave a vote within T_min; if not it holds to no leader any more.
  */
-final class LastContact extends Invariant {
+final class LastContact extends RaftInvariant {
     private final RoleName[] role;
     private final long[] term;
     private final long[] contact;
@@ -22,16 +20,12 @@ final class LastContact extends Invariant {
     private final boolean[] follows;
 
     LastContact(int nodes) {
+        super("last-contact", Part.values());
         role = new RoleName[nodes];
         term = new long[nodes];
         contact = new long[nodes];
         deadline = new long[nodes];
         follows = new boolean[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "last-contact";
     }
 
     @Override
@@ -91,16 +85,7 @@ final class LastContact extends Invariant {
     private boolean isContact(int id, Input input, Output output) {
         return input instanceof Input.Received received
                 && (received.envelope().message() instanceof Message.AppendEntries append && append.term() >= term[id]
-                        || grants(output.sendAfterWrite()));
-    }
-
-    private static boolean grants(List<Envelope> envelopes) {
-        for (int i = 0; i < envelopes.size(); i++) {
-            if (envelopes.get(i).message() instanceof Message.RequestVoteReply reply && reply.voteGranted()) {
-                return true;
-            }
-        }
-        return false;
+                        || grantsVote(output.sendAfterWrite()));
     }
 
     @Override

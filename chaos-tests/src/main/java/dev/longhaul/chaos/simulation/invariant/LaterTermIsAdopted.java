@@ -5,31 +5,20 @@ import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
-import java.util.EnumSet;
-import java.util.Set;
 
 /**
  * Section 5.1: whoever receives a message of a later term is in that term then. A request for a vote is ignored if a leader is held to (thesis
  * 4.2.3), and nobody is in the term of a pre-vote, or of an answer that grants one.
  */
-final class LaterTermIsAdopted extends Invariant {
+final class LaterTermIsAdopted extends RaftInvariant {
     private final LeaderIsKept kept;
     private final long[] term;
 
     /** @param kept to be told after this, for it must not know of the step yet */
     LaterTermIsAdopted(LeaderIsKept kept, int nodes) {
+        super("later-term-is-adopted", Part.ENTRIES, Part.ANSWER, Part.OTHER_MESSAGE, Part.EVENTS);
         this.kept = kept;
         term = new long[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "later-term-is-adopted";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.ENTRIES, Part.ANSWER, Part.OTHER_MESSAGE, Part.EVENTS);
     }
 
     @Override
@@ -38,10 +27,8 @@ final class LaterTermIsAdopted extends Invariant {
         if (input == null) {
             term[id] = node.disk().hardState().currentTerm();
         }
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.TermChanged changed) {
-                term[id] = changed.term();
-            }
+        for (Event.TermChanged changed : events(output, Event.TermChanged.class)) {
+            term[id] = changed.term();
         }
         if (input instanceof Input.Received received) {
             Message message = received.envelope().message();

@@ -6,32 +6,21 @@ import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /** Leader Completeness (Figure 3): what was committed in a term is in the logs of the leaders of all higher terms. */
-final class LeaderCompleteness extends Invariant {
+final class LeaderCompleteness extends RaftInvariant {
     private final Commits commits;
 
     LeaderCompleteness(Commits commits) {
+        super("leader-completeness", Part.EVENTS);
         this.commits = commits;
     }
 
     @Override
-    public String name() {
-        return "leader-completeness";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS);
-    }
-
-    @Override
     public void stepped(Node node, Input input, Output output) {
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed && changed.role() == RoleName.LEADER) {
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            if (changed.role() == RoleName.LEADER) {
                 complete(node, changed.term());
             }
         }

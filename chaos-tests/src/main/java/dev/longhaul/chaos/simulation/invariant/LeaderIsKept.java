@@ -9,9 +9,6 @@ import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.ServerId;
 import java.util.Arrays;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
 
 /**
  * Thesis 4.2.3, where stickiness is on: within T_min of its leader's last message a follower grants no vote and no pre-vote to others, and their
@@ -19,7 +16,7 @@ import java.util.Set;
  * whatever it learns meanwhile, and after a restart as if it had heard one then. By {@link ElectionTimer#LAST_CONTACT} a follower does so until it
  * holds to that leader no more.
  */
-final class LeaderIsKept extends Invariant {
+final class LeaderIsKept extends RaftInvariant {
     private static final int NOBODY = -1;
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
@@ -32,22 +29,13 @@ final class LeaderIsKept extends Invariant {
 
     /** @param quorum to be told after this, for it must not know of the step yet */
     LeaderIsKept(int nodes, QuorumKeepsLeader quorum) {
+        super("leader-is-kept", Part.ENTRIES, Part.OTHER_MESSAGE, Part.EVENTS);
         this.quorum = quorum;
         heardAt = new long[nodes];
         heard = new int[nodes];
         leader = new int[nodes];
         leaderTerm = new long[nodes];
         Arrays.fill(leader, NOBODY);
-    }
-
-    @Override
-    public String name() {
-        return "leader-is-kept";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.ENTRIES, Part.OTHER_MESSAGE, Part.EVENTS);
     }
 
     @Override
@@ -63,11 +51,9 @@ final class LeaderIsKept extends Invariant {
         if (input instanceof Input.Received received && holdsAgainst(node, received.envelope())) {
             keeps(node, received.envelope(), output);
         }
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.LeaderChanged changed) {
-                leader[id] = changed.leader().isPresent() ? changed.leader().get().value() : NOBODY;
-                leaderTerm[id] = changed.term();
-            }
+        for (Event.LeaderChanged changed : events(output, Event.LeaderChanged.class)) {
+            leader[id] = changed.leader().isPresent() ? changed.leader().get().value() : NOBODY;
+            leaderTerm[id] = changed.term();
         }
         if (input instanceof Input.Received received
                 && received.envelope().message() instanceof Message.AppendEntries append
@@ -123,29 +109,15 @@ final class LeaderIsKept extends Invariant {
     private void keeps(Node node, Envelope envelope, Output output) {
         Message message = envelope.message();
         boolean asks = message instanceof Message.PreVote || message instanceof Message.RequestVote;
-        if (asks && (grants(output.send()) || grants(output.sendAfterWrite()) || raises(output))) {
+        if (asks && (grantsVoteOrPreVote(output.send()) || grantsVoteOrPreVote(output.sendAfterWrite())
+                || raises(output))) {
             throw violated(node, "the node voted for node " + envelope.from() + " or raised its term while still in"
                     + " contact with leader " + leader[node.id()] + ": " + message);
         }
     }
 
-    private static boolean grants(List<Envelope> envelopes) {
-        for (int i = 0; i < envelopes.size(); i++) {
-            if (envelopes.get(i).message() instanceof Message.PreVoteReply pre && pre.voteGranted()
-                    || envelopes.get(i).message() instanceof Message.RequestVoteReply vote && vote.voteGranted()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     private static boolean raises(Output output) {
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.TermChanged) {
-                return true;
-            }
-        }
-        return false;
+        return !events(output, Event.TermChanged.class).isEmpty();
     }
 
     @Override

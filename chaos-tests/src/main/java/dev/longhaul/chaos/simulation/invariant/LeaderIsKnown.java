@@ -10,16 +10,14 @@ import dev.longhaul.raft.Reply;
 import dev.longhaul.raft.RoleName;
 import dev.longhaul.raft.ServerId;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Section 5.2: whoever hears its term's leader, or votes for another, is a follower. A follower takes for leader whom it heard lead its present
  * term, or nobody; who stands for election knows none, and a leader knows itself. That is what observers and clients are told (section 8).
  */
-final class LeaderIsKnown extends Invariant {
+final class LeaderIsKnown extends RaftInvariant {
     private static final int NOBODY = -1;
 
     private final RoleName[] role;
@@ -32,6 +30,7 @@ final class LeaderIsKnown extends Invariant {
     private final long[] heardTerm;
 
     LeaderIsKnown(int nodes) {
+        super("leader-is-known", Part.ENTRIES, Part.OTHER_MESSAGE, Part.EVENTS, Part.REPLIES);
         role = new RoleName[nodes];
         term = new long[nodes];
         leader = new int[nodes];
@@ -41,16 +40,6 @@ final class LeaderIsKnown extends Invariant {
         Arrays.fill(role, RoleName.FOLLOWER);
         Arrays.fill(leader, NOBODY);
         Arrays.fill(heard, NOBODY);
-    }
-
-    @Override
-    public String name() {
-        return "leader-is-known";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.ENTRIES, Part.OTHER_MESSAGE, Part.EVENTS, Part.REPLIES);
     }
 
     @Override

@@ -7,30 +7,19 @@ import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.ReadKind;
 import dev.longhaul.raft.Reply;
-import java.util.EnumSet;
-import java.util.Set;
 
 /**
  * Thesis 6.4.1: whenever a leader reads by its lease, a majority, itself included, votes for nobody else at that moment, by the clocks of each; and it
  * has told nobody in its term to stand in its place. The moment is that of the question: what it allows may be read later, by whomever.
  */
-final class LeaseIsPromised extends Invariant {
+final class LeaseIsPromised extends RaftInvariant {
     private final LeaderIsKept kept;
     private final boolean[] ordered;
 
     LeaseIsPromised(LeaderIsKept kept, int nodes) {
+        super("lease-is-promised", Part.EVENTS, Part.SENDS, Part.REPLIES);
         this.kept = kept;
         ordered = new boolean[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "lease-is-promised";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS, Part.SENDS, Part.REPLIES);
     }
 
     @Override

@@ -4,23 +4,15 @@ import dev.longhaul.chaos.simulation.Node;
 import dev.longhaul.raft.Entry;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Log Matching (Figure 3): two logs that have an entry of the same index and term are the same up to it. By induction it is enough to look, at
  * each entry that is written, at itself and the one before it in every other log that has one of its index and term.
  */
-final class LogMatching extends Invariant {
-    @Override
-    public String name() {
-        return "log-matching";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.WRITES);
+final class LogMatching extends RaftInvariant {
+    LogMatching() {
+        super("log-matching", Part.WRITES);
     }
 
     @Override

@@ -10,22 +10,21 @@ import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
 import dev.longhaul.raft.ServerId;
 import java.util.BitSet;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Section 5.2: a candidate leads as soon as a majority, its own vote included, has voted for it in its term; and whoever was promised the votes of a
  * majority stands (thesis 9.6). Not all are needed: some may be dead. So all are asked, and nobody leads without.
  */
-final class MajorityElects extends Invariant {
+final class MajorityElects extends RaftInvariant {
     private final RoleName[] role;
     /** The term that is stood for, or asked about. */
     private final long[] term;
     private final BitSet[] granted;
 
     MajorityElects(int nodes) {
+        super("majority-elects", Part.OTHER_MESSAGE, Part.NEWS, Part.TIME, Part.EVENTS);
         role = new RoleName[nodes];
         term = new long[nodes];
         granted = new BitSet[nodes];
@@ -33,16 +32,6 @@ final class MajorityElects extends Invariant {
             role[node] = RoleName.FOLLOWER;
             granted[node] = new BitSet();
         }
-    }
-
-    @Override
-    public String name() {
-        return "majority-elects";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.OTHER_MESSAGE, Part.NEWS, Part.TIME, Part.EVENTS);
     }
 
     @Override
@@ -54,18 +43,16 @@ final class MajorityElects extends Invariant {
                 && node.disk().durableState().equals(new HardState(term[id], Optional.of(new ServerId(id))))) {
             granted[id].set(id);
         }
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed) {
-                hold(changed.role() != RoleName.LEADER || granted[id].cardinality() > node.members() / 2, node,
-                        () -> "the node became leader in term " + changed.term() + " with votes only from "
-                                + granted[id]);
-                if (changed.role() == RoleName.CANDIDATE) {
-                    asksAll(node, output.sendAfterWrite(), Message.RequestVote.class);
-                }
-                role[id] = changed.role();
-                term[id] = changed.role() == RoleName.PRE_CANDIDATE ? changed.term() + 1 : changed.term();
-                granted[id].clear();
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            hold(changed.role() != RoleName.LEADER || granted[id].cardinality() > node.members() / 2, node,
+                    () -> "the node became leader in term " + changed.term() + " with votes only from "
+                            + granted[id]);
+            if (changed.role() == RoleName.CANDIDATE) {
+                asksAll(node, output.sendAfterWrite(), Message.RequestVote.class);
             }
+            role[id] = changed.role();
+            term[id] = changed.role() == RoleName.PRE_CANDIDATE ? changed.term() + 1 : changed.term();
+            granted[id].clear();
         }
         if (role[id] == RoleName.PRE_CANDIDATE && asks(output)) {
             asksAll(node, output.send(), Message.PreVote.class);

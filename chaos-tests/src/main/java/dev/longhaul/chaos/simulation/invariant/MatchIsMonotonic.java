@@ -9,16 +9,14 @@ import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
 import dev.longhaul.raft.Snapshot;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Figure 2, matchIndex "initialized to 0, increases monotonically": it is the highest that the follower has acknowledged in this term, whatever
  * arrives late; seen from outside in the prevLogIndex of a leader's heartbeats. Nor does a follower take back what it has verified in a term.
  */
-final class MatchIsMonotonic extends Invariant {
+final class MatchIsMonotonic extends RaftInvariant {
     /** The term that a node leads, else 0. */
     private final long[] leads;
     private final long[][] match;
@@ -29,6 +27,7 @@ final class MatchIsMonotonic extends Invariant {
     private final Map<Long, Long> sizes = new HashMap<>();
 
     MatchIsMonotonic(int nodes) {
+        super("match-is-monotonic", Part.ENTRIES, Part.ANSWER, Part.OTHER_MESSAGE, Part.EVENTS, Part.SENDS);
         leads = new long[nodes];
         match = new long[nodes][nodes];
         verified = new long[nodes];
@@ -36,23 +35,11 @@ final class MatchIsMonotonic extends Invariant {
     }
 
     @Override
-    public String name() {
-        return "match-is-monotonic";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.ENTRIES, Part.ANSWER, Part.OTHER_MESSAGE, Part.EVENTS, Part.SENDS);
-    }
-
-    @Override
     public void stepped(Node node, Input input, Output output) {
         int id = node.id();
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed) {
-                leads[id] = changed.role() == RoleName.LEADER ? changed.term() : 0;
-                Arrays.fill(match[id], 0);
-            }
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            leads[id] = changed.role() == RoleName.LEADER ? changed.term() : 0;
+            Arrays.fill(match[id], 0);
         }
         if (leads[id] == 0) {
             if (input instanceof Input.Received received

@@ -8,35 +8,25 @@ import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
 import dev.longhaul.raft.ServerId;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Thesis 4.2.2: neither a learner stands for election nor who is no member; a leader that is removed leads, or stands again, only until that is committed. A
  * witness may lead, but takes no commands.
  */
-final class MembersLead extends Invariant {
-    @Override
-    public String name() {
-        return "members-lead";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS, Part.WRITES, Part.APPLIES);
+final class MembersLead extends RaftInvariant {
+    MembersLead() {
+        super("members-lead", Part.EVENTS, Part.WRITES, Part.APPLIES);
     }
 
     @Override
     public void stepped(Node node, Input input, Output output) {
         boolean leads = node.leads();
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed) {
-                leads = changed.role() == RoleName.LEADER;
-                hold(changed.role() == RoleName.FOLLOWER || mayStand(node) || isWitness(node), node,
-                        () -> "the node became " + changed.role().text() + ", which the membership "
-                                + node.configuration() + " does not allow");
-            }
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            leads = changed.role() == RoleName.LEADER;
+            hold(changed.role() == RoleName.FOLLOWER || mayStand(node) || isWitness(node), node,
+                    () -> "the node became " + changed.role().text() + ", which the membership "
+                            + node.configuration() + " does not allow");
         }
         hold(!leads || !isWitness(node) || !(input instanceof Input.Propose) || output.write().isEmpty(), node,
                 () -> "the node accepted a command although it is a witness");

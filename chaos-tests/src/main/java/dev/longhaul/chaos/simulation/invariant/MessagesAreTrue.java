@@ -6,30 +6,19 @@ import dev.longhaul.raft.Envelope;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Figure 2: what servers say of themselves is so. Each message names the sender's term (section 5.1), but for pre-votes (thesis 9.6): a question, and
  * an answer that grants it, name the one after the asker's. A candidate names the end of its log, a leader the term of the entry before those that it
  * sends, and these are those of its log.
  */
-final class MessagesAreTrue extends Invariant {
+final class MessagesAreTrue extends RaftInvariant {
     private final Commits commits;
 
     MessagesAreTrue(Commits commits) {
+        super("messages-are-true", Part.SENDS);
         this.commits = commits;
-    }
-
-    @Override
-    public String name() {
-        return "messages-are-true";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.SENDS);
     }
 
     @Override
@@ -76,7 +65,7 @@ final class MessagesAreTrue extends Invariant {
     /** A step of a leader appends to what its disk holds. */
     private static boolean has(Node node, Output output, Message.AppendEntries append) {
         List<Entry> log = node.disk().log();
-        List<Entry> more = output.write().isPresent() ? output.write().get().append() : List.of();
+        List<Entry> more = appended(output);
         long index = append.prevLogIndex();
         boolean has = index <= log.size() + more.size()
                 && append.prevLogTerm() == (index == 0 ? 0 : at(log, more, index).term());

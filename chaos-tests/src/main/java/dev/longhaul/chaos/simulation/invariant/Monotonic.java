@@ -8,41 +8,28 @@ import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.Snapshot;
-import java.util.EnumSet;
-import java.util.Set;
 
 /** Figure 2: currentTerm rises over all lives; in one life commitIndex and lastApplied only rise, and entries are applied one after the other. */
-final class Monotonic extends Invariant {
+final class Monotonic extends RaftInvariant {
     private final long[] term;
     private final long[] commit;
     private final long[] applied;
 
     Monotonic(int nodes) {
+        super("monotonic", Part.EVENTS, Part.WRITES, Part.APPLIES);
         term = new long[nodes];
         commit = new long[nodes];
         applied = new long[nodes];
     }
 
     @Override
-    public String name() {
-        return "monotonic";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS, Part.WRITES, Part.APPLIES);
-    }
-
-    @Override
     public void stepped(Node node, Input input, Output output) {
         int id = node.id();
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.TermChanged changed) {
-                hold(changed.term() > term[id], node,
-                        () -> "the node's term changed from " + term[id] + " to " + changed.term()
-                                + " instead of increasing");
-                term[id] = changed.term();
-            }
+        for (Event.TermChanged changed : events(output, Event.TermChanged.class)) {
+            hold(changed.term() > term[id], node,
+                    () -> "the node's term changed from " + term[id] + " to " + changed.term()
+                            + " instead of increasing");
+            term[id] = changed.term();
         }
         Snapshot restored = restored(node, input, output);
         if (restored != null) {

@@ -5,25 +5,14 @@ import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
-import java.util.EnumSet;
-import java.util.Set;
 
 /** Figure 2, AppendEntries step 1: a leader of the past is answered with the present term, or it would never learn that it is (etcd pull request 5468). */
-final class OldLeaderIsTold extends Invariant {
+final class OldLeaderIsTold extends RaftInvariant {
     private final long[] term;
 
     OldLeaderIsTold(int nodes) {
+        super("old-leader-is-told", Part.ENTRIES, Part.EVENTS);
         term = new long[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "old-leader-is-told";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.ENTRIES, Part.EVENTS);
     }
 
     @Override
@@ -32,10 +21,8 @@ final class OldLeaderIsTold extends Invariant {
         if (input == null) {
             term[id] = node.disk().hardState().currentTerm();
         }
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.TermChanged changed) {
-                term[id] = changed.term();
-            }
+        for (Event.TermChanged changed : events(output, Event.TermChanged.class)) {
+            term[id] = changed.term();
         }
         if (input instanceof Input.Received received
                 && received.envelope().message() instanceof Message.AppendEntries append && append.term() < term[id]

@@ -5,29 +5,18 @@ import dev.longhaul.raft.Envelope;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Figure 2: each request has one answer, which goes to its sender and says which request it answers; nothing else is an answer. A request for a vote
  * goes without one if a leader is held to, and the term of the request is not adopted either (thesis 4.2.3).
  */
-final class OneAnswerEach extends Invariant {
+final class OneAnswerEach extends RaftInvariant {
     private final Commits commits;
 
     OneAnswerEach(Commits commits) {
+        super("one-answer-each", Part.ENTRIES, Part.OTHER_MESSAGE, Part.SENDS);
         this.commits = commits;
-    }
-
-    @Override
-    public String name() {
-        return "one-answer-each";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.ENTRIES, Part.OTHER_MESSAGE, Part.SENDS);
     }
 
     @Override

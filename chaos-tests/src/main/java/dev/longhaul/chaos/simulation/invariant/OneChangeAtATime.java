@@ -14,16 +14,15 @@ import java.util.TreeSet;
  * Thesis 4.1: a leader changes one voter at a time, when the change before is committed, and an entry of its own term: so any two configurations that
  * follow each other share a server in each of their majorities. A server goes by the latest in its log.
  */
-final class OneChangeAtATime extends Invariant {
-    @Override
-    public String name() {
-        return "one-change-at-a-time";
+final class OneChangeAtATime extends RaftInvariant {
+    OneChangeAtATime() {
+        super("one-change-at-a-time", Part.values());
     }
 
     @Override
     public void stepped(Node node, Input input, Output output) {
         List<Entry> log = node.disk().log();
-        List<Entry> added = output.write().isPresent() ? output.write().get().append() : List.of();
+        List<Entry> added = appended(output);
         boolean same = output.write().isEmpty() || output.write().get().truncateFrom().isEmpty()
                 && output.write().get().snapshot().isEmpty();
         if (same && added.isEmpty() && node.disk().snapshot().lastIncludedIndex() <= log.size()) {

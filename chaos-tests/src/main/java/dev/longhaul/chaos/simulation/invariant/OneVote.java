@@ -3,27 +3,16 @@ package dev.longhaul.chaos.simulation.invariant;
 import dev.longhaul.chaos.simulation.Node;
 import dev.longhaul.raft.Envelope;
 import dev.longhaul.raft.Message;
-import java.util.EnumSet;
-import java.util.Set;
 
 /** Section 5.2: a server votes for at most one candidate in a term, over all its lives; a candidate's own vote counts. */
-final class OneVote extends Invariant {
+final class OneVote extends RaftInvariant {
     private final long[] term;
     private final int[] candidate;
 
     OneVote(int nodes) {
+        super("one-vote");
         term = new long[nodes];
         candidate = new int[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "one-vote";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.noneOf(Part.class);
     }
 
     @Override

@@ -9,33 +9,22 @@ import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
 import dev.longhaul.raft.Snapshot;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Section 5.4.2: a leader commits by counting entries of its own term alone: what it tells as committed ends with one of them, unless it knew that
  * already when it was elected.
  */
-final class OwnTermCommits extends Invariant {
+final class OwnTermCommits extends RaftInvariant {
     /** The highest commit index that each node is seen to know: as leaders told it, by what it applied, and as it told others. */
     private final long[] known;
     /** The term that each node leads, 0 for none. */
     private final long[] leads;
 
     OwnTermCommits(int nodes) {
+        super("own-term-commits", Part.ENTRIES, Part.EVENTS, Part.WRITES, Part.APPLIES);
         known = new long[nodes];
         leads = new long[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "own-term-commits";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.ENTRIES, Part.EVENTS, Part.WRITES, Part.APPLIES);
     }
 
     @Override
@@ -48,10 +37,8 @@ final class OwnTermCommits extends Invariant {
         if (restored != null) {
             knows(node, restored.lastIncludedIndex());
         }
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed) {
-                leads[node.id()] = changed.role() == RoleName.LEADER ? changed.term() : 0;
-            }
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            leads[node.id()] = changed.role() == RoleName.LEADER ? changed.term() : 0;
         }
         if (!output.apply().isEmpty()) {
             Entry last = output.apply().get(output.apply().size() - 1);

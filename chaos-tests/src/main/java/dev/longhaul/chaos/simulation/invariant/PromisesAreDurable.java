@@ -8,25 +8,17 @@ import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.ServerId;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Figure 2, "updated on stable storage before responding to RPCs": nothing is promised that a power cut could take back. */
-final class PromisesAreDurable extends Invariant {
+final class PromisesAreDurable extends RaftInvariant {
     /** Of snapshots under way, by the entry that each ends with. */
     private final Map<Long, Long> sizes = new HashMap<>();
 
-    @Override
-    public String name() {
-        return "promises-are-durable";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.OTHER_MESSAGE);
+    PromisesAreDurable() {
+        super("promises-are-durable", Part.OTHER_MESSAGE);
     }
 
     @Override

@@ -15,20 +15,16 @@ import java.util.Arrays;
  * is the longest that it can be where a leader has to give up, and the shortest where it must not. With {@link ElectionTimer#LAST_CONTACT}, the
  * leader has half of T_min.
  */
-final class QuorumKeepsLeader extends Invariant {
+final class QuorumKeepsLeader extends RaftInvariant {
     private final boolean[] leads;
     private final long[] term;
     private final long[][] answeredAt;
 
     QuorumKeepsLeader(int nodes) {
+        super("quorum-keeps-leader", Part.values());
         leads = new boolean[nodes];
         term = new long[nodes];
         answeredAt = new long[nodes][nodes];
-    }
-
-    @Override
-    public String name() {
-        return "quorum-keeps-leader";
     }
 
     @Override
@@ -40,12 +36,10 @@ final class QuorumKeepsLeader extends Invariant {
         long longest = limit(node, node.options().mostElectionTimeoutMin());
         boolean mayLead = led && isAnswered(node, node.localTime(), longest);
         long ledTerm = term[id];
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed) {
-                leads[id] = changed.role() == RoleName.LEADER;
-                term[id] = changed.term();
-                Arrays.fill(answeredAt[id], node.localTime());
-            }
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            leads[id] = changed.role() == RoleName.LEADER;
+            term[id] = changed.term();
+            Arrays.fill(answeredAt[id], node.localTime());
         }
         if (led) {
             judge(node, ledTerm, answered, mayLead);

@@ -5,29 +5,19 @@ import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.Reply;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /** Section 8: a client is told that nothing was done only if its command is in no log; it may ask another server then. */
-final class RefusedIsNotDone extends Invariant {
+final class RefusedIsNotDone extends RaftInvariant {
     private final List<Set<Long>> appended = new ArrayList<>();
 
     RefusedIsNotDone(int nodes) {
+        super("refused-is-not-done", Part.REQUEST, Part.REPLIES);
         for (int node = 0; node < nodes; node++) {
             appended.add(new HashSet<>());
         }
-    }
-
-    @Override
-    public String name() {
-        return "refused-is-not-done";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.REQUEST, Part.REPLIES);
     }
 
     @Override

@@ -11,7 +11,6 @@ import dev.longhaul.raft.Reply;
 import dev.longhaul.raft.RequestId;
 import dev.longhaul.raft.RoleName;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +21,7 @@ import java.util.TreeMap;
  * the index of that entry; or, when leadership is lost before the entry is committed, that nobody knows. A read may do
  * without an entry.
  */
-final class RequestsAreAnswered extends Invariant {
+final class RequestsAreAnswered extends RaftInvariant {
     /** Per node: whose entry is at which index. */
     private final List<TreeMap<Long, Long>> waiting = new ArrayList<>();
     private final boolean[] leads;
@@ -32,22 +31,13 @@ final class RequestsAreAnswered extends Invariant {
     private final List<Set<Long>> transfers = new ArrayList<>();
 
     RequestsAreAnswered(int nodes) {
+        super("requests-are-answered", Part.REQUEST, Part.NEWS, Part.EVENTS, Part.REPLIES);
         leads = new boolean[nodes];
         for (int node = 0; node < nodes; node++) {
             waiting.add(new TreeMap<>());
             reads.add(new HashSet<>());
             transfers.add(new HashSet<>());
         }
-    }
-
-    @Override
-    public String name() {
-        return "requests-are-answered";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.REQUEST, Part.NEWS, Part.EVENTS, Part.REPLIES);
     }
 
     @Override
@@ -73,10 +63,8 @@ final class RequestsAreAnswered extends Invariant {
                     + own);
         }
         boolean led = leads[id];
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed) {
-                leads[id] = changed.role() == RoleName.LEADER;
-            }
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            leads[id] = changed.role() == RoleName.LEADER;
         }
         if (led && !leads[id] && !own.isEmpty()) {
             hold(mayBeCommitted(node, own.lastKey()), node,
@@ -97,7 +85,7 @@ final class RequestsAreAnswered extends Invariant {
     }
 
     private void taken(Node node, RequestId request, Entry.Kind kind, Bytes command, Output output) {
-        List<Entry> appended = output.write().isPresent() ? output.write().get().append() : List.of();
+        List<Entry> appended = appended(output);
         if (appended.isEmpty()) {
             boolean answered = output.replies().stream().anyMatch(reply -> reply.request().equals(request)
                     && (reply instanceof Reply.NotLeader || kind == Entry.Kind.NO_OP));

@@ -5,17 +5,13 @@ import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 
 /** Section 7: a snapshot says what the entries make that it stands for; and so does a state machine that began with one. */
-final class SnapshotEqualsLog extends Invariant {
+final class SnapshotEqualsLog extends RaftInvariant {
     /** Nodes whose state machine begins with a snapshot in the step before their next. */
     private final boolean[] restored;
 
     SnapshotEqualsLog(int nodes) {
+        super("snapshot-equals-log", Part.values());
         restored = new boolean[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "snapshot-equals-log";
     }
 
     @Override

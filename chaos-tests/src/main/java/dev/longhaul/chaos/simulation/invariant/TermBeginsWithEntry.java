@@ -7,28 +7,20 @@ import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
-import java.util.EnumSet;
-import java.util.Set;
 
 /**
  * Section 8: a leader begins its term with an entry of its own, by which those of earlier terms are committed, and sends it to all at once: Figure 2
  * has it try the end of its log first with each.
  */
-final class TermBeginsWithEntry extends Invariant {
-    @Override
-    public String name() {
-        return "term-begins-with-entry";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS);
+final class TermBeginsWithEntry extends RaftInvariant {
+    TermBeginsWithEntry() {
+        super("term-begins-with-entry", Part.EVENTS);
     }
 
     @Override
     public void stepped(Node node, Input input, Output output) {
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed && changed.role() == RoleName.LEADER) {
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            if (changed.role() == RoleName.LEADER) {
                 boolean begins = output.write().isPresent()
                         && output.write().get().append().stream().mapToLong(Entry::term).anyMatch(
                                 term -> term == changed.term());

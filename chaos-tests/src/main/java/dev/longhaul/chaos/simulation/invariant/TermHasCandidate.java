@@ -5,37 +5,27 @@ import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
-import java.util.EnumSet;
-import java.util.Set;
 
 /** Section 5.1: only a candidate begins a term; with pre-votes (thesis 9.6) nothing else raises anybody's. */
-final class TermHasCandidate extends Invariant {
+final class TermHasCandidate extends RaftInvariant {
     private long highest;
 
-    @Override
-    public String name() {
-        return "term-has-candidate";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS);
+    TermHasCandidate() {
+        super("term-has-candidate", Part.EVENTS);
     }
 
     @Override
     public void stepped(Node node, Input input, Output output) {
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed && changed.role() == RoleName.CANDIDATE) {
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            if (changed.role() == RoleName.CANDIDATE) {
                 highest = Math.max(highest, changed.term());
             }
         }
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.TermChanged changed) {
-                boolean again = node.disk().hardState().currentTerm() == changed.term();
-                hold(changed.term() <= highest || stands(output, changed.term()) || again, node,
-                        () -> "the node moved to term " + changed.term() + ", which never had a candidate; the highest"
-                                + " term with a candidate is " + highest);
-            }
+        for (Event.TermChanged changed : events(output, Event.TermChanged.class)) {
+            boolean again = node.disk().hardState().currentTerm() == changed.term();
+            hold(changed.term() <= highest || stands(output, changed.term()) || again, node,
+                    () -> "the node moved to term " + changed.term() + ", which never had a candidate; the highest"
+                            + " term with a candidate is " + highest);
         }
     }
 

@@ -1,20 +1,18 @@
 package dev.longhaul.chaos.simulation.invariant;
 
 import dev.longhaul.chaos.simulation.Node;
-import dev.longhaul.raft.Envelope;
 import dev.longhaul.raft.Event;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
-import java.util.List;
 
 /**
  * Section 5.2: the election timer of a server that does not lead is set anew by its start, by its leader's messages, by a vote it grants, by its own
  * candidacy and by the end of its leadership, each time to T_min to T_max from then, anywhere between them; nothing else moves it. Where the timeout
  * is adaptive, it is so within its limits. Of the other rule {@link LastContact} knows.
  */
-final class TimersAreReset extends Invariant {
+final class TimersAreReset extends RaftInvariant {
     /** After so many settings each end of the range must have occurred; by chance one is missing in one of 10^24 cases. */
     private static final int MANY = 200;
 
@@ -27,17 +25,13 @@ final class TimersAreReset extends Invariant {
     private final long[] term;
 
     TimersAreReset(int nodes) {
+        super("election-timer", Part.values());
         deadline = new long[nodes];
         settings = new int[nodes];
         low = new int[nodes];
         high = new int[nodes];
         leads = new boolean[nodes];
         term = new long[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "election-timer";
     }
 
     @Override
@@ -61,7 +55,7 @@ final class TimersAreReset extends Invariant {
             set |= input instanceof Input.Received received
                     && received.envelope().message() instanceof Message.AppendEntries append
                     && append.term() >= term[id];
-            set |= grants(output.sendAfterWrite()) || grants(output.send());
+            set |= grantsVote(output.sendAfterWrite()) || grantsVote(output.send());
             judge(node, input, output.deadline(), set);
         }
         deadline[id] = output.deadline();
@@ -101,15 +95,6 @@ final class TimersAreReset extends Invariant {
     /** It may ask anew, and tells no new role then. */
     private static boolean asks(Output output) {
         return !output.send().isEmpty() && output.send().get(0).message() instanceof Message.PreVote;
-    }
-
-    private static boolean grants(List<Envelope> envelopes) {
-        for (int i = 0; i < envelopes.size(); i++) {
-            if (envelopes.get(i).message() instanceof Message.RequestVoteReply reply && reply.voteGranted()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override

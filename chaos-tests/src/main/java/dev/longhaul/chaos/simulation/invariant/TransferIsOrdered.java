@@ -8,33 +8,22 @@ import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.Reply;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Thesis 3.10: a leader tells only a server that has all of its log to stand in its place, and takes no command from when it was told to hand its
  * leadership on; and only who was told to so in its present term asks for votes against a leader that is heard (thesis 4.2.3).
  */
-final class TransferIsOrdered extends Invariant {
+final class TransferIsOrdered extends RaftInvariant {
     private static final long NEVER = Long.MIN_VALUE;
 
     /** By when a node has handed on its leadership, or goes on; by its clock. */
     private final long[] until;
 
     TransferIsOrdered(int nodes) {
+        super("transfer-is-ordered", Part.REQUEST, Part.SENDS);
         until = new long[nodes];
         Arrays.fill(until, NEVER);
-    }
-
-    @Override
-    public String name() {
-        return "transfer-is-ordered";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.REQUEST, Part.SENDS);
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
 import dev.longhaul.raft.ServerId;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -17,7 +16,7 @@ import java.util.Set;
  * Thesis 4.1 and 4.2: where members change, whoever leads was elected by a majority of the voters that it knows, and what it says is committed is
  * durable on one. Neither learners count nor a leader that is a member no more.
  */
-final class VotersDecide extends Invariant {
+final class VotersDecide extends RaftInvariant {
     /** A vote that was given: by whom, to whom, in which term. */
     private record Vote(ServerId from, ServerId to, long term) {}
 
@@ -25,24 +24,15 @@ final class VotersDecide extends Invariant {
     private final long[] told;
 
     VotersDecide(int nodes) {
+        super("voters-decide", Part.EVENTS);
         told = new long[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "voters-decide";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.EVENTS);
     }
 
     @Override
     public void stepped(Node node, Input input, Output output) {
         ServerId own = new ServerId(node.id());
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed && changed.role() == RoleName.LEADER) {
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            if (changed.role() == RoleName.LEADER) {
                 told[node.id()] = 0;
                 hold(Voters.majority(node.configuration(),
                         voter -> voter.equals(own) || votes.contains(new Vote(voter, own, changed.term()))), node,

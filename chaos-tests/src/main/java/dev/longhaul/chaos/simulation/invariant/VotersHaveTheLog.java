@@ -6,25 +6,17 @@ import dev.longhaul.raft.Entry;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.ServerId;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /** Thesis 4.2.1: a server counts in majorities only when it has got the log, at least up to the last change of members before. */
-final class VotersHaveTheLog extends Invariant {
-    @Override
-    public String name() {
-        return "voters-have-the-log";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.WRITES);
+final class VotersHaveTheLog extends RaftInvariant {
+    VotersHaveTheLog() {
+        super("voters-have-the-log", Part.WRITES);
     }
 
     @Override
     public void stepped(Node node, Input input, Output output) {
-        List<Entry> added = output.write().isPresent() ? output.write().get().append() : List.of();
+        List<Entry> added = appended(output);
         for (int i = 0; node.leads() && i < added.size(); i++) {
             if (added.get(i).kind() == Entry.Kind.CONFIGURATION) {
                 changed(node, Configuration.of(added.get(i).command()));

@@ -9,31 +9,20 @@ import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Message;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.ServerId;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Sections 5.2 and 5.4.1: who may have the vote, or the promise of it (thesis 9.6), gets it: in a later term, or one in which the voter has voted
  * for nobody else, with a log at least as up-to-date, unless the voter heard a leader within T_min (thesis 4.2.3). A vote withheld is as bad as two
  * given, but only by the time it costs; so is a promise that would not be kept. A promise withheld is told as an event, for it is counted.
  */
-final class VotesAreGiven extends Invariant {
+final class VotesAreGiven extends RaftInvariant {
     private final LeaderIsKept kept;
 
     /** @param kept to be told after this, for it must not know of the step yet */
     VotesAreGiven(LeaderIsKept kept) {
+        super("votes-are-given", Part.OTHER_MESSAGE);
         this.kept = kept;
-    }
-
-    @Override
-    public String name() {
-        return "votes-are-given";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.OTHER_MESSAGE);
     }
 
     @Override
@@ -44,7 +33,7 @@ final class VotesAreGiven extends Invariant {
         Envelope envelope = received.envelope();
         if (envelope.message() instanceof Message.PreVote ask) {
             boolean may = mayHave(node, envelope.from(), ask.term(), ask.lastLogTerm(), ask.lastLogIndex());
-            boolean promised = grants(output.send());
+            boolean promised = grantsVoteOrPreVote(output.send());
             hold(promised ? may : !may || kept.mayHoldAgainst(node, envelope), node,
                     () -> "the node wrongly " + (promised ? "granted" : "denied") + " a pre-vote to node "
                             + envelope.from() + " after " + ask);
@@ -54,7 +43,7 @@ final class VotesAreGiven extends Invariant {
         } else if (envelope.message() instanceof Message.RequestVote request) {
             boolean due = mayHave(node, envelope.from(), request.term(), request.lastLogTerm(), request.lastLogIndex())
                     && !kept.mayHoldAgainst(node, envelope);
-            hold(!due || grants(output.sendAfterWrite()), node,
+            hold(!due || grantsVoteOrPreVote(output.sendAfterWrite()), node,
                     () -> "the node wrongly denied its vote to node " + envelope.from() + " after " + request);
         }
     }
@@ -66,15 +55,5 @@ final class VotesAreGiven extends Invariant {
         List<Entry> log = node.disk().log();
         long lastTerm = log.isEmpty() ? 0 : log.get(log.size() - 1).term();
         return free && (lastLogTerm > lastTerm || lastLogTerm == lastTerm && lastLogIndex >= log.size());
-    }
-
-    private static boolean grants(List<Envelope> envelopes) {
-        for (int i = 0; i < envelopes.size(); i++) {
-            if (envelopes.get(i).message() instanceof Message.PreVoteReply reply && reply.voteGranted()
-                    || envelopes.get(i).message() instanceof Message.RequestVoteReply vote && vote.voteGranted()) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -10,9 +10,7 @@ import dev.longhaul.raft.Output;
 import dev.longhaul.raft.RoleName;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Thesis 10.2.1 with the limits of {@link dev.longhaul.raft.Options}: a leader has no more messages with entries under way to a follower than it
@@ -20,7 +18,7 @@ import java.util.Set;
  * as long as entries wait, as far as can be told from what was answered. What is under way is sent again when an answer shows it to be lost, and only
  * then: one to a message that left a heartbeat later, or twice as long with each loss that no success has made up for.
  */
-final class WindowIsKept extends Invariant {
+final class WindowIsKept extends RaftInvariant {
     /** What an entry weighs beside its command, bytes. */
     private static final int OVERHEAD = 32;
     private static final int MOST_DOUBLINGS = 5;
@@ -54,18 +52,9 @@ final class WindowIsKept extends Invariant {
     private final long[] leads;
 
     WindowIsKept(int nodes) {
+        super("window-is-kept", Part.ANSWER, Part.EVENTS, Part.WRITES, Part.SENDS);
         windows = new Window[nodes][nodes];
         leads = new long[nodes];
-    }
-
-    @Override
-    public String name() {
-        return "window-is-kept";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.ANSWER, Part.EVENTS, Part.WRITES, Part.SENDS);
     }
 
     @Override
@@ -76,12 +65,10 @@ final class WindowIsKept extends Invariant {
                 && reply.term() == leads[id]) {
             answered(windows[id][received.envelope().from().value()], reply, node.options().heartbeat());
         }
-        for (int i = 0; i < output.events().size(); i++) {
-            if (output.events().get(i) instanceof Event.RoleChanged changed) {
-                leads[id] = changed.role() == RoleName.LEADER ? changed.term() : 0;
-                for (int to = 0; to < windows[id].length; to++) {
-                    windows[id][to] = new Window();
-                }
+        for (Event.RoleChanged changed : events(output, Event.RoleChanged.class)) {
+            leads[id] = changed.role() == RoleName.LEADER ? changed.term() : 0;
+            for (int to = 0; to < windows[id].length; to++) {
+                windows[id][to] = new Window();
             }
         }
         for (int i = 0; i < output.send().size(); i++) {
@@ -145,7 +132,7 @@ final class WindowIsKept extends Invariant {
     }
 
     private void sentAll(Node node, Output output) {
-        long end = node.disk().log().size() + (output.write().isPresent() ? output.write().get().append().size() : 0);
+        long end = node.disk().log().size() + appended(output).size();
         for (int to = 0; to < windows.length; to++) {
             Window window = windows[node.id()][to];
             if (window.lost) {
@@ -163,7 +150,7 @@ final class WindowIsKept extends Invariant {
     /** Many small messages take as many round trips where few may be under way. */
     private void isFull(Node node, Message.AppendEntries append, Output output) {
         List<Entry> log = node.disk().log();
-        List<Entry> added = output.write().isPresent() ? output.write().get().append() : List.of();
+        List<Entry> added = appended(output);
         int next = (int) append.prevLogIndex() + append.entries().size();
         if (next >= log.size() + added.size()) {
             return;

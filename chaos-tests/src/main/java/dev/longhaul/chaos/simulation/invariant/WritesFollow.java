@@ -4,19 +4,11 @@ import dev.longhaul.chaos.simulation.Node;
 import dev.longhaul.raft.Input;
 import dev.longhaul.raft.Output;
 import dev.longhaul.raft.Write;
-import java.util.EnumSet;
-import java.util.Set;
 
 /** What a server writes fits what it wrote before: entries follow the log that is on its disk without a gap, in terms that do not fall. */
-final class WritesFollow extends Invariant {
-    @Override
-    public String name() {
-        return "writes-follow";
-    }
-
-    @Override
-    public Set<Part> looksAt() {
-        return EnumSet.of(Part.WRITES);
+final class WritesFollow extends RaftInvariant {
+    WritesFollow() {
+        super("writes-follow", Part.WRITES);
     }
 
     @Override
