@@ -3,7 +3,7 @@ package dev.longhaul.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.scenario.DocumentedFile;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.sweep.SweepPlan;
 import dev.longhaul.chaos.system.InstallationFile;
 import dev.longhaul.chaos.system.SystemFiles;
@@ -30,7 +30,7 @@ class GuideExamplesTest {
         Map<String, String> properties = Map.of("regions", "us-eu-ap", "options",
                 "stretched," + example("guides/compare-systems.md", 1));
 
-        assertThat(new Properties(properties).decision(1).systems()).hasSize(2);
+        assertThat(new RunProperties(properties).decision(1).systems()).hasSize(2);
     }
 
     @Test

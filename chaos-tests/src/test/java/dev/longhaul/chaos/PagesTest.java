@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cli.Main;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.schedule.ScheduleReader;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Question;
@@ -100,7 +100,7 @@ class PagesTest {
         List<World> worlds = List.of(World.load("us-eu-ap"));
         for (String example : blocks(ROOT.resolve("docs/reference/faults.md"), "yaml")) {
             Path file = Files.writeString(directory.resolve("example.yaml"), example);
-            assertTrue(ScheduleReader.read(file, "simulated", worlds, Properties.SETTINGS).schedule().length() > 0);
+            assertTrue(ScheduleReader.read(file, "simulated", worlds, Settings.IN_FILES).schedule().length() > 0);
         }
     }
 

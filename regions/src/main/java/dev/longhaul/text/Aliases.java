@@ -16,20 +16,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public enum Aliases {
-    /** Names of properties and flags. */
-    NAMES("""
-            topology regions
-            topologies regions
-            deployments options
-            deployment options
-            simulation twin
-            existing-cluster installation
-            proxy links
-            proxies links
-            animations stories
-            objective.failover objective.timeToLeader
-            """),
-
     /** Values of properties, and keys and values in YAML files. */
     WORDS("""
             topology world worlds
@@ -57,8 +43,7 @@ public enum Aliases {
             """);
 
     /** Released names that are standard terms themselves, so that help and errors keep showing them. */
-    private static final List<String> STANDARD = List.of("regions", "objective.timeToLeader", "kill", "simulated",
-            "TimeToLeader", "ElectionFrequency");
+    private static final List<String> STANDARD = List.of("kill", "simulated", "TimeToLeader", "ElectionFrequency");
 
     private final Map<String, List<String>> table = new LinkedHashMap<>();
 

@@ -3,9 +3,10 @@ package dev.longhaul.chaos.cli;
 import dev.longhaul.chaos.advice.Advice;
 import dev.longhaul.chaos.experiment.OutputDirectory;
 import dev.longhaul.chaos.experiment.TopologyText;
-import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Property;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.report.page.AtomicFile;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +33,10 @@ import picocli.CommandLine.Option;
                 "  longhaul advise --regions my-topology.yaml",
                 "  longhaul advise --sites aws:eu-central-1,gcp:europe-west4,azure:northeurope"})
 final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
-    private static final String SEED = "seed";
-    private static final String AGGRESSIVE = "aggressive";
-    private static final List<String> TAKEN = List.of("regions", "sites", SEED);
+    private static final Setting<Long> SEED = Setting.of("Simulation", "seed", "N", Settings.SEED.parser())
+            .byDefault("1").help("Seed for every random choice.");
+    private static final Setting<Boolean> AGGRESSIVE = Setting.flag("Simulation", "aggressive")
+            .help("Also recommends etcd timeouts below the default and below etcd's rule of 10 RTTs.");
     private static final String RUNS = "results/advice";
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
             .withZone(ZoneOffset.UTC);
@@ -47,52 +48,33 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     private Optional<Path> runs = Optional.empty();
 
     @Override
-    public List<Property> properties() {
-        List<Property> all = new ArrayList<>(Property.only(TAKEN));
-        all.replaceAll(property -> property.name().equals(SEED)
-                ? new Property(SEED, "N", "1", "Simulation", "Seed for every random choice.")
-                : property);
-        all.add(new Property(AGGRESSIVE, "", "off", "Simulation",
-                "Also recommends etcd timeouts below the default and below etcd's rule of 10 RTTs."));
-        return all;
+    public List<Setting<?>> properties() {
+        return List.of(Settings.REGIONS, Settings.SITES, SEED, AGGRESSIVE);
     }
 
     @Override
     public Integer call() throws IOException {
-        Map<String, String> chosen = new LinkedHashMap<>(Map.of(SEED, "1"));
-        chosen.putAll(properties);
-        boolean aggressive = isOn(chosen.remove(AGGRESSIVE));
-        chosen.keySet().stream().filter(name -> !TAKEN.contains(Property.released(name))).findFirst()
-                .ifPresent(other -> {
-                    throw new BadChoice(other, properties.get(other), "'longhaul advise' takes only -Dregions, -Dsites,"
-                            + " -Dseed and -Daggressive. Use 'longhaul run' for other properties.");
-                });
-        chosen.put("cluster", "simulated");
-        Optional<String> help = new Properties(chosen).help();
-        if (help.isPresent()) {
-            System.out.println(help.get());
+        refuseOthers("advise", properties, " Use 'longhaul run' for other properties.");
+        Map<String, String> chosen = new LinkedHashMap<>(properties);
+        chosen.put(Settings.CLUSTER.name(), "simulated");
+        RunProperties run = new RunProperties(chosen);
+        if (run.help().isPresent()) {
+            System.out.println(run.help().get());
             return 0;
         }
-        var selection = new Properties(chosen).selection(1);
+        boolean aggressive = AGGRESSIVE.read(properties);
+        RunConfig config = run.run(SEED.read(properties));
         runs.ifPresent(directory -> Writable.directory("--runs", directory));
         boolean first = true;
-        for (World world : selection.worlds()) {
+        for (World world : config.worlds()) {
             System.out.print(first ? "" : System.lineSeparator());
-            Document page = Advice.give(world, selection.seed(), aggressive,
+            Document page = Advice.give(world, config.seed(), aggressive,
                     world.builtIn() ? List.of() : TopologyText.lines(world), System.out::println);
             System.out.println();
             System.out.println(write(page, runs.orElse(Path.of(RUNS))));
             first = false;
         }
         return 0;
-    }
-
-    private static boolean isOn(String value) {
-        return switch (value == null ? "off" : value.strip()) {
-            case "", "on", "true" -> true;
-            case "off", "false" -> false;
-            default -> throw new BadChoice(AGGRESSIVE, value, "invalid value. Use on or off.");
-        };
     }
 
     /**

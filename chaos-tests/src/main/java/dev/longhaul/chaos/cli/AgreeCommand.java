@@ -6,9 +6,10 @@ import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Property;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Comparison;
@@ -67,10 +68,9 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     private Path runs = Path.of("results/runs");
 
     @Override
-    public List<Property> properties() {
-        return Property.ALL.stream()
-                .filter(property -> !List.of(BACKEND, "links", "for", "installation").contains(property.name()))
-                .toList();
+    public List<Setting<?>> properties() {
+        List<Setting<?>> others = List.of(Settings.CLUSTER, Settings.LINKS, Settings.FOR, Settings.INSTALLATION);
+        return Settings.all().stream().filter(setting -> !others.contains(setting)).toList();
     }
 
     @Override
@@ -79,8 +79,8 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
             throw new BadChoice(BACKEND, properties.get(BACKEND),
                     "'longhaul agree' runs several backends. List them with --backends.");
         }
-        Properties.remarks(properties).forEach(remark -> System.err.println("longhaul: " + remark));
-        Optional<String> help = new Properties(properties).help();
+        new RunProperties(properties).warnings().forEach(remark -> System.err.println("longhaul: " + remark));
+        Optional<String> help = new RunProperties(properties).help();
         if (help.isPresent()) {
             System.out.println(help.get());
             return 0;
@@ -127,7 +127,7 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
                         + backend(all.get(second))));
             }
             if (simulated) {
-                Selection same = selection(SIMULATED, all.get(second).analysis().run().header().seed());
+                RunConfig same = selection(SIMULATED, all.get(second).analysis().run().header().seed());
                 Finished beside = Experiment.simulatedBeside(same, System.out, all.get(second)).showing(display())
                         .run(runs);
                 if (failed(beside)) {
@@ -141,23 +141,23 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private Display display() {
-        return Printable.display(new Properties(properties).verbose());
+        return Printable.display(new RunProperties(properties).verbose());
     }
 
     private static List<String> words(List<String> lists) {
         return lists.stream().flatMap(list -> WordList.list(list).stream()).filter(word -> !word.isEmpty()).toList();
     }
 
-    private Selection selection(String backend, long seed) {
+    private RunConfig selection(String backend, long seed) {
         Map<String, String> chosen = new LinkedHashMap<>(properties);
         chosen.put(BACKEND, backend);
-        Selection selection = new Properties(chosen).selection(seed);
+        RunConfig selection = new RunProperties(chosen).run(seed);
         boolean quiet = selection.suites().equals(Set.of(Suite.ELECTION_FREQUENCY));
         if (backend.equals(SIMULATED) && selection.trials().isPresent() && !quiet) {
             // they take next to no time, and chance among them would count against the others
-            int more = Math.min(Properties.MOST_TRIALS, MORE_SIMULATED * selection.trials().getAsInt());
+            int more = Math.min(Settings.MAX_TRIALS, MORE_SIMULATED * selection.trials().getAsInt());
             chosen.put(TRIALS, Integer.toString(more));
-            return new Properties(chosen).selection(seed);
+            return new RunProperties(chosen).run(seed);
         }
         return selection;
     }
@@ -186,11 +186,11 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
         long seed = System.nanoTime();
         Map<String, Experiment> experiments = new LinkedHashMap<>();
         for (String name : chosen) {
-            Map<String, String> all = Property.released(properties);
+            Map<String, String> all = RunProperties.withReleasedNames(properties);
             // what all of them can have
             DIRECT.forEach(all::putIfAbsent);
             all.putAll(Map.of(BACKEND, CONTAINERS, "links", name));
-            experiments.put(name, new Experiment(new Properties(all).selection(seed), System.out).showing(display()));
+            experiments.put(name, new Experiment(new RunProperties(all).run(seed), System.out).showing(display()));
         }
         experiments.values().forEach(Experiment::rehearse);
         Map<String, Finished> all = new LinkedHashMap<>();

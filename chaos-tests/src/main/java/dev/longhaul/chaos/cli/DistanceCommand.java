@@ -9,8 +9,9 @@ import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.experiment.Display;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Property;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.results.record.SweepDirectory;
 import dev.longhaul.results.report.RoundTripPage;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,17 +54,8 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
     private Path runs = Path.of("results/distance");
 
     @Override
-    public List<Property> properties() {
-        List<Property> all = new ArrayList<>(List.of(
-                new Property(DistancePlan.DISTANCES, "LIST", "1,8,18,50,100,150,300", "Distances",
-                        "RTTs to simulate, in whole ms."),
-                new Property(DistancePlan.MEASURED, "LIST", "1,18,150", "Distances",
-                        "RTTs in ms to test on real nodes in addition to the simulation, or 'none'.")));
-        Map<String, String> defaults = Map.of("systems", "etcd,openbao", "timeouts", "default", "seed", "1");
-        Property.only(List.of("systems", "timeouts", "trials", "budget", "seed", "client.rate", "client.keys",
-                "client.timeout", "cluster", "links", "image.node", "image.toxiproxy", "image.jre", Property.VERBOSE))
-                .forEach(one -> all.add(one.withDefault(defaults.getOrDefault(one.name(), one.byDefault()))));
-        return all;
+    public List<Setting<?>> properties() {
+        return DistancePlan.SETTINGS;
     }
 
     @Override
@@ -79,7 +70,7 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
             Writable.input(earlier);
             return told(RoundTripPage.write(earlier));
         }
-        Map<String, String> released = Property.released(properties);
+        Map<String, String> released = RunProperties.withReleasedNames(properties);
         properties.clear();
         properties.putAll(released);
         Optional<String> help = DistancePlan.help(properties);
@@ -88,8 +79,8 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
             return 0;
         }
         DistancePlan.refuseUnknown(properties);
-        Display display = Printable.display(new Properties(properties).verbose());
-        properties.remove(Property.VERBOSE);
+        Display display = Printable.display(new RunProperties(properties).verbose());
+        properties.remove(Settings.VERBOSE.name());
         fallBackToSimulation();
         DistancePlan plan = DistancePlan.of(properties);
         Writable.directory("--runs", runs);

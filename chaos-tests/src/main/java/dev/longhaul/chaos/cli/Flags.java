@@ -1,7 +1,9 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.scenario.Property;
-import dev.longhaul.text.Aliases;
+import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +21,19 @@ final class Flags implements IParameterPreprocessor {
     /** A command that takes properties. */
     interface TakesProperties {
         /** The properties that its help lists. */
-        List<Property> properties();
+        List<Setting<?>> properties();
+
+        /** @throws BadChoice if the user gave a property that the command's help does not list */
+        default void refuseOthers(String command, Map<String, String> given, String hint) {
+            List<String> names = properties().stream().map(Setting::name).toList();
+            List<String> shown = properties().stream().map(setting -> "-D" + setting.spellings().get(0)).toList();
+            given.forEach((name, value) -> {
+                if (!names.contains(Settings.releasedName(name))) {
+                    throw new BadChoice(name, value,
+                            "'longhaul " + command + "' takes only " + Words.list(shown) + "." + hint);
+                }
+            });
+        }
     }
 
     @Override
@@ -37,15 +51,15 @@ final class Flags implements IParameterPreprocessor {
     private static String rewrite(String argument, Stack<String> rest, CommandSpec command) {
         String[] parts = argument.substring(2).split("=", 2);
         List<String> options = options(command);
-        String option = Aliases.NAMES.resolve(parts[0], options);
+        String option = options.contains(parts[0]) ? parts[0] : Settings.releasedName(parts[0]);
         if (options.contains(option)) {
             return "--" + option + (parts.length == 2 ? "=" + parts[1] : "");
         }
         // All properties are recognized, so that a command can explain why it does not take one.
-        Property property = properties(command).isEmpty()
+        Setting<?> property = properties(command).isEmpty()
                 ? null
-                : Stream.concat(properties(command).stream(), Property.ALL.stream())
-                        .filter(known -> known.name().equals(Property.released(parts[0]))).findFirst().orElse(null);
+                : Stream.concat(properties(command).stream(), Settings.all().stream())
+                        .filter(known -> known.name().equals(option)).findFirst().orElse(null);
         if (property == null) {
             return argument;
         }
@@ -61,11 +75,13 @@ final class Flags implements IParameterPreprocessor {
 
     /** Every long flag of a command, with properties and aliases, without the dashes. */
     static List<String> names(CommandSpec command) {
-        return Aliases.NAMES.with(
-                Stream.concat(options(command).stream(), properties(command).stream().map(Property::name)).toList());
+        Stream<String> options = options(command).stream()
+                .flatMap(option -> Settings.named(option).map(Setting::spellings).orElse(List.of(option)).stream());
+        return Stream.concat(options, properties(command).stream().flatMap(property -> property.spellings().stream()))
+                .toList();
     }
 
-    static List<Property> properties(CommandSpec command) {
+    static List<Setting<?>> properties(CommandSpec command) {
         return command.userObject() instanceof TakesProperties taker ? taker.properties() : List.of();
     }
 

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.scenario.Property;
+import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.results.report.page.TerminalText;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -46,7 +46,7 @@ final class HelpText {
         return text.toString();
     }
 
-    private static String properties(List<Property> properties) {
+    private static String properties(List<Setting<?>> properties) {
         if (properties.isEmpty()) {
             return "";
         }
@@ -54,14 +54,14 @@ final class HelpText {
                 + "--NAME=VALUE or -DNAME=VALUE.%nUse --NAME help to see a property's description and valid "
                 + "values.%n"));
         String group = "";
-        for (Property property : properties) {
+        for (Setting<?> property : properties) {
             if (!property.group().equals(group)) {
                 group = property.group();
                 text.append(String.format("%n%s:%n", group));
             }
             List<String> names = property.spellings();
             String aliases = names.stream().skip(1).map(name -> "--" + name).collect(Collectors.joining(", "));
-            text.append(entry("--" + names.get(0) + " " + property.label(), FLAG_COLUMN, property.description()
+            text.append(entry("--" + names.get(0) + " " + property.label(), FLAG_COLUMN, property.help()
                     + "\nDefault: " + property.shownDefault() + (aliases.isEmpty() ? "" : "\nAlso: " + aliases)));
         }
         return text.toString();

@@ -8,7 +8,7 @@ import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.report.RoundTripPage;
@@ -46,9 +46,9 @@ final class RealDistances {
             Display display)
             throws IOException {
         try {
-            Selection selection = plan.real(system, directory.resolve(SimulatedDistances.WORLDS));
-            Plan.tooShort(selection).ifPresent(out::println);
-            Finished run = new Experiment(selection, out).aloneInTheJvm().showing(display)
+            RunConfig config = plan.realRun(system, directory.resolve(SimulatedDistances.WORLDS));
+            Plan.tooShort(config).ifPresent(out::println);
+            Finished run = new Experiment(config, out).aloneInTheJvm().showing(display)
                     .run(directory.resolve(RoundTripPage.RUNS));
             HarnessFailure.summary(run.analysis().run().header()).ifPresent(err::println);
             return run.exit().code();

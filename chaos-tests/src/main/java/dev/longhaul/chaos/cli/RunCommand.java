@@ -1,6 +1,8 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.scenario.Property;
+import dev.longhaul.chaos.scenario.Mode;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -26,14 +28,14 @@ final class RunCommand implements Callable<Integer>, Flags.TakesProperties {
     private RunOptions options;
 
     @Override
-    public List<Property> properties() {
-        return Property.ALL;
+    public List<Setting<?>> properties() {
+        return Settings.all();
     }
 
     @Override
     public Integer call() throws Exception {
         return options.run(properties -> scenario == null
-                ? properties.selection(System.nanoTime())
+                ? properties.run(System.nanoTime())
                 : properties.scenario(scenario, System.nanoTime()));
     }
 
@@ -49,8 +51,8 @@ final class RunCommand implements Callable<Integer>, Flags.TakesProperties {
         private RunOptions options;
 
         @Override
-        public List<Property> properties() {
-            return Property.ofDecision();
+        public List<Setting<?>> properties() {
+            return Settings.in(Mode.DECISION);
         }
 
         @Override
@@ -69,8 +71,10 @@ final class RunCommand implements Callable<Integer>, Flags.TakesProperties {
         private RunOptions options;
 
         @Override
-        public List<Property> properties() {
-            return Property.ofChaos();
+        public List<Setting<?>> properties() {
+            // Chaos mode tests only the built-in node.
+            return Settings.in(Mode.CHAOS).stream()
+                    .filter(setting -> setting != Settings.SYSTEMS && setting != Settings.OPTIONS).toList();
         }
 
         @Override

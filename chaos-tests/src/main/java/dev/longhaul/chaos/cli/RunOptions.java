@@ -4,8 +4,8 @@ import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.TopologyText;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.FileFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -26,16 +26,16 @@ final class RunOptions {
     @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/runs", description = "Parent of the new run directory. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/runs");
 
-    /** Prints the help that a property asks for, or runs what {@code selection} makes of the properties; the exit code. */
-    int run(Function<Properties, Selection> selection) throws Exception {
-        Properties chosen = new Properties(properties);
-        Properties.remarks(properties).forEach(remark -> System.err.println("longhaul: " + remark));
+    /** Prints the help that a property asks for, or runs what {@code command} makes of the properties; the exit code. */
+    int run(Function<RunProperties, RunConfig> command) throws Exception {
+        RunProperties chosen = new RunProperties(properties);
+        chosen.warnings().forEach(remark -> System.err.println("longhaul: " + remark));
         Optional<String> help = chosen.help();
         if (help.isPresent()) {
             System.out.println(help.get());
             return 0;
         }
-        Selection run = selection.apply(chosen);
+        RunConfig run = command.apply(chosen);
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
         Plan.tooShort(run).ifPresent(remark -> System.err.println("longhaul: " + remark));
@@ -48,7 +48,7 @@ final class RunOptions {
     }
 
     /** Standard input is read only where somebody may have to do something by hand. */
-    private static Operator operator(Selection run) {
+    private static Operator operator(RunConfig run) {
         return new Operator(run.installation().map(installation -> new BufferedReader(
                 new InputStreamReader(System.in, Charset.defaultCharset()))), System.out);
     }

@@ -6,10 +6,10 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.experiment.Machine;
 import dev.longhaul.chaos.experiment.SystemTry;
-import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Property;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
@@ -38,8 +38,6 @@ import picocli.CommandLine.Parameters;
                         "  longhaul systems --try my-store.yaml"})
 final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final int CANNOT_RUN = 2;
-    private static final List<String> PROPERTIES = List.of("regions", "links", "image.node", "image.jre",
-            "image.toxiproxy");
 
     @Parameters(paramLabel = "SYSTEM", arity = "0..*", description = "Names or descriptor files to check. The exit code is 2 if one"
             + " of them cannot run. Default: all supported systems")
@@ -59,24 +57,18 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     private List<String> commonSteps;
 
     @Override
-    public List<Property> properties() {
-        return Property.only(PROPERTIES).stream().map(property -> switch (property.name()) {
-            case "regions" -> new Property("regions", "NAME", "single-zone", property.group(),
-                    "The topology for --try. A system that spans regions uses three-az unless you set this.");
-            case "links" -> property.withDefault("longhaul");
-            default -> property;
-        }).toList();
+    public List<Setting<?>> properties() {
+        return List.of(
+                Settings.REGIONS.withDefault("single-zone").withHelp("NAME",
+                        "The topology for --try. A system that spans regions uses three-az unless you set this."),
+                Settings.LINKS.withDefault("longhaul"), Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY,
+                Settings.IMAGE_JRE);
     }
 
     @Override
     public Integer call() {
-        properties.keySet().stream().filter(name -> !PROPERTIES.contains(Property.released(name))).findFirst()
-                .ifPresent(name -> {
-                    throw new BadChoice(name, properties.get(name),
-                            "'longhaul systems' takes only -Dregions, -Dproxy,"
-                                    + " -Dimage.node, -Dimage.jre and -Dimage.toxiproxy.");
-                });
-        Optional<String> help = new Properties(properties).help();
+        refuseOthers("systems", properties, "");
+        Optional<String> help = new RunProperties(properties).help();
         if (help.isPresent()) {
             System.out.println(help.get());
             return 0;
@@ -121,11 +113,11 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         return system.descriptor().missing().isEmpty() && (!tries || fits(name, system));
     }
 
-    private Selection selection(String system, String world) {
-        Map<String, String> chosen = Property.released(properties);
+    private RunConfig selection(String system, String world) {
+        Map<String, String> chosen = RunProperties.withReleasedNames(properties);
         chosen.putIfAbsent("regions", world);
         chosen.putAll(Map.of("systems", system, "cluster", "containers"));
-        return new Properties(chosen).selection(1);
+        return new RunProperties(chosen).run(1);
     }
 
     /** Why the images cannot be had, which says nothing about the descriptor; empty once they are there. */
@@ -146,7 +138,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         // A process that is placed in a second region needs a world that has one.
         boolean placed = products(system).stream().flatMap(kind -> kind.regions().stream())
                 .anyMatch(region -> !region.equals("1"));
-        Selection selection = selection(name, placed ? "three-az" : "single-zone");
+        RunConfig selection = selection(name, placed ? "three-az" : "single-zone");
         Optional<String> missing = provide(selection.images(), system);
         if (missing.isPresent()) {
             System.out.println("    not tested: " + missing.get());

@@ -2,8 +2,10 @@ package dev.longhaul.chaos.distance;
 
 import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.Nearest;
@@ -17,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * What a person chose to see over distance.
@@ -33,12 +36,22 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
     public static final String DISTANCES = "distances";
     /** Those that have trials on real nodes. */
     public static final String MEASURED = "measured";
-    private static final Map<String, String> USUAL = Map.of(DISTANCES, "1,8,18,50,100,150,300", MEASURED, "1,18,150",
-            "systems", "etcd,openbao", "timeouts", "default", "seed", "1");
-    /** What the main job takes and this one does, too. */
-    private static final List<String> TAKEN = List.of("systems", "timeouts", "seed", "cluster", "links", "image.node",
-            "image.toxiproxy", "image.jre", "trials", "budget", "client.rate", "client.keys", "client.timeout");
-    private static final String NONE = "none";
+    private static final Setting<List<Long>> SIMULATED_RTTS = Setting
+            .of("Distances", DISTANCES, "LIST", DistancePlan::trips).byDefault("1,8,18,50,100,150,300")
+            .help("RTTs to simulate, in whole ms.");
+    private static final Setting<List<Long>> MEASURED_RTTS = Setting
+            .of("Distances", MEASURED, "LIST",
+                    (name, text) -> text.equals("none") ? List.<Long>of() : trips(name, text))
+            .byDefault("1,18,150").help("RTTs in ms to test on real nodes in addition to the simulation, or `none`.");
+    private static final Setting<?> SYSTEMS = Settings.SYSTEMS.withDefault("etcd,openbao");
+    private static final Setting<?> TIMEOUTS = Settings.TIMEOUTS.withDefault("default");
+    private static final Setting<?> SEED = Settings.SEED.withDefault("1");
+    /** The properties of {@code longhaul distance}, with its defaults. */
+    @API(status = API.Status.INTERNAL)
+    public static final List<Setting<?>> SETTINGS = List.of(SIMULATED_RTTS, MEASURED_RTTS, SYSTEMS, TIMEOUTS,
+            Settings.TRIALS, Settings.BUDGET, SEED, Settings.CLIENT_RATE, Settings.CLIENT_KEYS, Settings.CLIENT_TIMEOUT,
+            Settings.CLUSTER, Settings.LINKS, Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY, Settings.IMAGE_JRE,
+            Settings.VERBOSE);
     private static final String CLUSTER = "cluster";
     private static final String SIMULATED = "simulated";
     private static final long MILLISECOND = 1_000_000;
@@ -59,32 +72,30 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
      * @throws BadChoice naming the property, the value and what would be right
      */
     public static DistancePlan of(Map<String, String> all) {
-        Map<String, String> ours = new TreeMap<>();
+        List<String> taken = SETTINGS.stream().map(Setting::name).toList();
         all.forEach((name, value) -> {
-            if (TAKEN.contains(name)) {
-                ours.put(name, value);
-            } else if (Properties.all().containsKey(name) || name.startsWith("objective.")) {
+            if (takes(name) && !taken.contains(name)) {
                 throw new BadChoice(name, value, "'longhaul distance' does not support this property, because it "
-                        + "sets its own topologies and faults. It accepts "
-                        + Stream.concat(Stream.of(DISTANCES, MEASURED), TAKEN.stream())
-                                .map(taken -> "-D" + taken).collect(Collectors.joining(", ")));
+                        + "sets its own topologies and faults. It accepts -D" + String.join(", -D", taken));
             }
         });
-        boolean simulated = ours.getOrDefault(CLUSTER, "").strip().equals(SIMULATED);
+        Map<String, String> chosen = new TreeMap<>(all);
+        chosen.keySet().removeIf(name -> !taken.contains(name) || Settings.named(name).isEmpty());
+        boolean simulated = chosen.getOrDefault(CLUSTER, "").strip().equals(SIMULATED);
         if (simulated) {
-            ours.remove(CLUSTER);
+            chosen.remove(CLUSTER);
         }
-        Map<String, String> chosen = new TreeMap<>(ours);
-        List.of("systems", "timeouts", "seed").forEach(name -> chosen.putIfAbsent(name, USUAL.get(name)));
-        Selection selection = new Properties(chosen).selection(1);
-        selection.systems().forEach(DistancePlan::refuseOtherElections);
-        List<Long> measured = simulated || value(all, MEASURED).equals(NONE) ? List.of() : trips(all, MEASURED);
+        Stream.of(SYSTEMS, TIMEOUTS, SEED)
+                .forEach(setting -> chosen.putIfAbsent(setting.name(), setting.defaultText()));
+        RunConfig config = new RunProperties(chosen).run(1);
+        config.systems().forEach(DistancePlan::refuseOtherElections);
+        List<Long> measured = simulated ? List.of() : MEASURED_RTTS.read(all);
         if (simulated && all.containsKey(MEASURED)) {
             throw new BadChoice(MEASURED, all.get(MEASURED),
                     "-D" + CLUSTER + "=" + SIMULATED + " runs no trials on real nodes. Remove one of the two "
                             + "properties.");
         }
-        return new DistancePlan(trips(all, DISTANCES), measured, selection.systems(), selection.seed(), chosen);
+        return new DistancePlan(SIMULATED_RTTS.read(all), measured, config.systems(), config.seed(), chosen);
     }
 
     /** Whether a property means something here, if only to be refused. */
@@ -93,8 +104,8 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
     }
 
     private static Set<String> names() {
-        Set<String> names = new TreeSet<>(Properties.all().keySet());
-        names.addAll(List.of(DISTANCES, MEASURED));
+        Set<String> names = new TreeSet<>(List.of(DISTANCES, MEASURED));
+        Settings.all().forEach(setting -> names.add(setting.name()));
         return names;
     }
 
@@ -107,19 +118,12 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
 
     /** Where one of the choices is {@code help}: the words that may stand there. */
     public static Optional<String> help(Map<String, String> all) {
-        List<String> help = Stream.of(DISTANCES, MEASURED).filter(name -> all.getOrDefault(name, "").equals("help"))
-                .map(name -> "-D" + name + ": a list of RTTs in ms, such as " + USUAL.get(name)
-                        + (name.equals(MEASURED) ? ", or none" : ""))
-                .toList();
-        return help.isEmpty() ? new Properties(all).help() : Optional.of(String.join(System.lineSeparator(), help));
+        return Stream.of(SIMULATED_RTTS, MEASURED_RTTS).filter(setting -> "help".equals(all.get(setting.name())))
+                .map(Setting::longHelp).reduce((first, second) -> first + System.lineSeparator() + second)
+                .or(() -> new RunProperties(all).help());
     }
 
-    private static String value(Map<String, String> all, String name) {
-        return all.getOrDefault(name, USUAL.get(name)).strip();
-    }
-
-    private static List<Long> trips(Map<String, String> all, String name) {
-        String value = value(all, name);
+    private static List<Long> trips(String name, String value) {
         List<Long> trips = WordList.list(value).stream().map(word -> trip(name, value, word)).sorted().toList();
         if (trips.stream().distinct().count() < trips.size()) {
             throw new BadChoice(name, value, "an RTT is listed twice. Remove the duplicate.");
@@ -133,7 +137,7 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
             nanos = Durations.nanos(word, "ms");
         } catch (IllegalArgumentException wrong) {
             throw new BadChoice(name, value,
-                    "invalid RTT '" + word + "'. Use a list of RTTs in ms, such as " + USUAL.get(name) + ".");
+                    "invalid RTT '" + word + "'. Use a list of RTTs in ms, such as 1,18,150.");
         }
         if (nanos < MILLISECOND || nanos > LONGEST || nanos % MILLISECOND != 0) {
             throw new BadChoice(name, value,
@@ -173,8 +177,15 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         return trips.stream().map(trip -> Long.toString(trip / MILLISECOND)).collect(Collectors.joining(", ")) + " ms";
     }
 
-    /** The run of the main job that tries one of the systems on real nodes, in worlds of {@code folder}. */
-    public Selection real(SystemChoice system, Path folder) {
+    /** @deprecated use {@link #realRun} */
+    @Deprecated
+    public dev.longhaul.chaos.scenario.Selection real(SystemChoice system, Path folder) {
+        return dev.longhaul.chaos.scenario.Selection.of(realRun(system, folder));
+    }
+
+    /** The run that tests one of the systems on real nodes, in the topologies that {@code folder} holds. */
+    @API(status = API.Status.INTERNAL)
+    public RunConfig realRun(SystemChoice system, Path folder) {
         Map<String, String> run = new TreeMap<>(given);
         run.put("systems", system.described().map(one -> named(one.name())).orElse(system.name()));
         run.put("regions", measured.stream().map(trip -> EvenWorld.file(folder, trip).toString())
@@ -187,7 +198,7 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
             run.merge(CLUSTER, "containers",
                     (chosen, containers) -> chosen.strip().equals("auto") ? containers : chosen);
         }
-        return new Properties(run).selection(seed);
+        return new RunProperties(run).run(seed);
     }
 
     /** As it was given: a path stays one. */

@@ -142,7 +142,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
                 later.backend(), later.backendReason(), later.backendFacts(), header.worlds(),
                 header.systems().isEmpty() ? later.systems() : header.systems(), cells, later.objectives(),
                 later.machine(), later.versions(), later.status(), later.exitCode(), later.wall(), inside, runs,
-                later.harnessFailures(), later.backendDescription());
+                later.harnessFailures(), later.backendDescription(), later.settings());
     }
 
     private static PlannedCell both(PlannedCell before, PlannedCell now) {

@@ -8,7 +8,8 @@ import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.simulation.invariant.Invariants;
 import dev.longhaul.chaos.system.DescribedSystem;
@@ -37,7 +38,7 @@ import org.apiguardian.api.API;
 
 /** A whole run: plan, trials in all worlds side by side, run directory, report. */
 public final class Experiment {
-    private final Selection selection;
+    private final RunConfig config;
     private final Plan plan;
     private final Console console;
     private final Supplier<Backend> backends;
@@ -46,16 +47,35 @@ public final class Experiment {
     private boolean hasTheJvm;
 
     /** @param out where the run is told line by line */
-    public Experiment(Selection selection, PrintStream out) {
-        this(selection, out, new Operator(Optional.empty(), out));
+    public Experiment(RunConfig config, PrintStream out) {
+        this(config, out, new Operator(Optional.empty(), out));
     }
 
     /** @param operator carries out what has to be done at a system that already runs */
-    public Experiment(Selection selection, PrintStream out, Operator operator) {
-        this(selection, out, () -> selection.installation().isPresent()
-                ? Backend.at(selection.installation().get().installation(), operator)
-                : Backend.open(selection.backend(), selection.images()), RunWriter::create,
-                !selection.backend().equals("simulated"));
+    public Experiment(RunConfig config, PrintStream out, Operator operator) {
+        this(config, out, () -> config.installation().isPresent()
+                ? Backend.at(config.installation().get().installation(), operator)
+                : Backend.open(config.backend(), config.images()), RunWriter::create,
+                !config.backend().equals("simulated"));
+    }
+
+    /** @deprecated use {@link #Experiment(RunConfig, PrintStream)} */
+    @Deprecated
+    public Experiment(dev.longhaul.chaos.scenario.Selection selection, PrintStream out) {
+        this(selection.config(), out);
+    }
+
+    /** @deprecated use {@link #Experiment(RunConfig, PrintStream, Operator)} */
+    @Deprecated
+    public Experiment(dev.longhaul.chaos.scenario.Selection selection, PrintStream out, Operator operator) {
+        this(selection.config(), out, operator);
+    }
+
+    /** @deprecated use {@link #simulatedBeside(RunConfig, PrintStream, Finished)} */
+    @Deprecated
+    public static Experiment simulatedBeside(dev.longhaul.chaos.scenario.Selection selection, PrintStream out,
+            Finished real) {
+        return simulatedBeside(selection.config(), out, real);
     }
 
     /**
@@ -63,33 +83,33 @@ public final class Experiment {
      *
      * @param real what came of that run
      */
-    public static Experiment simulatedBeside(Selection selection, PrintStream out, Finished real) {
-        List<World> worlds = Plan.of(selection).worlds().stream().map(WorldPlan::world).toList();
-        return new Experiment(selection, out, () -> Backend.simulated(Invariants::cheap,
+    public static Experiment simulatedBeside(RunConfig config, PrintStream out, Finished real) {
+        List<World> worlds = Plan.of(config).worlds().stream().map(WorldPlan::world).toList();
+        return new Experiment(config, out, () -> Backend.simulated(Invariants::cheap,
                 MeasuredPlaces.of(worlds, real.analysis().run().trials(), real.analysis().run().events())));
     }
 
     /** @param backends opens where it runs */
-    Experiment(Selection selection, PrintStream out, Supplier<Backend> backends) {
-        this(selection, out, backends, RunWriter::create);
+    Experiment(RunConfig config, PrintStream out, Supplier<Backend> backends) {
+        this(config, out, backends, RunWriter::create);
     }
 
     /**
      * @param backends opens where it runs
      * @param files makes those of the run directory
      */
-    Experiment(Selection selection, PrintStream out, Supplier<Backend> backends, RunWriter.Opener files) {
-        this(selection, out, backends, files, false);
+    Experiment(RunConfig config, PrintStream out, Supplier<Backend> backends, RunWriter.Opener files) {
+        this(config, out, backends, files, false);
     }
 
     /** @param inRealTime whether other programs of this machine can disturb it */
-    private Experiment(Selection selection, PrintStream out, Supplier<Backend> backends, RunWriter.Opener files,
+    private Experiment(RunConfig config, PrintStream out, Supplier<Backend> backends, RunWriter.Opener files,
             boolean inRealTime) {
         this.inRealTime = inRealTime;
-        this.selection = selection;
+        this.config = config;
         this.backends = backends;
         this.files = files;
-        this.plan = Plan.of(selection);
+        this.plan = Plan.of(config);
         this.console = new Console(out);
     }
 
@@ -104,7 +124,7 @@ public final class Experiment {
     public Experiment showing(Display display) {
         // A progress bar would overwrite the prompts for manual steps.
         console.showing(
-                selection.installation().isPresent() ? new Display(display.verbose(), Optional.empty()) : display);
+                config.installation().isPresent() ? new Display(display.verbose(), Optional.empty()) : display);
         return this;
     }
 
@@ -127,7 +147,7 @@ public final class Experiment {
      */
     public Finished run(Path runs) throws IOException {
         Instant started = Instant.now();
-        Optional<EarlierTrials> earlier = selection.added().map(EarlierTrials::read);
+        Optional<EarlierTrials> earlier = config.find(Settings.ADD).map(EarlierTrials::read);
         try (SharedMachine machine = new SharedMachine(inRealTime, hasTheJvm, plan, console);
                 Backend backend = backend()) {
             refuseUnsupported(backend);
@@ -138,14 +158,14 @@ public final class Experiment {
                 backend.expectKills();
             }
             machine.look(length());
-            RunSystems systems = new RunSystems(selection, backend);
+            RunSystems systems = new RunSystems(config, backend);
             earlier.ifPresent(before -> {
-                before.refuseOthers(new Header(selection, plan, backend, systems.records(), "", started).running());
+                before.refuseOthers(new Header(config, plan, backend, systems.records(), "", started).running());
                 backend.goOn(before.end(), before.clusters());
             });
             Path directory = new RunDirectories(runs).reserve(started, earlier.map(EarlierTrials::directory),
                     console::block);
-            Header header = new Header(selection, plan, backend, systems.records(), directory.getFileName().toString(),
+            Header header = new Header(config, plan, backend, systems.records(), directory.getFileName().toString(),
                     started);
             earlier.ifPresent(header::adding);
             RunWriter writer = new RunWriter(directory, header.running(), files);
@@ -155,7 +175,7 @@ public final class Experiment {
                 Closeable lines = writer::end;
                 try (lines) {
                     if (earlier.isPresent()) {
-                        earlier.get().copyTo(writer, selection.twin() == 0 || fellBack(backend));
+                        earlier.get().copyTo(writer, config.twin() == 0 || fellBack(backend));
                     }
                     failed = trials(backend, machine, systems, writer, header,
                             earlier.map(EarlierTrials::trials).orElse(0), stop);
@@ -178,7 +198,7 @@ public final class Experiment {
     public void rehearse() {
         try (Backend backend = backend()) {
             refuseUnsupported(backend);
-            new RunSystems(selection, backend);
+            new RunSystems(config, backend);
         }
     }
 
@@ -227,20 +247,20 @@ public final class Experiment {
 
     /** NO_BUDGET is more than any plan takes. */
     private long length() {
-        return Math.min(selection.budget(), plan.length());
+        return Math.min(config.budget(), plan.length());
     }
 
     private Backend backend() {
         try {
             return backends.get();
         } catch (IllegalArgumentException unattended) {
-            throw selection.installation().isPresent()
-                    ? new BadChoice("existing-cluster", selection.installation().get().name(), unattended.getMessage())
+            throw config.installation().isPresent()
+                    ? new BadChoice("existing-cluster", config.installation().get().name(), unattended.getMessage())
                     : unattended;
         } catch (EngineException missing) {
-            List<String> others = selection.others().stream().map(DescribedSystem::name).toList();
+            List<String> others = config.others().stream().map(DescribedSystem::name).toList();
             throw others.isEmpty() || Host.isWindows()
-                    ? new BadChoice("cluster", selection.backend(), missing.getMessage())
+                    ? new BadChoice("cluster", config.backend(), missing.getMessage())
                     : new BadChoice("systems", String.join(",", others),
                             "products need containers: " + missing.getMessage());
         }
@@ -253,15 +273,15 @@ public final class Experiment {
 
     /** Only now is it known which backend {@code auto} is. */
     private void refuseUnsupported(Backend backend) {
-        selection.notSimulated().filter(lacking -> fellBack(backend)).ifPresent(lacking -> {
-            throw new BadChoice("cluster", selection.backend(),
+        config.notSimulated().filter(lacking -> fellBack(backend)).ifPresent(lacking -> {
+            throw new BadChoice("cluster", config.backend(),
                     lacking + " cannot be simulated, and this host cannot run real nodes (" + backend.reason() + ")");
         });
         for (Plan.CellPlan cell : plan.cells()) {
             for (Schedule schedule : cell.rounds().round(0)) {
                 for (Schedule.Step step : schedule.steps()) {
                     if (!backend.supports().contains(step.fault().kind())) {
-                        throw new BadChoice("cluster", selection.backend(),
+                        throw new BadChoice("cluster", config.backend(),
                                 "the " + backend.name() + " backend does not support the fault "
                                         + step.fault().kind().text() + " in schedule " + schedule.name()
                                         + ". Select another backend with -Dcluster.");
@@ -275,14 +295,14 @@ public final class Experiment {
     private boolean trials(Backend backend, SharedMachine machine, RunSystems systems, RunWriter writer, Header header,
             int named, ShutdownHook stop) throws IOException {
         console.block(header.told(console.verbose()));
-        selection.systems().forEach(system -> system.warnings().forEach(console::line));
-        long budget = machine.left(selection.budget());
-        long deadline = selection.budget() == Selection.NO_BUDGET
+        config.systems().forEach(system -> system.warnings().forEach(console::line));
+        long budget = machine.left(config.budget());
+        long deadline = config.budget() == RunConfig.NO_BUDGET
                 ? Long.MAX_VALUE
                 : backend.deadline(budget);
         RunProgress progress = new RunProgress(plan,
                 deadline == Long.MAX_VALUE ? Long.MAX_VALUE : System.nanoTime() + budget);
-        TrialLog log = new TrialLog(writer, console, selection.suites(), progress);
+        TrialLog log = new TrialLog(writer, console, config.suites(), progress);
         log.goOn(named);
         long begun = backend.now();
         stop.trialsBegin(() -> stopping(writer.directory()), () -> interrupt(backend, writer, header, begun, log));
@@ -292,7 +312,8 @@ public final class Experiment {
         boolean failed;
         console.beginPhase(progress::now);
         try {
-            failed = new WorldThreads(selection, plan, backend, systems, writer, header.running(), log)
+            failed = new WorldThreads(dev.longhaul.chaos.scenario.Selection.of(config), plan, backend, systems, writer,
+                    header.running(), log)
                     .run(machine.time(backend, deadline));
         } finally {
             console.endPhase();
@@ -306,8 +327,8 @@ public final class Experiment {
         }
         // whoever ends the process from here on leaves a run that nobody has judged
         stop.header(header.running());
-        if (!Thread.currentThread().isInterrupted() && selection.twin() > 0 && !fellBack(backend)) {
-            new Twins(plan, selection.seed(), selection.twin(), NodeOptions.timer(selection.nodeFlags()), writer,
+        if (!Thread.currentThread().isInterrupted() && config.twin() > 0 && !fellBack(backend)) {
+            new Twins(plan, config.seed(), config.twin(), NodeOptions.timer(config.nodeFlags()), writer,
                     console).inHurry(late).run(backend.now());
         }
         return failed;
@@ -343,8 +364,8 @@ public final class Experiment {
         RunHeader ended = header.ended(exit);
         Path report;
         try {
-            if (!selection.documented().isEmpty()) {
-                Documented.write(writer.directory(), selection.documented());
+            if (config.find(Settings.DOCUMENTED).isPresent()) {
+                Documented.write(writer.directory(), config.get(Settings.DOCUMENTED));
             }
             report = Report.write(analysis.with(ended), writer.directory());
             // last, with the room that is kept for it: what it says has to be true

@@ -3,7 +3,7 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.WorldRecords;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** {@code run.json} through the life of a run, and the lines that announce it. */
 final class Header {
-    private final Selection selection;
+    private final RunConfig config;
     private final Plan plan;
     private final Backend backend;
     private final String id;
@@ -42,9 +42,9 @@ final class Header {
     private volatile List<HarnessFailure> failures = List.of();
 
     /** @param systems what stands in the nodes' place */
-    Header(Selection selection, Plan plan, Backend backend, List<SystemRecord> systems, String id, Instant started) {
+    Header(RunConfig config, Plan plan, Backend backend, List<SystemRecord> systems, String id, Instant started) {
         this.systems = systems;
-        this.selection = selection;
+        this.config = config;
         this.plan = plan;
         this.backend = backend;
         this.id = id;
@@ -102,10 +102,10 @@ final class Header {
                 .map(cell -> new PlannedCell(cell.cell(), cell.trials(), Stream.concat(cell.never().stream(),
                         leftOut.getOrDefault(cell.cell(), List.of()).stream()).toList()))
                 .toList();
-        RunHeader own = new RunHeader(RunHeader.FORMAT, id, startedAt, selection.command(), selection.seed(),
-                backend.name(), backend.reason(), backend.facts(), worlds, systems, cells, selection.objectives(),
+        RunHeader own = new RunHeader(RunHeader.FORMAT, id, startedAt, config.command(), config.seed(),
+                backend.name(), backend.reason(), backend.facts(), worlds, systems, cells, config.objectives(),
                 Machine.facts(), Machine.versions(), status, exitCode, wall, insideTrials, List.of(), failures,
-                backend.description());
+                backend.description(), config.settings());
         return earlier.map(before -> before.with(own)).orElse(own);
     }
 
@@ -115,12 +115,12 @@ final class Header {
      * @param verbose whether to list the planned trials of each configuration
      */
     String told(boolean verbose) {
-        List<String> lines = new ArrayList<>(List.of(backendLine(), "Seed: " + selection.seed()));
-        long seconds = selection.budget() / 1_000_000_000L;
+        List<String> lines = new ArrayList<>(List.of(backendLine(), "Seed: " + config.seed()));
+        long seconds = config.budget() / 1_000_000_000L;
         boolean simulated = backend.description().simulated();
         if (plan.endless()) {
             lines.add("Duration: " + seconds + " s" + (simulated ? " of simulated time" : ""));
-        } else if (selection.budget() != Selection.NO_BUDGET && !simulated) {
+        } else if (config.budget() != RunConfig.NO_BUDGET && !simulated) {
             lines.add("Time budget: " + seconds + " s. Trials that do not fit are skipped.");
         }
         int trials = plan.cells().stream().mapToInt(cell -> TrialWords.total(cell.trials())).sum();
@@ -140,7 +140,7 @@ final class Header {
     /** The reason matters only where Longhaul chose the backend. */
     private String backendLine() {
         String line = "Backend: " + backend.description().label();
-        if (!selection.backend().equals("auto")) {
+        if (!config.backend().equals("auto")) {
             return line;
         }
         String withReason = line + " (" + backend.reason() + ")";

@@ -13,7 +13,7 @@ import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images.Image;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
@@ -48,23 +48,29 @@ public final class RunSystems {
     /** What keeps a system from being started, by its name. */
     private final Map<String, String> missing = new LinkedHashMap<>();
 
+    /** @deprecated use {@link #RunSystems(RunConfig, Backend)} */
+    @Deprecated
+    public RunSystems(dev.longhaul.chaos.scenario.Selection selection, Backend backend) {
+        this(selection.config(), backend);
+    }
+
     /** @throws BadChoice if there is no system that can be started */
-    public RunSystems(Selection selection, Backend backend) {
+    public RunSystems(RunConfig config, Backend backend) {
         this.backend = backend;
-        tuning = NodeFlags.parse(selection.nodeFlags());
-        chosenProtections = Protections.parse(selection.protection());
-        if (selection.installation().isPresent()) {
-            installed(selection.installation().get().described());
+        tuning = NodeFlags.parse(config.nodeFlags());
+        chosenProtections = Protections.parse(config.protection());
+        if (config.installation().isPresent()) {
+            installed(config.installation().get().described());
             return;
         }
-        for (SystemChoice system : selection.systems()) {
+        for (SystemChoice system : config.systems()) {
             if (system.timersOnly()) {
                 imitated(system);
             } else {
                 system.described().ifPresentOrElse(other -> described(other, system.timeouts()), this::own);
             }
         }
-        if (missing.size() == selection.systems().size()) {
+        if (missing.size() == config.systems().size()) {
             missing.forEach((system, why) -> {
                 throw new BadChoice("systems", system, why);
             });

@@ -8,7 +8,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.chaos.workload.Load;
@@ -30,15 +30,21 @@ public final class SystemTry {
     private static final int RATE = 20;
     private static final long SECOND = 1_000_000_000;
 
-    private final Selection selection;
+    private final RunConfig config;
     private final Consumer<String> told;
 
+    /** @deprecated use {@link #SystemTry(RunConfig, Consumer)} */
+    @Deprecated
+    public SystemTry(dev.longhaul.chaos.scenario.Selection selection, Consumer<String> told) {
+        this(selection.config(), told);
+    }
+
     /**
-     * @param selection of one system, in one world
+     * @param config of one system, in one world
      * @param told gets a line for each thing that fits
      */
-    public SystemTry(Selection selection, Consumer<String> told) {
-        this.selection = selection;
+    public SystemTry(RunConfig config, Consumer<String> told) {
+        this.config = config;
         this.told = told;
     }
 
@@ -48,7 +54,7 @@ public final class SystemTry {
      * @return what does not fit, with the place in the descriptor where that is known; empty if all does
      */
     public Optional<String> run() {
-        try (Backend backend = Backend.open(selection.backend(), selection.images())) {
+        try (Backend backend = Backend.open(config.backend(), config.images())) {
             // after a signal, the containers are gone before the process is
             Thread hook = new Thread(backend::close, "longhaul-interrupted");
             Runtime.getRuntime().addShutdownHook(hook);
@@ -63,13 +69,13 @@ public final class SystemTry {
     }
 
     private Optional<String> run(Backend backend) {
-        SystemChoice system = selection.systems().get(0);
-        World world = selection.worlds().get(0);
+        SystemChoice system = config.systems().get(0);
+        World world = config.worlds().get(0);
         Timeouts timeouts = system.timeouts().get(0);
-        Streams random = new Streams(selection.seed());
-        RunSystems systems = new RunSystems(selection, backend);
+        Streams random = new Streams(config.seed());
+        RunSystems systems = new RunSystems(config, backend);
         long begun = backend.now();
-        try (Cluster cluster = systems.open(new Cell(world.name(), system.name(), timeouts, selection.protection()),
+        try (Cluster cluster = systems.open(new Cell(world.name(), system.name(), timeouts, config.protection()),
                 world, random, line -> {})) {
             told.accept(
                     world.nodes().size() + " nodes started, completed setup, and served a write and a read in "

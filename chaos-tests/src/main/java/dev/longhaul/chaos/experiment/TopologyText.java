@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
@@ -53,7 +53,7 @@ public final class TopologyText {
     }
 
     /** Prints the topologies of a run that the user defined. An existing cluster has no configured RTTs. */
-    public static void print(Selection run, PrintStream out) {
+    public static void print(RunConfig run, PrintStream out) {
         run.worlds().stream().filter(world -> run.installation().isEmpty() && !world.builtIn()).forEach(world -> {
             lines(world).forEach(out::println);
             out.println();

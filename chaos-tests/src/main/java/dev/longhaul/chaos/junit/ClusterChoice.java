@@ -5,8 +5,8 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.junit.service.ServiceSystem;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.ProfileException;
@@ -28,11 +28,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * @param world with as many nodes as are wanted
  * @param backend a name of {@link dev.longhaul.chaos.cluster.Backend#names()}
  * @param place of the annotation, for errors
- * @param selection the same as the main job has it
+ * @param config the same as the main job has it
  * @param service of the test's own, in the place of the selected system
  */
 record ClusterChoice(World world, Timeouts timeouts, String protection, String backend, ImageNames images, long seed,
-        Place place, Selection selection, Optional<ServiceSystem> service) {
+        Place place, RunConfig config, Optional<ServiceSystem> service) {
     private static final String OWN_TIMEOUTS = "800-1200";
     private static final String OWN_PROTECTION = "all";
     static final String PROCESSES = "processes";
@@ -75,7 +75,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             }
             // the main job has other systems in containers alone
             boolean beside = !own && words.remove("cluster", PROCESSES);
-            Selection read = new Properties(words).selection(asked.seed()).withRealProducts();
+            RunConfig read = new RunProperties(words).run(asked.seed()).withRealProducts();
             if (beside) {
                 TestSystem.demandCommandAlone(read.others().get(0).descriptor());
             }
@@ -148,7 +148,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
     }
 
     Cell cell() {
-        return new Cell(world.name(), service.map(ServiceSystem::name).orElse(selection.systems().get(0).name()),
+        return new Cell(world.name(), service.map(ServiceSystem::name).orElse(config.systems().get(0).name()),
                 timeouts, protection);
     }
 

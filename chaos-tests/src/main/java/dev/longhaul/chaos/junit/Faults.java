@@ -7,8 +7,8 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.scenario.Properties;
 import dev.longhaul.chaos.scenario.SchedulePlayer;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleReader;
 import dev.longhaul.results.chart.Numbers;
@@ -137,7 +137,7 @@ public final class Faults {
     public void play(Path file) {
         loads.goOn();
         Schedule schedule = ScheduleReader
-                .read(file, cluster.backend().name(), List.of(cluster.world()), Properties.SETTINGS).schedule();
+                .read(file, cluster.backend().name(), List.of(cluster.world()), Settings.IN_FILES).schedule();
         boolean own = loads.writing().isEmpty() && schedule.workload().isPresent();
         if (own) {
             loads.start(schedule.workload().get());

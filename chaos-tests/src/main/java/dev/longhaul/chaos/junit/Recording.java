@@ -46,7 +46,7 @@ final class Recording implements RunSink, Closeable {
                 choice.seed(), backend.name(), backend.reason(), system.facts(backend),
                 List.of(WorldRecords.of(choice.world())), system.records(),
                 List.of(new PlannedCell(choice.cell(), Map.of(), List.of())), Map.of(), Machine.facts(),
-                Machine.versions(), "running", -1, 0, 0, List.of(), List.of(), backend.description());
+                Machine.versions(), "running", -1, 0, 0, List.of(), List.of(), backend.description(), Map.of());
         return new Recording(new RunWriter(directory, running), running, backend, system);
     }
 
@@ -95,6 +95,6 @@ final class Recording implements RunSink, Closeable {
         writer.header(new RunHeader(running.format(), running.id(), running.startedAt(), running.command(),
                 running.seed(), running.backend(), running.backendReason(), system.facts(backend), running.worlds(),
                 running.systems(), running.cells(), running.objectives(), running.machine(), running.versions(), status,
-                exit.code(), backend.now(), 1, List.of(), List.of(), backend.description()));
+                exit.code(), backend.now(), 1, List.of(), List.of(), backend.description(), Map.of()));
     }
 }

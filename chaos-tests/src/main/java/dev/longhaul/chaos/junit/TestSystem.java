@@ -38,9 +38,9 @@ record TestSystem(List<SystemRecord> records, Map<String, String> notes, Start s
             return of(choice, choice.service().get(), backend);
         }
         if (!choice.cell().own() && choice.backend().equals(ClusterChoice.PROCESSES)) {
-            return beside(choice, choice.selection().others().get(0).descriptor(), backend);
+            return beside(choice, choice.config().others().get(0).descriptor(), backend);
         }
-        RunSystems systems = new RunSystems(choice.selection(), backend);
+        RunSystems systems = new RunSystems(choice.config(), backend);
         return new TestSystem(choice.cell().own() ? List.of() : systems.records(), Map.of(),
                 (random, sink) -> systems.open(choice.cell(), choice.world(), random, sink));
     }

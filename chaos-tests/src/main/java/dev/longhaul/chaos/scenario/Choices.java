@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** The right words for a property, and the nearest of them to a wrong one. */
 public final class Choices {
-    static final List<String> SWITCH = List.of("on", "off");
+    private static final List<String> SWITCH = List.of("on", "off");
 
     private Choices() {
     }
@@ -50,7 +50,7 @@ public final class Choices {
                 .min(Comparator.comparingInt(candidate -> Nearest.distance(plain(word), plain(candidate))));
     }
 
-    private static String plain(String word) {
+    static String plain(String word) {
         return word.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
     }
 }

@@ -3,89 +3,83 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.workload.KeyDistribution;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.text.NumberText;
+import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What {@code -Dworkload} and {@code -Dclient.*} take: the clients of trials that do not say it themselves. */
+/** Turns {@code -Dworkload} and {@code -Dclient.*} into the workload of the trials that have none of their own. */
 final class ClientChoices {
-    static final String KIND = "workload";
-    static final String RATE = "client.rate";
-    static final String KEYS = "client.keys";
-    /** Of {@link #KEYS}: each region has the usual number of its own. */
-    static final String OWN_KEYS = "own";
-    static final String TIMEOUT = "client.timeout";
-    /** Operations a second. */
-    private static final double USUAL_RATE = 20;
-    private static final int USUAL_KEYS = 4;
-    /** Where a system of the run needs them. */
-    static final int MANY_KEYS = 100;
-    private static final int MOST_KEYS = 1000;
-    private static final long SECOND = 1_000_000_000L;
-    private static final long USUAL_TIMEOUT = 2 * SECOND;
-    private static final double LEAST_RATE = 0.1;
-    private static final double MOST_RATE = 1000;
-    private static final long MOST_TIMEOUT = 60 * SECOND;
-    /** What clients do unless somebody wants it otherwise. */
-    static final Workload USUAL = usual(Workload.Kind.MIXED);
+    private static final String OWN_KEYS = "own";
+    private static final int MAX_KEYS = 1000;
+    private static final double MIN_RATE = 0.1;
+    private static final double MAX_RATE = 1000;
+    private static final long MAX_TIMEOUT = TimeUnit.SECONDS.toNanos(60);
+    /** The workload of a run without properties. */
+    static final Workload USUAL = of(new SettingValues(Map.of()), List.of());
 
     private ClientChoices() {
     }
 
-    /**
-     * Reads the choice.
-     *
-     * @param given all properties
-     * @throws BadChoice naming the property, the value and what would be right
-     */
-    static Workload of(Map<String, String> given) {
-        Workload shared = workload(kind(given),
-                given.containsKey(RATE) ? rate(given.get(RATE).strip()) : USUAL_RATE,
-                given.containsKey(KEYS) && !areOwn(given) ? keys(given.get(KEYS).strip()) : USUAL_KEYS,
-                given.containsKey(TIMEOUT) ? timeout(given.get(TIMEOUT).strip()) : USUAL_TIMEOUT);
-        return areOwn(given) ? shared.spread(new KeyDistribution.Own()) : shared;
+    /** @throws BadChoice if one of the systems does not support the workload */
+    static Workload of(SettingValues values, List<SystemChoice> systems) {
+        Workload.Kind kind = values.get(Settings.WORKLOAD);
+        systems.stream().flatMap(system -> system.lacks(kind.mix()).stream()).findFirst().ifPresent(lack -> {
+            throw new BadChoice(Settings.WORKLOAD.name(), kind.text(),
+                    lack + ". Workloads that all selected systems support: " + supported(systems));
+        });
+        if (systems.stream().flatMap(system -> system.running().stream())
+                .anyMatch(system -> system.descriptor().needsManyKeys())) {
+            values.defaultTo(Settings.CLIENT_KEYS, "100");
+        }
+        OptionalInt keys = values.get(Settings.CLIENT_KEYS);
+        Workload shared = Workload.of(kind, values.get(Settings.CLIENT_RATE), "")
+                .onKeys(keys.orElseGet(() -> USUAL.keys())).withOpTimeout(values.get(Settings.CLIENT_TIMEOUT));
+        return keys.isPresent() ? shared : shared.spread(new KeyDistribution.Own());
     }
 
-    private static boolean areOwn(Map<String, String> given) {
-        return given.getOrDefault(KEYS, "").strip().equals(OWN_KEYS);
+    private static String supported(List<SystemChoice> systems) {
+        return Stream.of(Workload.Kind.values())
+                .filter(kind -> systems.stream().allMatch(system -> system.lacks(kind.mix()).isEmpty()))
+                .map(Workload.Kind::text).collect(Collectors.joining(", "));
     }
 
-    /** The workload's name. */
-    static Workload.Kind kind(Map<String, String> given) {
-        return given.containsKey(KIND)
-                ? Workload.Kind.of(Choices.oneOf(KIND, given.get(KIND).strip(), Workload.Kind.names()))
-                : Workload.Kind.MIXED;
-    }
-
-    /** The same with another workload. */
+    /** A workload with the default client settings. */
     static Workload usual(Workload.Kind kind) {
-        return workload(kind, USUAL_RATE, USUAL_KEYS, USUAL_TIMEOUT);
+        return of(new SettingValues(Map.of(Settings.WORKLOAD.name(), kind.text())), List.of());
     }
 
-    private static Workload workload(Workload.Kind kind, double rate, int keys, long timeout) {
-        return Workload.of(kind, rate, "").onKeys(keys).withOpTimeout(timeout);
+    static Workload.Kind kind(String name, String text) {
+        return Workload.Kind.of(Choices.oneOf(name, text, Workload.Kind.names()));
     }
 
-    private static double rate(String value) {
-        double rate = NumberText.decimal(value).orElse(0);
-        if (rate < LEAST_RATE || rate > MOST_RATE) {
-            throw new BadChoice(RATE, value, "invalid rate. Use 0.1 to 1000 requests per second.");
+    static double rate(String name, String text) {
+        double rate = NumberText.decimal(text).orElse(0);
+        if (rate < MIN_RATE || rate > MAX_RATE) {
+            throw new BadChoice(name, text, "invalid rate. Use 0.1 to 1000 requests per second.");
         }
         return rate;
     }
 
-    private static int keys(String value) {
-        OptionalLong keys = NumberText.whole(value);
-        if (keys.isEmpty() || keys.getAsLong() < 1 || keys.getAsLong() > MOST_KEYS) {
-            throw new BadChoice(KEYS, value,
+    /** Returns empty if each region has the default number of keys for itself. */
+    static OptionalInt keys(String name, String text) {
+        if (text.equals(OWN_KEYS)) {
+            return OptionalInt.empty();
+        }
+        long keys = NumberText.whole(text).orElse(0);
+        if (keys < 1 || keys > MAX_KEYS) {
+            throw new BadChoice(name, text,
                     "invalid number of keys. Use a whole number from 1 to 1000, or '" + OWN_KEYS + "'.");
         }
-        return (int) keys.getAsLong();
+        return OptionalInt.of((int) keys);
     }
 
-    private static long timeout(String value) {
-        long nanos = GivenProperties.duration(TIMEOUT, value);
-        if (nanos > MOST_TIMEOUT) {
-            throw new BadChoice(TIMEOUT, value, "the client timeout can be at most 60s.");
+    static long timeout(String name, String text) {
+        long nanos = Parsers.duration(name, text);
+        if (nanos > MAX_TIMEOUT) {
+            throw new BadChoice(name, text, "the client timeout can be at most 60s.");
         }
         return nanos;
     }

@@ -6,19 +6,21 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 
 /** What a run can have whose nodes reach each other directly: no distance, and no fault of a link. */
 final class DirectLinks {
-    /** What such a run has in place of some defaults. */
-    static final Map<String, String> DEFAULTS = Map.of("regions", "single-zone", "faults", "cold-start,kill");
     /** A machine adds about as much by itself, one way, ns. */
     private static final long NO_DISTANCE = 500_000;
     private static final String WITHOUT = "-Dproxy=" + LinkServer.NONE.text()
             + " connects the nodes directly, so Longhaul cannot ";
 
     private DirectLinks() {
+    }
+
+    /** Whether the user chose {@code -Dproxy=none}. */
+    static boolean chosen(SettingValues values) {
+        return values.text(Settings.LINKS).equalsIgnoreCase(LinkServer.NONE.text());
     }
 
     /** @throws BadChoice if a world has a distance, or a trial a fault of links */

@@ -52,9 +52,9 @@ final class LeaderFault {
 
     /** Returns the number of trials of each failover type. By default, each node of a leaderless system fails. */
     static int failovers(Configuration configuration) {
-        Selection selection = configuration.selection();
-        int usual = selection.others().isEmpty() ? DEFAULT_TRIALS : TRIALS_WITH_PRODUCTS;
+        RunConfig config = configuration.config();
+        int usual = config.others().isEmpty() ? DEFAULT_TRIALS : TRIALS_WITH_PRODUCTS;
         int nodes = configuration.system().traits().leaderless() ? configuration.world().nodes().size() : 0;
-        return selection.trials().orElse(Math.max(usual, nodes));
+        return config.trials().orElse(Math.max(usual, nodes));
     }
 }

@@ -111,15 +111,15 @@ public record Plan(List<WorldPlan> worlds) {
     }
 
     /**
-     * The plan of a selection.
+     * The plan of a run.
      *
      * @throws BadChoice if nothing is left to run
      */
-    public static Plan of(Selection selection) {
+    public static Plan of(RunConfig config) {
         Plan plan = new Plan(
-                selection.worlds().stream().flatMap(world -> placed(selection, world).stream()).toList());
+                config.worlds().stream().flatMap(world -> placed(config, world).stream()).toList());
         if (plan.cells().isEmpty()) {
-            throw new BadChoice("suites", selection.suites().stream().map(Suite::text).collect(Collectors.joining(",")),
+            throw new BadChoice("suites", config.suites().stream().map(Suite::text).collect(Collectors.joining(",")),
                     "the selected faults and suites leave no trial to run. Select other"
                             + " faults, for example -Dfaults=each for the Safety suite.");
         }
@@ -127,20 +127,32 @@ public record Plan(List<WorldPlan> worlds) {
     }
 
     /** What is to be said where the budget has no room for the first trials of all cells. */
-    public static Optional<String> tooShort(Selection selection) {
-        if (selection.budget() == Selection.NO_BUDGET || selection.backend().equals("simulated")) {
+    public static Optional<String> tooShort(RunConfig config) {
+        if (config.budget() == RunConfig.NO_BUDGET || config.backend().equals("simulated")) {
             return Optional.empty();
         }
-        Plan plan = of(selection);
+        Plan plan = of(config);
         long least = plan.worlds().stream().mapToLong(world -> world.cells().stream()
                 .mapToLong(cell -> cell.least(world.world())).sum())
                 .max().orElse(0);
-        return least <= selection.budget()
+        return least <= config.budget()
                 ? Optional.empty()
-                : Optional.of("-Dbudget=" + selection.budget() / Trials.SECOND + "s is too short: the first trials"
+                : Optional.of("-Dbudget=" + config.budget() / Trials.SECOND + "s is too short: the first trials"
                         + (plan.cells().size() == 1 ? "" : " of all " + plan.cells().size() + " configurations")
                         + " take about " + least / Trials.SECOND
                         + " s. Increase -Dbudget, or select fewer systems, topologies or timeouts.");
+    }
+
+    /** @deprecated use {@link #of(RunConfig)} */
+    @Deprecated
+    public static Plan of(Selection selection) {
+        return of(selection.config());
+    }
+
+    /** @deprecated use {@link #tooShort(RunConfig)} */
+    @Deprecated
+    public static Optional<String> tooShort(Selection selection) {
+        return tooShort(selection.config());
     }
 
     /** Nanoseconds that all of it takes, worlds side by side; a guess. */
@@ -167,14 +179,14 @@ public record Plan(List<WorldPlan> worlds) {
                 .values());
     }
 
-    private static List<WorldPlan> placed(Selection selection, World world) {
+    private static List<WorldPlan> placed(RunConfig config, World world) {
         Map<World, List<CellPlan>> places = new LinkedHashMap<>();
-        for (SystemChoice chosen : selection.systems()) {
-            SystemChoice system = chosen.own() ? chosen.timedBy(NodeOptions.timer(selection.nodeFlags())) : chosen;
+        for (SystemChoice chosen : config.systems()) {
+            SystemChoice system = chosen.own() ? chosen.timedBy(NodeOptions.timer(config.nodeFlags())) : chosen;
             World place = system.place(world);
             List<CellPlan> cells = places.computeIfAbsent(place, first -> new ArrayList<>());
             for (Timeouts setting : system.timeouts()) {
-                Configuration configuration = new Configuration(selection, place, system,
+                Configuration configuration = new Configuration(config, place, system,
                         setting.equals(system.middle()));
                 CellPlan cell = cell(configuration, system.nodeTimeouts(setting));
                 cells.add(cell);
@@ -187,10 +199,10 @@ public record Plan(List<WorldPlan> worlds) {
 
     /** Plans the selected trial types and schedules, and records why the configuration cannot run some of them. */
     private static CellPlan cell(Configuration configuration, Timeouts timeouts) {
-        Selection selection = configuration.selection();
+        RunConfig config = configuration.config();
         SystemChoice system = configuration.system();
         Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
-        TrialTypes.all().stream().filter(type -> type.isSelected(selection))
+        TrialTypes.all().stream().filter(type -> type.isSelected(config))
                 .forEach(type -> counts.put(type.kind(), type.count().applyAsInt(configuration)));
         counts.values().removeIf(count -> count == 0);
         List<LeftOut> never = new ArrayList<>();
@@ -207,17 +219,17 @@ public record Plan(List<WorldPlan> worlds) {
             counts.put(ScheduleTrial.TYPE.kind(), rounds.planned());
         }
         Cell cell = new Cell(configuration.world().name(), system.name(), timeouts,
-                system.own() ? selection.protection() : "all");
-        return new CellPlan(cell, system, counts, rounds, selection.underLoad(), selection.workload(), never);
+                system.own() ? config.protection() : "all");
+        return new CellPlan(cell, system, counts, rounds, config.underLoad(), config.workload(), never);
     }
 
     /** Returns the schedules that the system can run, and adds the other schedules to {@code never}. */
     private static Rounds rounds(Configuration configuration, Timeouts timeouts, List<LeftOut> never) {
-        Selection selection = configuration.selection();
+        RunConfig config = configuration.config();
         World world = configuration.world();
-        List<ScheduleChoice> choices = selection.schedules().stream().filter(choice -> choice.isFor(world)).toList();
-        Rounds all = new Rounds(selection.rounds(), choices, world, timeouts, new Streams(selection.seed()),
-                selection.backend());
+        List<ScheduleChoice> choices = config.schedules().stream().filter(choice -> choice.isFor(world)).toList();
+        Rounds all = new Rounds(config.rounds(), choices, world, timeouts, new Streams(config.seed()),
+                config.backend());
         if (all.none() || configuration.system().running().isEmpty()) {
             return all;
         }
@@ -232,9 +244,9 @@ public record Plan(List<WorldPlan> worlds) {
 
     /** Repeats the split-brain suite's failovers without the built-in node's protections, to show what they prevent. */
     private static Optional<CellPlan> unprotected(Configuration configuration, CellPlan plan) {
-        Selection selection = configuration.selection();
-        if (!configuration.system().own() || !configuration.middle() || selection.systems().size() > 1
-                || selection.protection().equals("none") || !selection.suites().contains(Suite.SPLIT_BRAIN)) {
+        RunConfig config = configuration.config();
+        if (!configuration.system().own() || !configuration.middle() || config.systems().size() > 1
+                || config.protection().equals("none") || !config.suites().contains(Suite.SPLIT_BRAIN)) {
             return Optional.empty();
         }
         Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);

@@ -18,29 +18,29 @@ final class ProxyChoice {
      *
      * @throws BadChoice if the proxy that the user chose cannot serve the run
      */
-    static Optional<LinkServer> of(GivenProperties given, String backend, List<SystemChoice> systems,
+    static Optional<LinkServer> of(SettingValues values, String backend, List<SystemChoice> systems,
             List<World> worlds, List<ScheduleChoice> schedules) {
         boolean loss = worlds.stream().flatMap(world -> world.loss().values().stream()).anyMatch(share -> share > 0)
                 || schedules.stream().anyMatch(ProxyChoice::losesPackets);
-        if (given.has(PropertyWords.LINKS)) {
-            return Optional.of(chosen(given.value(PropertyWords.LINKS), backend, loss));
+        if (values.has(Settings.LINKS)) {
+            return Optional.of(chosen(values.get(Settings.LINKS), backend, loss));
         }
         if (loss) {
             return Optional.of(LinkServer.LONGHAUL);
         }
         return systems.stream().allMatch(SystemChoice::isOwnNode)
                 ? Optional.empty()
-                : Optional.of(given.has("image.toxiproxy") ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL);
+                : Optional.of(values.has(Settings.IMAGE_TOXIPROXY) ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL);
     }
 
     private static LinkServer chosen(String name, String backend, boolean loss) {
-        LinkServer proxy = LinkServer.of(Choices.oneOf(PropertyWords.LINKS, name, LinkServer.names()));
+        LinkServer proxy = LinkServer.of(name);
         if (!List.of("auto", "containers").contains(backend)) {
-            throw new BadChoice(PropertyWords.LINKS, name, "this property selects the proxy between containers. Use"
+            throw new BadChoice(Settings.LINKS.name(), name, "this property selects the proxy between containers. Use"
                     + " -Dcluster=containers, or remove the property.");
         }
         if (loss && proxy != LinkServer.LONGHAUL) {
-            throw new BadChoice(PropertyWords.LINKS, name, "the topology or a fault loses a percentage of packets,"
+            throw new BadChoice(Settings.LINKS.name(), name, "the topology or a fault loses a percentage of packets,"
                     + " which only the embedded proxy can emulate. Use -Dproxy=longhaul, or remove the property.");
         }
         return proxy;

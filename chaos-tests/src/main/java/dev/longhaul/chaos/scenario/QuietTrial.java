@@ -21,12 +21,12 @@ record QuietTrial(Trials trials, long first, long length, long patience) impleme
     private static final long FIRST_ELECTIONS = 10;
 
     static final TrialType TYPE = new TrialType(TrialKind.QUIET, Stage.STEADY_STATE, Set.of(Suite.ELECTION_FREQUENCY),
-            Optional.empty(), Set.of(Need.LEADER), configuration -> count(configuration.selection()),
+            Optional.empty(), Set.of(Need.LEADER), configuration -> count(configuration.config()),
             trials -> LENGTH + Trials.SECOND, request -> within(request.trials(), request.deadline() - request.now()));
 
     /** {@code -Dtrials} applies to these trials only if the run measures nothing else. */
-    private static int count(Selection selection) {
-        return selection.suites().equals(TYPE.suites()) ? selection.trials().orElse(1) : 1;
+    private static int count(RunConfig config) {
+        return config.suites().equals(TYPE.suites()) ? config.trials().orElse(1) : 1;
     }
 
     /** Creates a trial that is shortened to fit {@code available} nanoseconds, but not below a useful length. */

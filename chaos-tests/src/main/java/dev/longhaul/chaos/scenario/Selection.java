@@ -15,6 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * What a person chose to run.
@@ -49,7 +52,7 @@ public record Selection(List<World> worlds, List<SystemChoice> systems, String p
         Map<String, Long> objectives, List<Documented> documented,
         Optional<Path> added, Optional<InstalledSystem> installation, String command) {
     /** A {@link #budget()} that cuts nothing. */
-    public static final long NO_BUDGET = Long.MAX_VALUE;
+    public static final long NO_BUDGET = RunConfig.NO_BUDGET;
 
     /** @deprecated {@link Properties} reads it from what a person chose; this is of Longhaul's own node alone */
     @Deprecated
@@ -75,33 +78,42 @@ public record Selection(List<World> worlds, List<SystemChoice> systems, String p
 
     /** The systems other than Longhaul's own node. */
     public List<DescribedSystem> others() {
-        return systems.stream().flatMap(system -> system.running().stream()).toList();
-    }
-
-    /**
-     * Returns this selection, for a caller that judges products. Their timers alone are no evidence for that.
-     *
-     * @throws BadChoice if the built-in node would run in place of a product
-     */
-    public Selection withRealProducts() {
-        systems.stream().filter(SystemChoice::timersOnly).findFirst().ifPresent(product -> {
-            throw new BadChoice("cluster", backend, product.described().orElseThrow().name()
-                    + " needs containers. Use -Dcluster=containers. To simulate only its election timers, use"
-                    + " 'longhaul run'.");
-        });
-        return this;
-    }
-
-    /** The first setting or system of this selection that the simulation lacks; empty if all of it can be simulated. */
-    public Optional<String> notSimulated() {
-        return NodeSettings.REAL.stream().filter(name -> nodeFlags.contains(NodeSettings.flag(name)))
-                .map(name -> "-D" + name).findFirst()
-                .or(() -> systems.stream().filter(system -> !system.isSimulated()).map(SystemChoice::name).findFirst());
+        return config().others();
     }
 
     /** Whether any chosen suite uses trials of this kind, and it was not left out by the choice of faults. */
     public boolean wants(TrialKind kind) {
-        boolean fault = kind != TrialKind.QUIET && kind != TrialKind.WRITES && kind != TrialKind.WITHDRAWAL;
-        return suites.stream().anyMatch(suite -> suite.uses(kind)) && (!fault || faults.contains(kind));
+        return TrialTypes.of(kind).isSelected(config());
+    }
+
+    /** Returns the released view of a configuration. */
+    @API(status = API.Status.INTERNAL)
+    public static Selection of(RunConfig config) {
+        return new Selection(config.worlds(), config.systems(), config.protection(), config.nodeFlags(),
+                config.backend(), config.images(), config.trials(), config.faults(), config.schedules(),
+                config.rounds(), config.suites(), config.seed(), config.budget(), config.underLoad(), config.workload(),
+                config.twin(), config.objectives(), config.find(Settings.DOCUMENTED).orElse(List.of()),
+                config.find(Settings.ADD), config.installation(), config.command());
+    }
+
+    /** Returns the configuration of this view. A setting that has no component here is read from the command. */
+    @API(status = API.Status.INTERNAL)
+    public RunConfig config() {
+        SettingValues values = new SettingValues(Stream.of(command.split(" -D")).skip(1).map(pair -> pair.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (a, b) -> b)));
+        values.override(Settings.PROTECTION, Optional.of(protection));
+        values.override(Settings.CLUSTER, Optional.of(backend));
+        values.override(Settings.TRIALS, trials.stream().asLongStream().boxed().findFirst());
+        values.override(Settings.SUITES, Optional.of(suites));
+        values.override(Settings.SEED, Optional.of(seed));
+        values.override(Settings.BUDGET, Optional.of(budget));
+        values.override(Settings.LOAD, Optional.of(underLoad));
+        values.override(Settings.TWIN, Optional.of(twin));
+        values.override(Settings.DOCUMENTED, Optional.of(documented).filter(rows -> !rows.isEmpty()));
+        values.override(Settings.ADD, added);
+        values.override(Settings.INSTALLATION, installation);
+        return new RunConfig(values, worlds, systems, nodeFlags, images, faults, schedules, rounds, workload,
+                objectives, Map.of(), command);
     }
 }

@@ -5,12 +5,9 @@ import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.chaos.system.Timing;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
-import dev.longhaul.text.UserPaths;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** What {@code -Dsystems} takes, and the settings that each system has of those of {@code -Dtimeouts}. */
 final class SystemChoices {
@@ -30,30 +27,54 @@ final class SystemChoices {
     }
 
     /**
-     * Reads the choice.
+     * Returns the systems of {@code -Dsystems}, each with its timeouts, followed by those of {@code -Ddeployments}.
      *
-     * @param words names and paths
-     * @param settings words of {@code -Dtimeouts}; empty: nobody gave any
-     * @param matrix what they are then for Longhaul's own node where it stands alone
-     * @throws BadChoice if there is no such system, or it cannot have one of the settings
+     * @throws BadChoice if there is no such system, or it cannot have one of the timeouts
      */
-    static List<SystemChoice> of(List<String> words, Optional<List<String>> settings, List<String> matrix) {
-        List<String> shipped = List.of(SHIPPED);
-        List<SystemChoice> systems = new ArrayList<>();
-        for (String word : words) {
-            String name = UserPaths.isPath(word) ? word : Choices.oneOf(PROPERTY, word, names());
-            if (name.equals(Cell.OWN)) {
-                systems.add(SystemChoice.own(each(settings.orElse(words.size() == 1 ? matrix : shipped),
-                        setting -> setting.equals(SHIPPED)
-                                ? SystemChoice.OWN_SHIPPED
-                                : Properties.timeouts(setting))));
-            } else {
-                DescribedSystem system = load(word, name);
-                systems.add(new SystemChoice(Optional.of(system),
-                        each(settings.orElse(shipped), setting -> setting(system, setting))));
-            }
+    static List<SystemChoice> of(SettingValues values) {
+        boolean onlyDeployments = values.has(Settings.OPTIONS) && !values.has(Settings.SYSTEMS);
+        List<String> names = onlyDeployments ? List.of() : values.get(Settings.SYSTEMS);
+        if (!names.equals(List.of(Cell.OWN))) {
+            values.defaultTo(Settings.TIMEOUTS, SHIPPED);
         }
-        return systems;
+        List<String> timeouts = values.get(Settings.TIMEOUTS);
+        List<SystemChoice> systems = new ArrayList<>();
+        names.forEach(name -> systems.add(of(name, timeouts)));
+        values.find(Settings.OPTIONS).ifPresent(words -> systems.addAll(OptionChoices.of(words)));
+        if (onlyDeployments) {
+            values.ignore(Settings.SYSTEMS);
+            values.ignore(Settings.TIMEOUTS);
+        }
+        Parsers.refuseDuplicates(PROPERTY, systems.stream().map(SystemChoice::name).toList());
+        return values.get(Settings.CLUSTER).equals("simulated") ? simulated(systems) : systems;
+    }
+
+    /** Two words may be the same timeouts for one system, and different timeouts for the next. */
+    private static SystemChoice of(String name, List<String> timeouts) {
+        if (name.equals(Cell.OWN)) {
+            return SystemChoice.own(timeouts.stream()
+                    .map(word -> word.equals(SHIPPED) ? SystemChoice.OWN_SHIPPED : timeouts(TIMEOUTS, word)).distinct()
+                    .toList());
+        }
+        DescribedSystem system = load(name);
+        return new SystemChoice(Optional.of(system),
+                timeouts.stream().map(word -> setting(system, word)).distinct().toList());
+    }
+
+    /** Parses {@code -Dtimeouts}. The entries stay text, because each system interprets them for itself. */
+    static List<String> timeoutWords(String name, String text) {
+        List<String> words = Parsers.words(name, text);
+        Parsers.refuseDuplicates(name,
+                words.stream().map(word -> word.equals(SHIPPED) ? word : timeouts(name, word).label()).toList());
+        return words;
+    }
+
+    static Timeouts timeouts(String name, String word) {
+        try {
+            return TimeoutText.parse(word);
+        } catch (IllegalArgumentException wrong) {
+            throw new BadChoice(name, word, wrong.getMessage());
+        }
     }
 
     /**
@@ -61,7 +82,7 @@ final class SystemChoices {
      *
      * @throws BadChoice if the built-in node cannot imitate the timers of a product
      */
-    static List<SystemChoice> simulated(List<SystemChoice> systems) {
+    private static List<SystemChoice> simulated(List<SystemChoice> systems) {
         for (SystemChoice system : systems) {
             if (!system.isOwnNode() && !system.hasRaftTimer()) {
                 throw new BadChoice("cluster", "simulated", system.name() + " cannot be simulated. The simulation"
@@ -72,29 +93,18 @@ final class SystemChoices {
         return systems.stream().map(SystemChoice::simulated).toList();
     }
 
-    private static DescribedSystem load(String word, String name) {
+    private static DescribedSystem load(String name) {
         DescribedSystem system = DescribedSystem.load(name);
         if (Cell.isOwn(system.name())) {
-            throw new BadChoice(PROPERTY, word, "the system name '" + system.name()
+            throw new BadChoice(PROPERTY, name, "the system name '" + system.name()
                     + "' is reserved for the built-in node. Rename the descriptor file.");
         }
         if (system.usual().isEmpty()) {
-            throw new BadChoice(PROPERTY, word,
+            throw new BadChoice(PROPERTY, name,
                     "the descriptor has no 'timeouts' key, so Longhaul does not know how long to wait for"
                             + " a leader. Add the election timeout, for example timeouts: {usual: 1 s}");
         }
         return system;
-    }
-
-    private interface Setting {
-        Timeouts of(String word);
-    }
-
-    /** Two words may be the same setting to one system, and others to the next. */
-    private static List<Timeouts> each(List<String> words, Setting reader) {
-        Set<Timeouts> settings = new LinkedHashSet<>();
-        words.forEach(word -> settings.add(reader.of(word)));
-        return List.copyOf(settings);
     }
 
     /** A word of {@code -Dtimeouts} as the system can have it. */
@@ -103,7 +113,7 @@ final class SystemChoices {
         if (word.equals(SHIPPED)) {
             return timing.usual();
         }
-        Timeouts wanted = Properties.timeouts(word);
+        Timeouts wanted = timeouts(TIMEOUTS, word);
         if (wanted.adaptive()) {
             throw new BadChoice(TIMEOUTS, word, "only the built-in Raft node supports adaptive timeouts. For "
                     + system.name() + ", use MIN-MAX or '" + SHIPPED + "'.");

@@ -82,7 +82,7 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
      *
      * @param middle whether its timeouts are the median of the system's settings, where the rarer faults run
      */
-    public record Configuration(Selection selection, World world, SystemChoice system, boolean middle) {}
+    public record Configuration(RunConfig config, World world, SystemChoice system, boolean middle) {}
 
     /**
      * The input for creating one trial. Instants are nanoseconds since the run's origin.
@@ -110,8 +110,8 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
     }
 
     /** Returns whether the chosen suites and faults ask for this type. Schedules are chosen one by one instead. */
-    boolean isSelected(Selection selection) {
-        return stage != Stage.SCHEDULE && !Collections.disjoint(suites, selection.suites())
-                && (fault.isEmpty() || selection.faults().contains(kind));
+    boolean isSelected(RunConfig config) {
+        return stage != Stage.SCHEDULE && !Collections.disjoint(suites, config.suites())
+                && (fault.isEmpty() || config.faults().contains(kind));
     }
 }

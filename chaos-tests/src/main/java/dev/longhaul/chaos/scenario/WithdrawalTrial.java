@@ -40,8 +40,8 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
 
     /** One trial has no fault and one has a partition. A third loses a region, if a replica elsewhere takes over. */
     private static int count(Configuration configuration) {
-        Selection selection = configuration.selection();
-        if (selection.installation().isPresent() && !selection.faults().contains(TrialKind.CUT_OFF)) {
+        RunConfig config = configuration.config();
+        if (config.installation().isPresent() && !config.faults().contains(TrialKind.CUT_OFF)) {
             return 1;
         }
         return configuration.system().traits().isCutByRegion() && Need.SEVERAL_REGIONS.isMet(configuration)

@@ -41,7 +41,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
     /** Each voter gets a window, unless Longhaul cannot move the leader or the system has none. */
     private static int count(Configuration configuration) {
         boolean writesWithoutLeader = Need.CLIENTS.isMet(configuration) && !Need.LEADER.isMet(configuration);
-        return configuration.selection().installation().isPresent() || writesWithoutLeader
+        return configuration.config().installation().isPresent() || writesWithoutLeader
                 ? 1
                 : configuration.world().nodesWith(NodeRole.VOTER).size();
     }

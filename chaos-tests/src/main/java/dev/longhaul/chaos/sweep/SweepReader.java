@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.sweep;
 
 import dev.longhaul.chaos.scenario.Clients;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.TimeoutText;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.raft.ElectionTimer;
@@ -127,7 +127,7 @@ final class SweepReader {
             words.forEach(word -> names.add(fields.text("protection", word)));
             try {
                 Lists.add(fields, "protection", item, protections,
-                        Properties.SETTINGS.protection().apply(names.isEmpty() ? "[]" : String.join(",", names)));
+                        Settings.IN_FILES.protection().apply(names.isEmpty() ? "[]" : String.join(",", names)));
             } catch (IllegalArgumentException wrong) {
                 throw fields.error("protection", words.size() == 1 ? words.get(0).place() : item.place(),
                         wrong.getMessage());

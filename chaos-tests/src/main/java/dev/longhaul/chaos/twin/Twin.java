@@ -167,7 +167,7 @@ public final class Twin {
                 backend.facts(), List.of(WorldRecords.of(world)),
                 system.map(one -> record(one.name())).stream().toList(),
                 List.of(new PlannedCell(cell, planned, List.of())), Map.of(), Map.of(), Map.of(), "running", -1, 0, 0,
-                List.of(), List.of(), backend.description());
+                List.of(), List.of(), backend.description(), Map.of());
     }
 
     /** What its measures ask: whether anybody ever leads. */

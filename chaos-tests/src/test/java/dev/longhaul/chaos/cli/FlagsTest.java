@@ -2,7 +2,9 @@ package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.scenario.Property;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +20,15 @@ class FlagsTest {
     }
 
     private static Map<String, String> properties(String arguments) {
-        return Property.released(parsed(arguments).findOption("-D").<Map<String, String>>getValue());
+        return RunProperties.withReleasedNames(parsed(arguments).findOption("-D").<Map<String, String>>getValue());
     }
 
     @Test
     void everyPropertyIsAFlagUnderEachOfItsNames() {
         StringBuilder line = new StringBuilder("run");
-        Property.ALL.forEach(property -> property.spellings().forEach(name -> line.append(" --" + name + "=x")));
+        Settings.all().forEach(property -> property.spellings().forEach(name -> line.append(" --" + name + "=x")));
 
-        assertThat(properties(line.toString())).containsOnlyKeys(Property.names());
+        assertThat(properties(line.toString())).containsOnlyKeys(Settings.all().stream().map(Setting::name).toList());
     }
 
     @ParameterizedTest

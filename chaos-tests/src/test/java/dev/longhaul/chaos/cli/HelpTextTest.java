@@ -2,16 +2,14 @@ package dev.longhaul.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.distance.DistancePlan;
 import dev.longhaul.chaos.experiment.ExitCode;
-import dev.longhaul.chaos.scenario.Property;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.text.Aliases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -53,31 +51,10 @@ class HelpTextTest {
     @Test
     void theHelpOfRunHasEveryPropertyWithItsDefault() {
         String help = main.getSubcommands().get("run").getUsageMessage();
-        for (Property property : Property.ALL) {
+        for (Setting<?> property : Settings.all()) {
             String entry = help.substring(help.indexOf("\n  --" + property.spellings().get(0) + " "));
             assertThat(entry.split("Default:\\s+")[1].lines().findFirst()).contains(property.shownDefault());
         }
-    }
-
-    @Test
-    void theHelpOfDistanceShowsTheDefaultsThatItUses() {
-        DistancePlan usual = DistancePlan.of(Map.of());
-        for (Property property : new DistanceCommand().properties().subList(0, 4)) {
-            assertThat(DistancePlan.of(Map.of(property.name(), property.byDefault())))
-                    .extracting(DistancePlan::distances, DistancePlan::measured, DistancePlan::given)
-                    .containsExactly(usual.distances(), usual.measured(), usual.given());
-        }
-    }
-
-    @Test
-    void theReferenceHasExactlyThePropertiesAndTheirDefaults() throws IOException {
-        String page = Files.readString(REFERENCE);
-        String tables = page.substring(page.indexOf("\n## Properties"), page.indexOf("\n## Suites"));
-
-        assertThat(Pattern.compile("(?m)^\\| `-D([^`]+)` \\| `?([^`|]+?)`? \\|").matcher(tables).results()
-                .map(row -> row.group(1) + "=" + row.group(2)))
-                .containsExactlyElementsOf(Property.ALL.stream()
-                        .map(property -> property.spellings().get(0) + "=" + property.shownDefault()).toList());
     }
 
     @Test

@@ -7,7 +7,7 @@ import dev.longhaul.chaos.distance.DistancePlan;
 import dev.longhaul.chaos.distance.SimulatedDistances;
 import dev.longhaul.chaos.distance.SimulatedDistances.Effort;
 import dev.longhaul.chaos.experiment.Display;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.report.RoundTripPage;
@@ -47,7 +47,7 @@ class RealDistancesTest {
     void theRunIsOneOfTheMainJobInTheWorldsOfThePage() throws Exception {
         DistancePlan plan = plan();
 
-        Selection run = plan.real(plan.systems().get(0), directory.resolve(SimulatedDistances.WORLDS));
+        RunConfig run = plan.realRun(plan.systems().get(0), directory.resolve(SimulatedDistances.WORLDS));
 
         assertEquals(List.of("8ms", "50ms"), run.worlds().stream().map(world -> world.name()).toList());
         assertEquals(Set.of(Suite.TIME_TO_LEADER, Suite.WRITE_LATENCY, Suite.ELECTION_FREQUENCY), run.suites());

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Run;
@@ -27,10 +27,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +55,7 @@ class WorkloadCheckTest {
     /** The run directory. */
     private Path run(String workload) throws IOException {
         Path file = Files.writeString(folder.resolve("own.yaml"), SCENARIO.replace("WORKLOAD", workload));
-        Finished finished = new Experiment(new Properties(Map.of("cluster", "simulated")).scenario(file, 5),
+        Finished finished = new Experiment(new RunProperties(Map.of("cluster", "simulated")).scenario(file, 5),
                 new PrintStream(OutputStream.nullOutputStream())).run(folder.resolve("runs"));
         assertEquals(ExitCode.AS_WANTED, finished.exit());
         return finished.directory();
@@ -107,7 +105,7 @@ class WorkloadCheckTest {
     void aWorkloadIsChosenForAllTrialsWithFaultsAndARunOfSeveralIsCheckedAsOne() throws IOException {
         Map<String, String> given = Map.of("cluster", "simulated", "regions", "us-eu-ap", "timeouts", "800-1200",
                 "faults", "kill,slow", "suites", "TimeToLeader,WriteLatency", "trials", "1", "workload", "lock");
-        Path directory = new Experiment(new Properties(given).selection(5),
+        Path directory = new Experiment(new RunProperties(given).run(5),
                 new PrintStream(OutputStream.nullOutputStream())).run(folder.resolve("runs")).directory();
         Map<TrialKind, Set<String>> written = new EnumMap<>(TrialKind.class);
         Run run = RunReader.read(directory);

@@ -9,8 +9,8 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.BrokenProcesses;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.mutants.BrokenNode;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.check.linearizability.Limits;
@@ -101,7 +101,7 @@ class BrokenNodesIT {
     void nodesThatAreNotBrokenPassTheSameTrials() throws IOException {
         String trials = nodes().stream().map(node -> node.scheduled() ? node.schedule().toString() : node.trial().get())
                 .distinct().collect(Collectors.joining(","));
-        Selection selection = properties("faults", trials, "protection", "none", "seed", "1").selection(1);
+        RunConfig selection = properties("faults", trials, "protection", "none", "seed", "1").run(1);
         Finished finished = run(selection, () -> Backend.open(selection.backend(), selection.images()));
         assertEquals(Answer.OK, finished.analysis().safety().answer(), this::told);
         assertTrue(isLinearizable(finished.directory()), this::told);
@@ -110,23 +110,23 @@ class BrokenNodesIT {
         assertTrue(played.size() >= trials.split(",").length, this::told);
     }
 
-    private static Selection selection(BrokenNode node, long seed) {
+    private static RunConfig selection(BrokenNode node, long seed) {
         return node.scheduled()
-                ? new Properties(Map.of("cluster", "processes")).scenario(node.schedule(), seed)
+                ? new RunProperties(Map.of("cluster", "processes")).scenario(node.schedule(), seed)
                 : properties("faults", node.trial().get(), "seed", Long.toString(seed), "trials",
-                        node.verdict().equals(Verdict.Kind.UNFIT.name()) ? ENOUGH_TO_BE_UNFIT : "1").selection(seed);
+                        node.verdict().equals(Verdict.Kind.UNFIT.name()) ? ENOUGH_TO_BE_UNFIT : "1").run(seed);
     }
 
-    private static Properties properties(String... more) {
+    private static RunProperties properties(String... more) {
         Map<String, String> given = new HashMap<>(Map.of("cluster", "processes", "regions", "three-az",
                 "timeouts", "150-300", "suites", "TimeToLeader", "trials", "1", "twin", "off"));
         for (int i = 0; i < more.length; i += 2) {
             given.put(more[i], more[i + 1]);
         }
-        return new Properties(given);
+        return new RunProperties(given);
     }
 
-    private Finished run(Selection selection, Supplier<Backend> backends) throws IOException {
+    private Finished run(RunConfig selection, Supplier<Backend> backends) throws IOException {
         PrintStream out = new PrintStream(told, true, StandardCharsets.UTF_8);
         return new Experiment(selection, out, backends).run(folder.resolve("runs"));
     }

@@ -16,8 +16,8 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
@@ -80,7 +80,7 @@ class CellTrialsTest {
         Map<String, String> all = new TreeMap<>(
                 Map.of("cluster", "simulated", "regions", "single-zone", "timeouts", "150-300", "protection", "none"));
         all.putAll(chosen);
-        Selection selection = new Properties(all).selection(1);
+        RunConfig selection = new RunProperties(all).run(1);
         WorldPlan world = Plan.of(selection).worlds().get(0);
         Plan plan = new Plan(List.of(
                 new WorldPlan(world.world(), world.cells().stream().map(cell -> of(system, cell)).toList())));

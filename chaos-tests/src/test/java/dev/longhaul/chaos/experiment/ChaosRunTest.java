@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
@@ -27,15 +27,15 @@ class ChaosRunTest {
     @TempDir
     private Path folder;
 
-    private static Properties properties(String... namesAndValues) {
+    private static RunProperties properties(String... namesAndValues) {
         Map<String, String> given = new HashMap<>(Map.of("cluster", "simulated", "timeouts", "150-300"));
         for (int i = 0; i < namesAndValues.length; i += 2) {
             given.put(namesAndValues[i], namesAndValues[i + 1]);
         }
-        return new Properties(given);
+        return new RunProperties(given);
     }
 
-    private Run run(Properties properties) throws IOException {
+    private Run run(RunProperties properties) throws IOException {
         Experiment experiment = new Experiment(properties.chaos(7), new PrintStream(OutputStream.nullOutputStream()));
         Experiment.Finished finished = experiment.run(folder.resolve("runs"));
         assertEquals(ExitCode.AS_WANTED, finished.exit());
@@ -45,7 +45,7 @@ class ChaosRunTest {
     @Tag("long")
     @Test
     void schedulesOfChanceFollowEachOtherUntilTheTimeIsUp() throws IOException {
-        Properties twoWorlds = properties("for", "3m", "regions", "single-zone,three-az");
+        RunProperties twoWorlds = properties("for", "3m", "regions", "single-zone,three-az");
         Run run = run(twoWorlds);
         for (String world : List.of("single-zone", "three-az")) {
             List<TrialRecord> trials = run.trials().stream().filter(trial -> trial.cell().world().equals(world))
@@ -83,7 +83,7 @@ class ChaosRunTest {
     void whatBelongsToTheOtherJobIsRefused() {
         String budget = assertThrows(BadChoice.class, () -> properties("budget", "10s").chaos(1)).getMessage();
         assertTrue(budget.contains("-Dfor"), budget);
-        String length = assertThrows(BadChoice.class, () -> properties("for", "10s").selection(1)).getMessage();
+        String length = assertThrows(BadChoice.class, () -> properties("for", "10s").run(1)).getMessage();
         assertTrue(length.contains("-Dbudget"), length);
         String slip = assertThrows(BadChoice.class, () -> properties("faults", "randon").chaos(1)).getMessage();
         assertTrue(slip.contains("random"), slip);

@@ -3,7 +3,7 @@ package dev.longhaul.chaos.experiment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
@@ -29,7 +29,7 @@ class ClusterRecorderTest {
     private Path folder;
 
     private Run chaos() throws IOException {
-        Properties chosen = new Properties(Map.of("cluster", "simulated", "timeouts", "150-300", "regions",
+        RunProperties chosen = new RunProperties(Map.of("cluster", "simulated", "timeouts", "150-300", "regions",
                 "single-zone", "for", "10m"));
         return RunReader.read(new Experiment(chosen.chaos(7), new PrintStream(OutputStream.nullOutputStream()))
                 .run(folder.resolve("runs")).directory());
@@ -75,9 +75,9 @@ class ClusterRecorderTest {
     @Test
     void aQuietTrialIsToldWithTheElectionsOfItsWindowAlone() throws IOException {
         ByteArrayOutputStream told = new ByteArrayOutputStream();
-        Properties chosen = new Properties(Map.of("cluster", "simulated", "timeouts", "2000-4000", "regions",
+        RunProperties chosen = new RunProperties(Map.of("cluster", "simulated", "timeouts", "2000-4000", "regions",
                 "us-eu-ap", "suites", "ElectionFrequency", "twin", "off"));
-        Run run = RunReader.read(new Experiment(chosen.selection(5), new PrintStream(told, true,
+        Run run = RunReader.read(new Experiment(chosen.run(5), new PrintStream(told, true,
                 StandardCharsets.UTF_8)).showing(Display.VERBOSE).run(folder.resolve("quiet")).directory());
         assertTrue(run.events().stream().anyMatch(event -> event instanceof RunEvent.RoleChanged changed
                 && changed.role() == Role.Candidate), "somebody was elected");

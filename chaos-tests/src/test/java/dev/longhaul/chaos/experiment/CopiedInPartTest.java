@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.history.HistoryFormat;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.RunReader;
@@ -47,9 +47,9 @@ class CopiedInPartTest {
     }
 
     private static Path run(String world, String faults, String twin) throws IOException {
-        return new Experiment(new Properties(Map.of("cluster", "simulated", "regions", world, "timeouts", "150-300",
+        return new Experiment(new RunProperties(Map.of("cluster", "simulated", "regions", world, "timeouts", "150-300",
                 "protection", "all", "trials", "2", "suites", "TimeToLeader,Safety", "faults", faults, "twin", twin))
-                .selection(1), new PrintStream(OutputStream.nullOutputStream())).run(base).directory();
+                .run(1), new PrintStream(OutputStream.nullOutputStream())).run(base).directory();
     }
 
     @BeforeEach

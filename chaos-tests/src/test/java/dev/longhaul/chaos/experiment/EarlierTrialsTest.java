@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
@@ -51,7 +51,7 @@ class EarlierTrialsTest {
         for (int i = 0; i < given.length; i += 2) {
             all.put(given[i], given[i + 1]);
         }
-        return new Experiment(new Properties(all).selection(2), new PrintStream(OutputStream.nullOutputStream()))
+        return new Experiment(new RunProperties(all).run(2), new PrintStream(OutputStream.nullOutputStream()))
                 .run(folder.resolve("runs")).directory();
     }
 

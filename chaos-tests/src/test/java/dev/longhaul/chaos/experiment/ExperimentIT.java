@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -37,8 +37,8 @@ class ExperimentIT {
     void aNodeThatSomebodyElseKillsAgainAfterTheRetryFailsTheRunAndThereIsStillAReport() throws Exception {
         ByteArrayOutputStream told = new ByteArrayOutputStream();
         Experiment experiment = new Experiment(
-                new Properties(Map.of("regions", "single-zone", "timeouts", "150-300", "suites", "ElectionFrequency",
-                        "cluster", "processes", "twin", "off")).selection(1),
+                new RunProperties(Map.of("regions", "single-zone", "timeouts", "150-300", "suites", "ElectionFrequency",
+                        "cluster", "processes", "twin", "off")).run(1),
                 new PrintStream(told, true, StandardCharsets.UTF_8));
         CompletableFuture<Finished> run = CompletableFuture.supplyAsync(() -> {
             try {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Verdict;
@@ -68,7 +68,7 @@ class FirstToyTest {
     private Finished run(String protection) throws IOException {
         Map<String, String> chosen = Map.of("cluster", "simulated", "regions", "us-eu-ap", "timeouts", "800-1200",
                 "trials", "2", "seed", "1", "protection", protection);
-        return new Experiment(new Properties(chosen).selection(1), new PrintStream(OutputStream.nullOutputStream()))
+        return new Experiment(new RunProperties(chosen).run(1), new PrintStream(OutputStream.nullOutputStream()))
                 .run(runs);
     }
 

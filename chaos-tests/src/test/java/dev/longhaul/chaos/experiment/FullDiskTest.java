@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
@@ -33,18 +33,20 @@ class FullDiskTest {
     private Path runs;
     private final ByteArrayOutputStream told = new ByteArrayOutputStream();
 
-    private Finished run(Selection selection, RunWriter.Opener files) throws IOException {
+    private Finished run(RunConfig selection, RunWriter.Opener files) throws IOException {
         return new Experiment(selection, new PrintStream(told, true, StandardCharsets.UTF_8),
                 () -> Backend.open(selection.backend(), selection.images()), files).run(runs);
     }
 
-    private static Selection trials() {
-        return new Properties(Map.of("cluster", "simulated", "regions", "single-zone", "timeouts", "150-300", "trials",
-                "1", "seed", "1")).selection(1);
+    private static RunConfig trials() {
+        return new RunProperties(
+                Map.of("cluster", "simulated", "regions", "single-zone", "timeouts", "150-300", "trials",
+                        "1", "seed", "1"))
+                .run(1);
     }
 
-    private static Selection schedules() {
-        return new Properties(Map.of("cluster", "simulated", "regions", "single-zone", "timeouts", "150-300", "for",
+    private static RunConfig schedules() {
+        return new RunProperties(Map.of("cluster", "simulated", "regions", "single-zone", "timeouts", "150-300", "for",
                 "1m")).chaos(7);
     }
 

@@ -8,7 +8,7 @@ import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cluster.BrokenProcesses;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.mutants.BrokenNode;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -33,10 +33,11 @@ class HostileNodesIT {
 
     private Finished run(BrokenNode node) throws IOException {
         Path classes = node.compiledInto(folder.resolve("classes"));
-        Properties properties = new Properties(Map.of("cluster", "processes", "regions", "single-zone", "timeouts",
-                "150-300", "suites", "TimeToLeader", "faults", "kill", "trials", "1", "twin", "off"));
+        RunProperties properties = new RunProperties(
+                Map.of("cluster", "processes", "regions", "single-zone", "timeouts",
+                        "150-300", "suites", "TimeToLeader", "faults", "kill", "trials", "1", "twin", "off"));
         PrintStream out = new PrintStream(told, true, StandardCharsets.UTF_8);
-        return new Experiment(properties.selection(1), out, () -> BrokenProcesses.open(classes))
+        return new Experiment(properties.run(1), out, () -> BrokenProcesses.open(classes))
                 .showing(Display.VERBOSE)
                 .run(folder.resolve("runs"));
     }

@@ -3,7 +3,7 @@ package dev.longhaul.chaos.experiment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.measure.Served;
 import dev.longhaul.results.record.FaultRecord;
@@ -13,8 +13,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,7 +100,7 @@ class IncidentsTest {
             List<Path> scenarios = files.filter(file -> file.toString().endsWith(".yaml")).toList();
             assertEquals(4, scenarios.size());
             for (Path file : scenarios) {
-                assertEquals(1, new Properties(Map.of()).scenario(file, 1).schedules().size(), file::toString);
+                assertEquals(1, new RunProperties(Map.of()).scenario(file, 1).schedules().size(), file::toString);
                 assertTrue(page.contains("`" + file.getFileName().toString().replace(".yaml", "") + "`"),
                         file::toString);
             }

@@ -14,7 +14,7 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.system.InstallationFile;
 import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.chaos.system.SystemFailure;
@@ -22,9 +22,9 @@ import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
+import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.ManualStep.By;
 import dev.longhaul.results.record.ManualStep.Purpose;
-import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
@@ -76,11 +76,11 @@ class InstallationRunTest {
         nodes.close();
     }
 
-    private Properties properties(String faults, String chosen) throws IOException {
+    private RunProperties properties(String faults, String chosen) throws IOException {
         return properties(LIKE, faults, chosen);
     }
 
-    private Properties properties(Path like, String faults, String chosen) throws IOException {
+    private RunProperties properties(Path like, String faults, String chosen) throws IOException {
         Files.writeString(folder.resolve("trial.yaml"), """
                 like: %s
                 title: A trial
@@ -91,17 +91,17 @@ class InstallationRunTest {
                   - {region: Paris, address: "127.0.0.1:%d"}
                 faults: {%s}
                 """.formatted(like, nodes.port(0), nodes.port(1), nodes.port(2), faults));
-        return new Properties(new TreeMap<>(Map.of("installation", folder.resolve("trial.yaml").toString(), "faults",
+        return new RunProperties(new TreeMap<>(Map.of("installation", folder.resolve("trial.yaml").toString(), "faults",
                 chosen, "suites", "TimeToLeader", "trials", "1")));
     }
 
     @Tag("long")
     @Test
     void faultsAreBroughtAboutByCommandsAndByHandAndClientsWorkAsAlways() throws IOException {
-        Properties properties = properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE},"
+        RunProperties properties = properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE},"
                 + " region: {begin: by hand, end: by hand, recovery: [{step: promote, run: \"true\"}]}", "kill,region");
         Operator operator = new Operator(Optional.of(new BufferedReader(new Hands())), NOWHERE);
-        Finished finished = new Experiment(properties.selection(1), NOWHERE, operator).run(folder.resolve("runs"));
+        Finished finished = new Experiment(properties.run(1), NOWHERE, operator).run(folder.resolve("runs"));
         Run run = RunReader.read(finished.directory());
         assertEquals(List.of(TrialKind.KILL, TrialKind.REGION_LOSS),
                 run.trials().stream().map(TrialRecord::kind).toList());
@@ -129,10 +129,10 @@ class InstallationRunTest {
     void aWrongPlaceOfItsDescriptorIsNamedAndNothingIsHeldAgainstTheSystem(String right, String wrong, String place)
             throws IOException {
         Path like = Files.writeString(folder.resolve("bent.yaml"), Files.readString(LIKE).replace(right, wrong));
-        Properties properties = properties(like, "kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}",
+        RunProperties properties = properties(like, "kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}",
                 "kill");
 
-        Finished finished = new Experiment(properties.selection(1), NOWHERE).run(folder.resolve("runs"));
+        Finished finished = new Experiment(properties.run(1), NOWHERE).run(folder.resolve("runs"));
 
         Run run = RunReader.read(finished.directory());
         assertEquals(ExitCode.UNKNOWN, finished.exit());
@@ -147,10 +147,10 @@ class InstallationRunTest {
     @Tag("long")
     @Test
     void aSecondRunHasKeysAndValuesOfItsOwn() throws IOException {
-        Properties properties = properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}", "kill");
+        RunProperties properties = properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}", "kill");
         List<List<Operation>> runs = new ArrayList<>();
         for (int run = 0; run < 2; run++) {
-            Finished finished = new Experiment(properties.selection(1), NOWHERE).run(folder.resolve("runs"));
+            Finished finished = new Experiment(properties.run(1), NOWHERE).run(folder.resolve("runs"));
             assertEquals(0, Decision.of(finished.analysis()).choices().get(0).contradictions());
             runs.add(RunReader.read(finished.directory()).operations());
         }
@@ -196,9 +196,9 @@ class InstallationRunTest {
         Path file = folder.resolve("trial.yaml");
         String secure = Files.readString(file).replace("\"127.0.0.1", "\"https://127.0.0.1");
         Files.writeString(file, secure + "certificate: node.pem\n");
-        Properties chosen = new Properties(new TreeMap<>(Map.of("installation", file.toString(), "faults", "kill",
+        RunProperties chosen = new RunProperties(new TreeMap<>(Map.of("installation", file.toString(), "faults", "kill",
                 "suites", "TimeToLeader", "trials", "1")));
-        InstalledSystem believed = chosen.selection(1).installation().orElseThrow();
+        InstalledSystem believed = chosen.run(1).installation().orElseThrow();
         try (Backend backend = Backend.at(believed.installation(), new Operator(Optional.empty(), NOWHERE))) {
             Cluster cluster = open(backend, believed);
             Load load = cluster.start(Workload.mixed(2, "k"));
@@ -206,7 +206,7 @@ class InstallationRunTest {
         }
 
         Files.writeString(file, secure);
-        InstalledSystem doubted = chosen.selection(1).installation().orElseThrow();
+        InstalledSystem doubted = chosen.run(1).installation().orElseThrow();
         try (Backend backend = Backend.at(doubted.installation(), new Operator(Optional.empty(), NOWHERE))) {
             String message = assertThrows(SystemFailure.class, () -> open(backend, doubted)).getMessage();
             assertTrue(message.contains("certificate: ca.pem"), message);
@@ -262,7 +262,7 @@ class InstallationRunTest {
     @Test
     void aFaultThatLastsWhenTheRunIsBrokenOffIsTakenAway() throws IOException {
         InstalledSystem system = properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}", "kill")
-                .selection(1).installation().orElseThrow();
+                .run(1).installation().orElseThrow();
         try (Backend backend = Backend.at(system.installation(), new Operator(Optional.empty(), NOWHERE))) {
             Cluster cluster = open(backend, system);
             assertTrue(cluster.await(cluster.now() + LONG, view -> view.recognisedLeader().isPresent()));
@@ -274,17 +274,17 @@ class InstallationRunTest {
 
     @Test
     void whereNobodyCanBeAskedFaultsByHandAreRefusedBeforeAnythingBegins() throws IOException {
-        Properties properties = properties("kill: {begin: by hand, end: by hand}", "kill");
+        RunProperties properties = properties("kill: {begin: by hand, end: by hand}", "kill");
         String message = assertThrows(BadChoice.class,
-                () -> new Experiment(properties.selection(1), NOWHERE).run(folder.resolve("runs"))).getMessage();
+                () -> new Experiment(properties.run(1), NOWHERE).run(folder.resolve("runs"))).getMessage();
         assertTrue(message.contains("Start the run in a terminal"), message);
         assertFalse(Files.exists(folder.resolve("runs")));
     }
 
     @Test
     void aFaultThatItsFileDoesNotHaveIsRefused() throws IOException {
-        Properties properties = properties("kill: {begin: a, end: b}", "cut-off");
-        String message = assertThrows(BadChoice.class, () -> properties.selection(1)).getMessage();
+        RunProperties properties = properties("kill: {begin: a, end: b}", "cut-off");
+        String message = assertThrows(BadChoice.class, () -> properties.run(1)).getMessage();
         assertTrue(message.startsWith("-Dfaults=cut-off: ") && message.contains("kill"), message);
     }
 }

@@ -1,6 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
@@ -25,7 +25,7 @@ final class LeaderPartitions {
 
     static Run run(Path folder, String scenario, Map<String, String> properties) throws IOException {
         Path file = Files.writeString(Files.createTempFile(folder, "partitions", ".yaml"), scenario);
-        return RunReader.read(new Experiment(new Properties(properties).scenario(file, 1),
+        return RunReader.read(new Experiment(new RunProperties(properties).scenario(file, 1),
                 new PrintStream(OutputStream.nullOutputStream())).run(Files.createTempDirectory(folder, "runs"))
                 .directory());
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
@@ -61,9 +61,10 @@ class LeaderlessRunTest {
                   - {region: Paris, address: "127.0.0.1:%d"}
                 faults: {%s}
                 """.formatted(LIKE, nodes.port(0), nodes.port(1), nodes.port(2), faults));
-        Properties properties = new Properties(new TreeMap<>(Map.of("installation", file.toString(), "faults", chosen,
-                "suites", "TimeToLeader,WriteLatency", "trials", "" + trials)));
-        Finished finished = new Experiment(properties.selection(1), new PrintStream(told, true, StandardCharsets.UTF_8))
+        RunProperties properties = new RunProperties(
+                new TreeMap<>(Map.of("installation", file.toString(), "faults", chosen,
+                        "suites", "TimeToLeader,WriteLatency", "trials", "" + trials)));
+        Finished finished = new Experiment(properties.run(1), new PrintStream(told, true, StandardCharsets.UTF_8))
                 .showing(Display.VERBOSE)
                 .run(folder.resolve("runs"));
         return RunReader.read(finished.directory());

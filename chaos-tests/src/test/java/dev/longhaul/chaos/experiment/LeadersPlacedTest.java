@@ -2,7 +2,7 @@ package dev.longhaul.chaos.experiment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.WriteLatency;
 import java.io.IOException;
@@ -37,9 +37,9 @@ class LeadersPlacedTest {
     @ValueSource(longs = {1, 7, 23})
     void eachNodeLeadsForAWhileAlsoWhereMostOthersAreNearer(long seed) throws IOException {
         Path world = Files.writeString(folder.resolve("two-dcs.yaml"), TWO_CENTRES);
-        Properties chosen = new Properties(Map.of("cluster", "simulated", "regions", world.toString(), "timeouts",
+        RunProperties chosen = new RunProperties(Map.of("cluster", "simulated", "regions", world.toString(), "timeouts",
                 "1000-2000/100", "suites", "WriteLatency", "twin", "off"));
-        CellResult cell = new Experiment(chosen.selection(seed), new PrintStream(OutputStream.nullOutputStream()))
+        CellResult cell = new Experiment(chosen.run(seed), new PrintStream(OutputStream.nullOutputStream()))
                 .run(folder.resolve("runs")).analysis().cells().get(0);
         Set<String> leaders = cell.writes().stream().map(WriteLatency::leader).collect(Collectors.toSet());
         assertEquals(Set.of("dc1", "dc2"), leaders);

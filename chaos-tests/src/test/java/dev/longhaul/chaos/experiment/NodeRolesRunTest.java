@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.sweep.SweepPlan;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
@@ -36,7 +36,7 @@ class NodeRolesRunTest {
     @TempDir
     private Path folder;
 
-    private Finished run(Selection selection) throws IOException {
+    private Finished run(RunConfig selection) throws IOException {
         Finished finished = new Experiment(selection, new PrintStream(OutputStream.nullOutputStream()))
                 .run(folder.resolve("runs"));
         assertThat(finished.exit()).isEqualTo(ExitCode.AS_WANTED);
@@ -46,8 +46,9 @@ class NodeRolesRunTest {
     }
 
     private Finished run(Path topology, String suites, String faults, int trials) throws IOException {
-        return run(new Properties(Map.of("cluster", "simulated", "regions", topology.toString(), "timeouts", "800-1200",
-                "suites", suites, "faults", faults, "trials", Integer.toString(trials), "twin", "off")).selection(1));
+        return run(
+                new RunProperties(Map.of("cluster", "simulated", "regions", topology.toString(), "timeouts", "800-1200",
+                        "suites", suites, "faults", faults, "trials", Integer.toString(trials), "twin", "off")).run(1));
     }
 
     private static List<Integer> elected(Run run) {
@@ -81,7 +82,7 @@ class NodeRolesRunTest {
                 length: 6s
                 schedule: [{at: 1s, fault: region_loss, target: region spare, for: 4s}]
                 """.formatted(SPARE_SITE));
-        Finished finished = run(new Properties(Map.of("cluster", "simulated")).scenario(scenario, 1));
+        Finished finished = run(new RunProperties(Map.of("cluster", "simulated")).scenario(scenario, 1));
 
         assertThat(finished.analysis().run().faults().get(0).nodes()).containsExactly(3, 4, 5);
         assertThat(finished.analysis().trials().get(0).leaderless()).isEmpty();

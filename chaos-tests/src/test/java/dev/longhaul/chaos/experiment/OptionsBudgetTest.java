@@ -10,8 +10,8 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader.LeftOut;
@@ -37,8 +37,8 @@ class OptionsBudgetTest {
 
     @Test
     void anOptionWithoutRoomForItsFirstTrialsIsLeftOutByName() throws IOException {
-        Selection selection = new Properties(Map.of("cluster", "simulated", "regions", "single-zone", "timeouts",
-                "150-300,300-600", "suites", "TimeToLeader", "faults", "kill", "trials", "2")).selection(1);
+        RunConfig selection = new RunProperties(Map.of("cluster", "simulated", "regions", "single-zone", "timeouts",
+                "150-300,300-600", "suites", "TimeToLeader", "faults", "kill", "trials", "2")).run(1);
         Plan plan = Plan.of(selection);
         List<CellPlan> options = plan.cells().stream().map(OptionsBudgetTest::option).toList();
         ByteArrayOutputStream told = new ByteArrayOutputStream();

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
@@ -38,7 +38,7 @@ class PacketLossRunTest {
     @TempDir
     private Path folder;
 
-    private Selection scenario(String topology, String step, Map<String, String> properties) throws IOException {
+    private RunConfig scenario(String topology, String step, Map<String, String> properties) throws IOException {
         Files.writeString(folder.resolve("offices.yaml"), """
                 title: Three offices
                 nodes: [fra, ams, waw]
@@ -47,11 +47,11 @@ class PacketLossRunTest {
                 local: {roundTrip: 0.3, source: assumed}
                 loss: {roundTrip: 19%, source: our pings}
                 """);
-        return new Properties(properties).scenario(Files.writeString(folder.resolve("play.yaml"),
+        return new RunProperties(properties).scenario(Files.writeString(folder.resolve("play.yaml"),
                 "world: " + topology + "\ntimeouts: 900-1900/100\nschedule:\n  - {at: 5s, " + step + "}\n"), 1);
     }
 
-    private Finished run(Selection selection) throws IOException {
+    private Finished run(RunConfig selection) throws IOException {
         Finished finished = new Experiment(selection, new PrintStream(OutputStream.nullOutputStream()))
                 .run(folder.resolve("runs"));
         assertEquals(ExitCode.AS_WANTED, finished.exit());

@@ -5,8 +5,8 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.fault.Fault;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,7 +25,7 @@ public final class PlantedFailures {
     public static final String CAUSE = "the proxy did not answer";
 
     private final Set<Integer> failing;
-    private final Selection selection;
+    private final RunConfig selection;
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private int kills;
     private int clusters;
@@ -40,7 +40,7 @@ public final class PlantedFailures {
         Map<String, String> properties = new HashMap<>(Map.of("regions", "single-zone", "protection", "all", "suites",
                 "TimeToLeader", "faults", "kill", "trials", "3"));
         properties.putAll(more);
-        selection = new Properties(properties).selection(1);
+        selection = new RunProperties(properties).run(1);
     }
 
     /** Runs to the end. */

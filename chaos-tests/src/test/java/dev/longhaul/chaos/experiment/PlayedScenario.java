@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.measure.Served;
 import dev.longhaul.results.record.Run;
@@ -19,7 +19,7 @@ record PlayedScenario(Run run, Answer answer, List<Served> served, String told) 
     static PlayedScenario played(String name, Path runs, Map<String, String> properties) throws IOException {
         ByteArrayOutputStream told = new ByteArrayOutputStream();
         Finished finished = new Experiment(
-                new Properties(properties).scenario(Path.of("scenarios", name + ".yaml"), 1),
+                new RunProperties(properties).scenario(Path.of("scenarios", name + ".yaml"), 1),
                 new PrintStream(told, true, StandardCharsets.UTF_8)).run(runs);
         Run run = finished.analysis().run();
         return new PlayedScenario(run, finished.analysis().safety().answer(), Served.of(run, run.trials().get(0)),

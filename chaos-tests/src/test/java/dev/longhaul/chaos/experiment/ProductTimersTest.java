@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.play.FilmPages;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Run;
@@ -45,7 +45,7 @@ class ProductTimersTest {
                 schedule:
                   - {at: 5s, fault: kill, target: leader, for: 20s}
                 """);
-        return new Experiment(new Properties(properties).scenario(file, 1),
+        return new Experiment(new RunProperties(properties).scenario(file, 1),
                 new PrintStream(console, true, StandardCharsets.UTF_8)).run(folder.resolve("runs"));
     }
 
@@ -69,8 +69,8 @@ class ProductTimersTest {
 
     @Test
     void eachProductHasItsOwnTimerAndSetting() {
-        Selection selection = new Properties(Map.of("cluster", "simulated", "systems", "etcd,openbao", "regions",
-                "three-az", "timeouts", "2000-4000")).selection(1);
+        RunConfig selection = new RunProperties(Map.of("cluster", "simulated", "systems", "etcd,openbao", "regions",
+                "three-az", "timeouts", "2000-4000")).run(1);
 
         assertEquals(List.of("three-az timers-of-etcd 1800-3800/200", "three-az timers-of-openbao 2000-4000/200"),
                 Plan.of(selection).cells().stream().map(cell -> cell.cell().label()).toList());
@@ -92,9 +92,9 @@ class ProductTimersTest {
     @ParameterizedTest
     @ValueSource(strings = {"patroni", "galera", "zookeeper", "openbao-postgres"})
     void aProductWithoutARaftTimerIsRefused(String product) {
-        Properties properties = new Properties(Map.of("cluster", "simulated", "systems", product));
+        RunProperties properties = new RunProperties(Map.of("cluster", "simulated", "systems", product));
 
-        String message = assertThrows(BadChoice.class, () -> properties.selection(1)).getMessage();
+        String message = assertThrows(BadChoice.class, () -> properties.run(1)).getMessage();
 
         assertTrue(message.contains(product + " cannot be simulated") && message.contains("-Dcluster=containers"),
                 message);
@@ -102,7 +102,7 @@ class ProductTimersTest {
 
     @Test
     void aDecisionStillNeedsTheRealProducts() {
-        Properties properties = new Properties(Map.of("cluster", "simulated"));
+        RunProperties properties = new RunProperties(Map.of("cluster", "simulated"));
 
         String message = assertThrows(BadChoice.class, () -> properties.decision(1)).getMessage();
 

@@ -3,7 +3,7 @@ package dev.longhaul.chaos.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ProgressLinesTest {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8));
-    private final Plan plan = Plan.of(new Properties(Map.of("regions", "three-az", "suites", "Failover")).selection(1));
+    private final Plan plan = Plan.of(new RunProperties(Map.of("regions", "three-az", "suites", "Failover")).run(1));
     private final Cell cell = plan.cells().get(0).cell();
     private final ProgressLines lines = new ProgressLines(console, new RunProgress(plan, Long.MAX_VALUE));
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.measure.Availability;
@@ -32,9 +32,9 @@ class RegionLossRunTest {
     private Path folder;
 
     private Finished run(String faults) throws IOException {
-        Properties properties = new Properties(Map.of("cluster", "simulated", "regions", "single-zone,us-eu-ap",
+        RunProperties properties = new RunProperties(Map.of("cluster", "simulated", "regions", "single-zone,us-eu-ap",
                 "timeouts", "800-1200", "suites", "RegionLoss", "faults", faults));
-        return new Experiment(properties.selection(3), new PrintStream(OutputStream.nullOutputStream()))
+        return new Experiment(properties.run(3), new PrintStream(OutputStream.nullOutputStream()))
                 .run(folder.resolve("runs"));
     }
 
@@ -60,9 +60,9 @@ class RegionLossRunTest {
 
     @Test
     void theLeadersRegionIsLostAsATrialOfItsOwnWhichEndsWhenItsClientsAreServedAgain() throws IOException {
-        Properties properties = new Properties(Map.of("cluster", "simulated", "regions", "us-eu-ap", "timeouts",
+        RunProperties properties = new RunProperties(Map.of("cluster", "simulated", "regions", "us-eu-ap", "timeouts",
                 "800-1200", "suites", "TimeToLeader", "faults", "region", "trials", "3"));
-        Finished finished = new Experiment(properties.selection(3), new PrintStream(OutputStream.nullOutputStream()))
+        Finished finished = new Experiment(properties.run(3), new PrintStream(OutputStream.nullOutputStream()))
                 .run(folder.resolve("runs"));
         Choice choice = Decision.of(finished.analysis()).choices().get(0);
         assertEquals(3, choice.worst(TrialKind.REGION_LOSS, true).orElseThrow().writes().n());

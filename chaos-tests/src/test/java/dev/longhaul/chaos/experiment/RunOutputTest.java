@@ -3,7 +3,7 @@ package dev.longhaul.chaos.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Status;
@@ -28,9 +28,9 @@ class RunOutputTest {
     private Path runs;
 
     private Finished run(Display display) throws IOException {
-        Properties chosen = new Properties(Map.of("cluster", "simulated", "regions", "three-az", "timeouts",
+        RunProperties chosen = new RunProperties(Map.of("cluster", "simulated", "regions", "three-az", "timeouts",
                 "150-300,800-1200", "suites", "Failover", "faults", "kill", "trials", "2"));
-        return new Experiment(chosen.selection(1), new PrintStream(bytes, true, StandardCharsets.UTF_8))
+        return new Experiment(chosen.run(1), new PrintStream(bytes, true, StandardCharsets.UTF_8))
                 .showing(display).run(runs);
     }
 
@@ -64,9 +64,10 @@ class RunOutputTest {
 
     @Test
     void aRunOfSchedulesHasNoVerdictOnTimeouts() throws IOException {
-        Properties chosen = new Properties(Map.of("cluster", "simulated", "regions", "three-az", "timeouts", "150-300",
-                "suites", "Safety", "faults", "pause"));
-        Finished run = new Experiment(chosen.selection(1), new PrintStream(bytes)).run(runs);
+        RunProperties chosen = new RunProperties(
+                Map.of("cluster", "simulated", "regions", "three-az", "timeouts", "150-300",
+                        "suites", "Safety", "faults", "pause"));
+        Finished run = new Experiment(chosen.run(1), new PrintStream(bytes)).run(runs);
 
         assertThat(Summary.of(run.analysis())).contains("Fault schedules").doesNotContain("Verdict");
     }

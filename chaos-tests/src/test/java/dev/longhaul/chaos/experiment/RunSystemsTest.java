@@ -10,8 +10,8 @@ import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images.Image;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class RunSystemsTest {
     private static List<String> without(Map<String, String> properties) {
-        return new RunSystems(new Properties(properties).selection(1), BACKEND)
+        return new RunSystems(new RunProperties(properties).run(1), BACKEND)
                 .options(new Cell("single-zone", new Timeouts(4, 8, 1), "none")).tuning().arguments();
     }
 
@@ -44,7 +44,7 @@ class RunSystemsTest {
 
     @Test
     void aSystemWithoutAnImageLeavesTheOthersToRun() {
-        Selection selection = new Properties(Map.of("systems", "etcd,vault")).selection(1);
+        RunConfig selection = new RunProperties(Map.of("systems", "etcd,vault")).run(1);
 
         RunSystems systems = new RunSystems(selection, BACKEND);
 
@@ -60,7 +60,7 @@ class RunSystemsTest {
 
     @Test
     void aRunWithoutAnySystemThatCanStartIsRefused() {
-        Selection selection = new Properties(Map.of("systems", "vault")).selection(1);
+        RunConfig selection = new RunProperties(Map.of("systems", "vault")).run(1);
 
         assertThrows(BadChoice.class, () -> new RunSystems(selection, BACKEND));
     }

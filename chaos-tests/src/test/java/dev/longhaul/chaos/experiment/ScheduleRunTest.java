@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Run;
@@ -42,15 +42,15 @@ class ScheduleRunTest {
         return Files.writeString(folder.resolve("mine.yaml"), text);
     }
 
-    private static Properties properties(String... namesAndValues) {
+    private static RunProperties properties(String... namesAndValues) {
         Map<String, String> given = new HashMap<>(Map.of("cluster", "simulated"));
         for (int i = 0; i < namesAndValues.length; i += 2) {
             given.put(namesAndValues[i], namesAndValues[i + 1]);
         }
-        return new Properties(given);
+        return new RunProperties(given);
     }
 
-    private Finished run(Selection selection) throws IOException {
+    private Finished run(RunConfig selection) throws IOException {
         return new Experiment(selection, new PrintStream(OutputStream.nullOutputStream())).run(folder.resolve("runs"));
     }
 
@@ -76,7 +76,7 @@ class ScheduleRunTest {
     void namesOfFaultsAndChanceRunAsSchedulesBesideTheOthers() throws IOException {
         Finished finished = run(properties("regions", "us-eu-ap", "timeouts", "800-1200", "faults",
                 "kill,slow,deaf,random", "suites", "TimeToLeader", "trials", "1")
-                .selection(3));
+                .run(3));
         Run run = RunReader.read(finished.directory());
         assertEquals(3, run.trials().stream().filter(trial -> trial.kind() == TrialKind.SCHEDULE).count());
         assertEquals(1, run.trials().stream().filter(trial -> trial.kind() == TrialKind.KILL).count());
@@ -99,14 +99,14 @@ class ScheduleRunTest {
 
     @Test
     void propertiesGoBeforeWhatAFileSays() throws IOException {
-        Selection selection = properties("timeouts", "150-300", "seed", "9").scenario(file(SCENARIO), 5);
+        RunConfig selection = properties("timeouts", "150-300", "seed", "9").scenario(file(SCENARIO), 5);
         assertEquals("150-300", selection.timeouts().get(0).label());
         assertEquals(9, selection.seed());
     }
 
     @Test
     void aFileMaySayWhatStandsAtTheNodesAndHowTheyDiffer() throws IOException {
-        Selection mixed = properties().scenario(
+        RunConfig mixed = properties().scenario(
                 file("election_timer: last-contact\nnode_timeouts: 0:300-400\n" + SCENARIO),
                 5);
         assertEquals(List.of("--election-timer", "last-contact", "--node-timeouts", "0:300-400"), mixed.nodeFlags());
@@ -115,7 +115,7 @@ class ScheduleRunTest {
         assertTrue(message.contains("mine.yaml:1:") && message.contains("Put the longest timeouts in"), message);
 
         Path product = file("system: etcd\n" + SCENARIO.replaceFirst("timeouts: .*\n", ""));
-        Selection etcd = new Properties(Map.of()).scenario(product, 5);
+        RunConfig etcd = new RunProperties(Map.of()).scenario(product, 5);
         assertEquals("etcd", etcd.systems().get(0).name());
         assertEquals("containers", etcd.backend());
         String wrong = assertThrows(ProfileException.class,
@@ -133,16 +133,16 @@ class ScheduleRunTest {
     @Test
     void aFileIsCheckedAgainstTheWorldsThatAreChosen() throws IOException {
         Path file = file("schedule:\n  - {at: 1s, fault: ring, for: 1s}\n");
-        assertThrows(ProfileException.class, () -> properties("faults", file.toString()).selection(1));
-        assertEquals(1, properties("faults", file.toString(), "regions", "global-5").selection(1).schedules().size());
+        assertThrows(ProfileException.class, () -> properties("faults", file.toString()).run(1));
+        assertEquals(1, properties("faults", file.toString(), "regions", "global-5").run(1).schedules().size());
     }
 
     @Test
     void aNamedFaultThatCannotBeHadIsRefused() {
-        String few = assertThrows(BadChoice.class, () -> properties("faults", "ring").selection(1)).getMessage();
+        String few = assertThrows(BadChoice.class, () -> properties("faults", "ring").run(1)).getMessage();
         assertTrue(few.contains("-Dfaults=ring: the fault 'ring' needs at least 5 nodes"), few);
         String real = assertThrows(BadChoice.class,
-                () -> properties("faults", "bandwidth", "cluster", "containers").selection(1)).getMessage();
+                () -> properties("faults", "bandwidth", "cluster", "containers").run(1)).getMessage();
         assertTrue(real.contains("containers") && real.contains("does not support the fault 'bandwidth'"), real);
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.simulation.Node;
 import dev.longhaul.chaos.simulation.invariant.Invariant;
 import dev.longhaul.raft.Input;
@@ -39,7 +39,7 @@ class SimulatedExperimentTest {
     private Finished run(Map<String, String> chosen) throws IOException {
         Map<String, String> all = new TreeMap<>(chosen);
         all.put("cluster", "simulated");
-        return new Experiment(new Properties(all).selection(1),
+        return new Experiment(new RunProperties(all).run(1),
                 new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8)).run(runs);
     }
 
@@ -123,7 +123,7 @@ class SimulatedExperimentTest {
         Map<String, String> chosen = Map.of("cluster", "simulated", "regions", "single-zone,three-az", "timeouts",
                 "150-300", "trials", "1", "seed", "1");
         ByteArrayOutputStream told = new ByteArrayOutputStream();
-        Finished finished = new Experiment(new Properties(chosen).selection(1),
+        Finished finished = new Experiment(new RunProperties(chosen).run(1),
                 new PrintStream(told, true, StandardCharsets.UTF_8),
                 () -> Backend.simulated(nodes -> List.of(never))).run(runs);
         assertEquals(ExitCode.UNSAFE, finished.exit());

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
@@ -31,7 +31,7 @@ class SimulatedPaxosTest {
         Map<String, String> all = new TreeMap<>(Map.of("cluster", "simulated", "systems", "longhaul-paxos", "regions",
                 "us-eu-ap", "seed", "1"));
         all.putAll(chosen);
-        return new Experiment(new Properties(all).selection(1), new PrintStream(told, true, StandardCharsets.UTF_8))
+        return new Experiment(new RunProperties(all).run(1), new PrintStream(told, true, StandardCharsets.UTF_8))
                 .run(runs);
     }
 

@@ -2,7 +2,7 @@ package dev.longhaul.chaos.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.report.Report;
@@ -35,7 +35,7 @@ class SiteScenariosTest {
                 schedule:
                   - {at: 5s, %s}
                 """.formatted(Path.of("src/test/resources/site-faults", topology + ".yaml").toAbsolutePath(), step));
-        return new Experiment(new Properties(Map.of("cluster", "simulated")).scenario(scenario, 1),
+        return new Experiment(new RunProperties(Map.of("cluster", "simulated")).scenario(scenario, 1),
                 new PrintStream(OutputStream.nullOutputStream())).run(folder.resolve("runs")).analysis();
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.Containers;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +28,8 @@ class SystemTryIT {
 
     private Optional<String> wrong(String system) {
         return new SystemTry(
-                new Properties(Map.of("systems", system, "regions", "single-zone", "cluster", "containers"))
-                        .selection(1),
+                new RunProperties(Map.of("systems", system, "regions", "single-zone", "cluster", "containers"))
+                        .run(1),
                 told::add).run();
     }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.TrialResult;
@@ -52,7 +52,7 @@ class SystemsIT {
         for (int i = 0; i < given.length; i += 2) {
             properties.put(given[i], given[i + 1]);
         }
-        Finished finished = new Experiment(new Properties(properties).selection(1),
+        Finished finished = new Experiment(new RunProperties(properties).run(1),
                 new PrintStream(told, true, StandardCharsets.UTF_8)).run(folder.resolve("runs"));
         exit = finished.exit();
         trials = finished.analysis().trials();

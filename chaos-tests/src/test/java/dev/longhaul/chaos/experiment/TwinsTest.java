@@ -7,8 +7,8 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.scenario.Clients;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.chaos.twin.Twin;
 import dev.longhaul.raft.ElectionTimer;
@@ -38,8 +38,8 @@ class TwinsTest {
     private static final long MILLI = 1_000_000;
 
     private static Extent extent(String load) {
-        Plan plan = Plan.of(new Properties(Map.of("regions", "single-zone", "timeouts", "150-300", "load", load))
-                .selection(1));
+        Plan plan = Plan.of(new RunProperties(Map.of("regions", "single-zone", "timeouts", "150-300", "load", load))
+                .run(1));
         return Twins.extent(plan.cells().get(0), 7, 1000);
     }
 
@@ -53,8 +53,10 @@ class TwinsTest {
 
     @Test
     void aTwinHasTheLinksThatItsRunMeasuredAndTheyAreKeptBesideIt(@TempDir Path runs) throws IOException {
-        Selection selection = new Properties(Map.of("regions", "single-zone,three-az", "timeouts", "150-300", "suites",
-                "WriteLatency", "faults", "kill")).selection(1);
+        RunConfig selection = new RunProperties(
+                Map.of("regions", "single-zone,three-az", "timeouts", "150-300", "suites",
+                        "WriteLatency", "faults", "kill"))
+                .run(1);
         Plan plan = Plan.of(selection);
         Cell real = plan.cells().get(0).cell();
         Path directory = runs.resolve("run");

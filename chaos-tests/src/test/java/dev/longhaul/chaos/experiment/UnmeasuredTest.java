@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
@@ -27,8 +27,9 @@ class UnmeasuredTest {
     private static final int COUNTS = 1;
     private static final int DOES_NOT = 0;
 
-    private final Selection selection = new Properties(Map.of("regions", "single-zone,us-eu-ap", "timeouts", "150-300"))
-            .selection(1);
+    private final RunConfig selection = new RunProperties(
+            Map.of("regions", "single-zone,us-eu-ap", "timeouts", "150-300"))
+            .run(1);
     private final Plan plan = Plan.of(selection);
     private final List<TrialRecord> trials = new ArrayList<>();
 

@@ -9,7 +9,7 @@ import dev.longhaul.chaos.experiment.WaitingCells.Due;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +30,8 @@ class WaitingCellsTest {
     private final int far = add("us-eu-ap", "150-300,800-1200,2000-4000");
 
     private int add(String world, String timeouts) {
-        List<WorldPlan> plans = Plan.of(new Properties(Map.of("regions", world, "timeouts", timeouts, "suites",
-                "TimeToLeader")).selection(1)).worlds();
+        List<WorldPlan> plans = Plan.of(new RunProperties(Map.of("regions", world, "timeouts", timeouts, "suites",
+                "TimeToLeader")).run(1)).worlds();
         return waiting.add(plans, new Streams(1));
     }
 
@@ -96,8 +96,8 @@ class WaitingCellsTest {
     /** Whether the first of two cells may do all its extras after its losses. */
     private static boolean sparesAll(long deadline) {
         WaitingCells own = new WaitingCells();
-        int world = own.add(Plan.of(new Properties(Map.of("regions", "single-zone", "timeouts", "150-300,800-1200",
-                "protection", "none")).selection(1)).worlds(), new Streams(1));
+        int world = own.add(Plan.of(new RunProperties(Map.of("regions", "single-zone", "timeouts", "150-300,800-1200",
+                "protection", "none")).run(1)).worlds(), new Streams(1));
         Due first = own.next(world, false).orElseThrow();
         return own.begin(first, RunTime.until(deadline), 0).spares(0, first.cell().whole(first.world()));
     }
@@ -117,8 +117,8 @@ class WaitingCellsTest {
     /** How long the first cell of the distant world may take without the near one. */
     private long aloneUntil() {
         WaitingCells own = new WaitingCells();
-        int world = own.add(Plan.of(new Properties(Map.of("regions", "us-eu-ap", "timeouts",
-                "150-300,800-1200,2000-4000", "suites", "TimeToLeader")).selection(1)).worlds(), new Streams(1));
+        int world = own.add(Plan.of(new RunProperties(Map.of("regions", "us-eu-ap", "timeouts",
+                "150-300,800-1200,2000-4000", "suites", "TimeToLeader")).run(1)).worlds(), new Streams(1));
         return own.begin(own.next(world, false).orElseThrow(), time, 0).share().getAsLong();
     }
 

@@ -9,8 +9,8 @@ import dev.longhaul.chaos.cluster.NoClusters;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunReader;
@@ -45,7 +45,7 @@ class WorldRunnerTest {
 
     /** @param most worlds at once of two, of which this is one */
     private Run run(int most, long deadline) throws IOException {
-        Selection selection = new Properties(chosen).selection(1);
+        RunConfig selection = new RunProperties(chosen).run(1);
         Plan plan = Plan.of(selection);
         Turns turns = new Turns(2, most, since -> lag, () -> 0, line -> {});
         try (Backend backend = place.apply(Backend.open("simulated", ImageNames.DEFAULTS))) {

@@ -5,19 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
+import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.ProfileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import dev.longhaul.chaos.workload.Workload;
-import dev.longhaul.regions.ProfileException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OptionsTest {
-    private static Selection decision(String options) {
-        return new Properties(Map.of("options", options)).decision(7);
+    private static RunConfig decision(String options) {
+        return new RunProperties(Map.of("options", options)).decision(7);
     }
 
     /** A node far from its database takes a write a second: more would be no measure of the fault. */
@@ -37,8 +37,9 @@ class OptionsTest {
         assertEquals(100, clients.keys());
         assertEquals(10_000_000_000L, clients.opTimeout());
         assertEquals(20,
-                new Properties(Map.of("options", "one-database", "client.rate", "20")).decision(7).workload().rate());
-        assertEquals(20, new Properties(Map.of()).decision(7).workload().rate());
+                new RunProperties(Map.of("options", "one-database", "client.rate", "20")).decision(7).workload()
+                        .rate());
+        assertEquals(20, new RunProperties(Map.of()).decision(7).workload().rate());
     }
 
     /** All systems of a run have the same clients. */
@@ -50,7 +51,7 @@ class OptionsTest {
     }
 
     private static int keys(Map<String, String> given) {
-        return new Properties(given).selection(7).workload().keys();
+        return new RunProperties(given).run(7).workload().keys();
     }
 
     @Test
@@ -64,7 +65,7 @@ class OptionsTest {
 
     @Test
     void anOptionHasItsOwnSettingsAndPlaces() {
-        Selection selection = decision("stretched-tuned,witness");
+        RunConfig selection = decision("stretched-tuned,witness");
         assertEquals(List.of("stretched-tuned", "witness"),
                 selection.systems().stream().map(SystemChoice::name).toList());
         assertEquals("1000-2000/100", selection.timeouts().get(0).label());
@@ -98,7 +99,7 @@ class OptionsTest {
 
     @Test
     void systemsThatAreNamedTooStandBesideThem() {
-        Selection both = new Properties(Map.of("options", "stretched", "systems", "etcd")).decision(7);
+        RunConfig both = new RunProperties(Map.of("options", "stretched", "systems", "etcd")).decision(7);
 
         assertEquals(List.of("etcd", "stretched"), both.systems().stream().map(SystemChoice::name).toList());
     }
@@ -122,7 +123,7 @@ class OptionsTest {
         String refusal = assertThrows(BadChoice.class, () -> Plan.of(decision(mine.toString()))).getMessage();
         assertTrue(refusal.contains("in region 4, but topology us-eu-ap has no such region"), refusal);
         assertTrue(assertThrows(BadChoice.class, () -> Plan
-                .of(new Properties(Map.of("systems", "openbao-replica", "regions", "single-zone")).selection(7)))
+                .of(new RunProperties(Map.of("systems", "openbao-replica", "regions", "single-zone")).run(7)))
                 .getMessage().contains("'postgres' in region 2"));
     }
 }

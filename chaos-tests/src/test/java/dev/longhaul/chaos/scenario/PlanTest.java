@@ -62,7 +62,7 @@ class PlanTest {
     void wholeRegionsAreLostWhereThatIsAskedForAndThereAreSeveral() {
         assertEquals(0, cells(Map.of("regions", "three-az")).get(0).count(TrialKind.REGION_LOSS));
         Map<String, String> region = Map.of("regions", "us-eu-ap,single-zone", "faults", "region,kill", "trials", "4");
-        assertEquals(List.of(4, 0), Plan.of(new Properties(region).selection(7)).worlds().stream()
+        assertEquals(List.of(4, 0), Plan.of(new RunProperties(region).run(7)).worlds().stream()
                 .map(world -> world.cells().get(0).count(TrialKind.REGION_LOSS)).toList());
     }
 
@@ -81,6 +81,6 @@ class PlanTest {
     }
 
     private static List<CellPlan> cells(Map<String, String> given) {
-        return Plan.of(new Properties(given).selection(7)).cells();
+        return Plan.of(new RunProperties(given).run(7)).cells();
     }
 }

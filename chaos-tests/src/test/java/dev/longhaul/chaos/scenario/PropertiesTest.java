@@ -23,7 +23,7 @@ class PropertiesTest {
 
     @Test
     void withoutPropertiesTheDefaultMatrixRuns() {
-        Selection selection = selection(Map.of());
+        RunConfig selection = selection(Map.of());
         assertEquals(List.of("single-zone", "three-az", "us-eu-ap"),
                 selection.worlds().stream().map(World::name).toList());
         assertEquals(List.of("50-100", "150-300", "800-1200"),
@@ -37,7 +37,7 @@ class PropertiesTest {
 
     @Test
     void theRunOfTheDecisionPageHasOtherDefaultsWhichWhatIsGivenGoesBefore() {
-        Selection selection = new Properties(Map.of("regions", "three-az", "objective.rto", "5s")).decision(7);
+        RunConfig selection = new RunProperties(Map.of("regions", "three-az", "objective.rto", "5s")).decision(7);
         assertEquals(List.of("three-az"), selection.worlds().stream().map(World::name).toList());
         assertEquals(List.of("longhaul", "etcd", "openbao"),
                 selection.systems().stream().map(SystemChoice::name).toList());
@@ -47,7 +47,7 @@ class PropertiesTest {
 
     @Test
     void settingsOfNodesGoToRealOnesAsFlags() {
-        Selection selection = selection(Map.of("node.reads", "Lease", "node.preferred-leaders", "0, 2"));
+        RunConfig selection = selection(Map.of("node.reads", "Lease", "node.preferred-leaders", "0, 2"));
         assertEquals(List.of("--reads", "lease", "--preferred-leaders", "0,2"), selection.nodeFlags());
         assertEquals(0, selection.twin());
         assertEquals(List.of(), selection(Map.of()).nodeFlags());
@@ -104,8 +104,8 @@ class PropertiesTest {
 
     @Test
     void limitsOfTheDecisionMayBeNoneAndOthersMayNot() {
-        assertEquals(Map.of("rpo", 0L, "revocation", 0L, "enforce", 1L), new Properties(Map.of("objective.rpo", "0",
-                "objective.revocation", "0", "objective.enforce", "true")).selection(7).objectives());
+        assertEquals(Map.of("rpo", 0L, "revocation", 0L, "enforce", 1L), new RunProperties(Map.of("objective.rpo", "0",
+                "objective.revocation", "0", "objective.enforce", "true")).run(7).objectives());
         assertTold("objective.timeToLeader", "0s", "must be above 0");
         assertTold("objective.rtoo", "5s", "did you mean 'objective.rto'?");
     }
@@ -124,15 +124,15 @@ class PropertiesTest {
 
     @Test
     void whereNothingStandsBetweenTheNodesThereIsNoDistanceAndNoCut() {
-        Selection selection = new Properties(Map.of("links", "none", "cluster", "containers")).selection(7);
+        RunConfig selection = new RunProperties(Map.of("links", "none", "cluster", "containers")).run(7);
         assertEquals(List.of("single-zone"), selection.worlds().stream().map(World::name).toList());
         assertEquals(Set.of(TrialKind.COLD_START, TrialKind.KILL), selection.faults());
         Map<String, String> far = Map.of("links", "none", "regions", "us-eu-ap");
-        assertTrue(assertThrows(BadChoice.class, () -> new Properties(far).selection(7)).getMessage()
+        assertTrue(assertThrows(BadChoice.class, () -> new RunProperties(far).run(7)).getMessage()
                 .contains("Use -Dregions=single-zone"));
         for (String faults : List.of("kill,cut-off", "kill,slow", "random")) {
             Map<String, String> cut = Map.of("links", "none", "faults", faults);
-            assertTrue(assertThrows(BadChoice.class, () -> new Properties(cut).selection(7)).getMessage()
+            assertTrue(assertThrows(BadChoice.class, () -> new RunProperties(cut).run(7)).getMessage()
                     .contains("Use -Dfaults=kill"), faults);
         }
     }
@@ -172,14 +172,14 @@ class PropertiesTest {
 
     @Test
     void safetyAloneMeansEveryFault() {
-        Selection safety = selection(Map.of("suites", "Safety", "regions", "us-eu-ap"));
+        RunConfig safety = selection(Map.of("suites", "Safety", "regions", "us-eu-ap"));
         assertTrue(safety.schedules().size() > 20, () -> safety.schedules().toString());
         assertEquals(1, selection(Map.of("suites", "Safety", "faults", "pause")).schedules().size());
     }
 
     @Test
     void aPlanWithoutTrialsIsRefused() {
-        Selection nothing = selection(Map.of("suites", "Safety", "faults", "kill"));
+        RunConfig nothing = selection(Map.of("suites", "Safety", "faults", "kill"));
         BadChoice refused = assertThrows(BadChoice.class, () -> Plan.of(nothing));
         assertTrue(refused.getMessage().contains("for example -Dfaults=each"), refused::getMessage);
     }
@@ -210,7 +210,7 @@ class PropertiesTest {
         assertEquals(Workload.Kind.MIXED.mix(), selection(Map.of()).workload().mix());
         assertEquals(Workload.Kind.READ_ONLY.mix(), selection(Map.of("workload", "read-only")).workload().mix());
         assertTold("workload", "conter", "did you mean 'counter'?");
-        String help = new Properties(Map.of("workload", "help")).help().orElseThrow();
+        String help = new RunProperties(Map.of("workload", "help")).help().orElseThrow();
         assertTrue(help.contains("register, append, counter, lock, read-only"), help);
     }
 
@@ -275,7 +275,7 @@ class PropertiesTest {
 
     @Test
     void whoAsksForANumberOfTrialsGetsItWithoutABudget() {
-        assertEquals(Selection.NO_BUDGET, selection(Map.of("trials", "200")).budget());
+        assertEquals(RunConfig.NO_BUDGET, selection(Map.of("trials", "200")).budget());
         assertEquals(60_000 * MS, selection(Map.of("trials", "200", "budget", "1m")).budget());
     }
 
@@ -286,7 +286,7 @@ class PropertiesTest {
 
     @Test
     void helpListsTheChoices() {
-        String help = new Properties(Map.of("regions", "help")).help().orElseThrow();
+        String help = new RunProperties(Map.of("regions", "help")).help().orElseThrow();
         assertTrue(help.contains("us-eu-ap") && help.contains("global-5"), help);
     }
 
@@ -297,27 +297,20 @@ class PropertiesTest {
     }
 
     @Test
-    void faultsLeftOutAreNotWanted() {
-        Selection selection = selection(Map.of("faults", "kill"));
-        assertTrue(selection.wants(TrialKind.KILL) && selection.wants(TrialKind.QUIET));
-        assertEquals(false, selection.wants(TrialKind.CUT_OFF));
-    }
-
-    @Test
     void ofAllThatIsMeantForTheCommandTheUnknownIsToldWithTheRightWord() {
         assertEquals(List.of("ignoring unknown property -Dheartbeat. Use -Dtimeouts=MIN-MAX/HEARTBEAT instead."),
-                Properties.unknown(Map.of("heartbeat", "20", "seed", "7")));
+                new RunProperties(Map.of("heartbeat", "20", "seed", "7")).warnings());
     }
 
     @Test
     void whoMayHaveMeantAThousandIsTold() {
         assertEquals(List.of("-Dtimeouts: '1.000' is read as 1. If you mean 1000, remove the point."),
-                new Properties(Map.of("timeouts", "1.000-2.000", "client.rate", "0.125")).thousands());
+                new RunProperties(Map.of("timeouts", "1.000-2.000", "client.rate", "0.125")).thousands());
     }
 
     @Test
     void valuesTakeTheSpellingsOfFiles() {
-        Selection selection = selection(Map.of("budget", "5 min", "timeouts", "150 \u2013 300", "protection",
+        RunConfig selection = selection(Map.of("budget", "5 min", "timeouts", "150 \u2013 300", "protection",
                 "[PreVote, checkquorum]", "seed", "-9223372036854775808"));
         assertEquals(300_000 * MS, selection.budget());
         assertEquals("150-300", selection.timeouts().get(0).label());
@@ -336,8 +329,8 @@ class PropertiesTest {
         assertEquals(Optional.empty(), Plan.tooShort(selection(cell)));
     }
 
-    private static Selection selection(Map<String, String> given) {
-        return new Properties(given).selection(7);
+    private static RunConfig selection(Map<String, String> given) {
+        return new RunProperties(given).run(7);
     }
 
     private static void assertTold(String property, String value, String told) {
@@ -349,10 +342,10 @@ class PropertiesTest {
     @Test
     void aSystemThatAlreadyRunsStandsWhereItStands() {
         Map<String, String> given = Map.of("installation", "trial.yaml", "regions", "three-az");
-        String decision = assertThrows(BadChoice.class, () -> new Properties(given).decision(1)).getMessage();
+        String decision = assertThrows(BadChoice.class, () -> new RunProperties(given).decision(1)).getMessage();
         assertTrue(decision.startsWith("-Dregions=three-az: cannot be combined with -Dexisting-cluster"), decision);
         String chaos = assertThrows(BadChoice.class,
-                () -> new Properties(Map.of("installation", "trial.yaml")).chaos(1))
+                () -> new RunProperties(Map.of("installation", "trial.yaml")).chaos(1))
                 .getMessage();
         assertTrue(chaos.contains("To test an existing cluster, use 'longhaul decision'"), chaos);
     }

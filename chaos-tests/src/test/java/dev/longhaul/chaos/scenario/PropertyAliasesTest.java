@@ -20,11 +20,11 @@ class PropertyAliasesTest {
     @TempDir
     private Path folder;
 
-    private static Selection selection(Map<String, String> given) {
-        return new Properties(given).selection(7);
+    private static RunConfig selection(Map<String, String> given) {
+        return new RunProperties(given).run(7);
     }
 
-    private static List<Object> meaning(Selection chosen) {
+    private static List<Object> meaning(RunConfig chosen) {
         return List.of(chosen.worlds(), chosen.systems().stream().map(SystemChoice::name).toList(), chosen.faults(),
                 chosen.schedules(), chosen.suites(), chosen.backend(), chosen.twin(), chosen.images(),
                 chosen.objectives(), chosen.budget(), chosen.protection(), chosen.workload(), chosen.underLoad());
@@ -44,21 +44,21 @@ class PropertyAliasesTest {
     @Test
     void theDefaultsThatHelpShowsCanBeTypedAndChangeNothing() {
         Map<String, String> typed = new HashMap<>();
-        Property.only(List.of("regions", "timeouts", "faults", "suites", "budget", "twin", "workload", "load",
-                "client.rate", "client.keys", "client.timeout", "protection", "cluster"))
-                .forEach(property -> typed.put(property.spellings().get(0), property.shownDefault()));
+        Settings.all().stream().filter(setting -> !setting.defaultText().isEmpty() && setting.isUsedIn(Mode.RUN))
+                .forEach(setting -> typed.put(setting.spellings().get(0), setting.shownDefault()));
 
         assertThat(meaning(selection(typed))).isEqualTo(meaning(selection(Map.of())));
         assertThat(Plan.of(selection(Map.of())).cells().get(0).count(TrialKind.KILL))
-                .hasToString(Properties.all().get("trials"));
+                .hasToString(Settings.TRIALS.shownDefault());
     }
 
     @Test
     void theRecordedCommandHasTheReleasedNamesAndNoDisplayOption() {
-        Properties given = new Properties(Map.of("topology", "three-az", "regions", "three-az", "verbose", "true"));
+        RunProperties given = new RunProperties(
+                Map.of("topology", "three-az", "regions", "three-az", "verbose", "true"));
 
         assertThat(given.verbose()).isTrue();
-        assertThat(given.selection(7).command()).isEqualTo("mvn verify -Pcross-region -Dregions=three-az -Dseed=7");
+        assertThat(given.run(7).command()).isEqualTo("mvn verify -Pcross-region -Dregions=three-az -Dseed=7");
     }
 
     @ParameterizedTest
@@ -73,10 +73,10 @@ class PropertyAliasesTest {
     void aScenarioFileTakesAliases() throws IOException {
         String text = "%s: three-az\ntimeouts: 150-300\nschedule: [{at: 1s, fault: %s, target: %s, for: 1s}]";
         Path file = Files.writeString(folder.resolve("s.yaml"), text.formatted("topology", "partition", "quorum"));
-        List<Object> aliased = meaning(new Properties(Map.of()).scenario(file, 7));
+        List<Object> aliased = meaning(new RunProperties(Map.of()).scenario(file, 7));
         Files.writeString(file, text.formatted("world", "cut_off", "majority"));
 
-        assertThat(aliased).isEqualTo(meaning(new Properties(Map.of()).scenario(file, 7)));
+        assertThat(aliased).isEqualTo(meaning(new RunProperties(Map.of()).scenario(file, 7)));
     }
 
     @Test

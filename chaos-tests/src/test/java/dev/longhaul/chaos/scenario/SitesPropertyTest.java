@@ -29,16 +29,16 @@ class SitesPropertyTest {
 
     @Test
     void everyKindOfRunTakesSites() throws IOException {
-        Properties chosen = new Properties(Map.of("sites", SITES));
+        RunProperties chosen = new RunProperties(Map.of("sites", SITES));
 
-        assertThat(List.of(chosen.selection(1), chosen.chaos(1), chosen.decision(1),
-                chosen.scenario(scenario("us-eu-ap"), 1), new Properties(Map.of("regions", SITES)).selection(1)))
+        assertThat(List.of(chosen.run(1), chosen.chaos(1), chosen.decision(1),
+                chosen.scenario(scenario("us-eu-ap"), 1), new RunProperties(Map.of("regions", SITES)).run(1)))
                 .allSatisfy(run -> assertThat(run.worlds()).containsExactly(World.load(SITES)));
     }
 
     @Test
     void aScenarioFileCanListSites() throws IOException {
-        Properties none = new Properties(Map.of());
+        RunProperties none = new RunProperties(Map.of());
 
         for (String topology : List.of(SITES, "[" + SITES.replace(",", ", ") + "]")) {
             assertThat(none.scenario(scenario(topology), 1).worlds()).containsExactly(World.load(SITES));
@@ -49,7 +49,7 @@ class SitesPropertyTest {
 
     @Test
     void theCommandThatRepeatsTheRunNeedsNoQuotes() {
-        assertThat(new Properties(Map.of("sites", "[aws:eu-west-1, azure:North Europe]")).selection(7).command())
+        assertThat(new RunProperties(Map.of("sites", "[aws:eu-west-1, azure:North Europe]")).run(7).command())
                 .isEqualTo("mvn verify -Pcross-region -Dsites=aws:eu-west-1,azure:NorthEurope -Dseed=7");
     }
 
@@ -57,13 +57,13 @@ class SitesPropertyTest {
     @CsvSource({"regions,us-eu-ap,cannot be combined with -Dregions", "topology,us-eu-ap,Remove one of the two",
             "existing-cluster,mine.yaml,cannot be combined with -Dexisting-cluster", "proxy,none,cannot add latency"})
     void conflictingPropertiesAreRefused(String name, String value, String error) {
-        assertThatThrownBy(() -> new Properties(Map.of("sites", SITES, name, value)).selection(1))
+        assertThatThrownBy(() -> new RunProperties(Map.of("sites", SITES, name, value)).run(1))
                 .isInstanceOf(BadChoice.class).hasMessageStartingWith("-Dsites=").hasMessageContaining(error);
     }
 
     @Test
     void helpListsTheSitesByCloud() {
-        assertThat(new Properties(Map.of("sites", "help")).help().orElseThrow())
+        assertThat(new RunProperties(Map.of("sites", "help")).help().orElseThrow())
                 .contains("tencent (16 regions)", " ca-central-1 ca-west-1* ");
     }
 }

@@ -33,12 +33,12 @@ class SystemsPlanTest {
     private static final String EQUAL = Path.of("src", "test", "resources", "installations", "equal-nodes.yaml")
             .toString();
 
-    private static Selection selection(String... given) {
+    private static RunConfig selection(String... given) {
         Map<String, String> properties = new HashMap<>(Map.of("regions", "three-az"));
         for (int i = 0; i < given.length; i += 2) {
             properties.put(given[i], given[i + 1]);
         }
-        return new Properties(properties).selection(7);
+        return new RunProperties(properties).run(7);
     }
 
     private static List<CellPlan> cells(String... given) {
@@ -63,8 +63,8 @@ class SystemsPlanTest {
 
     @Test
     void longhaulAloneIsWhatItIsWithoutTheProperty() {
-        Selection without = selection();
-        Selection named = selection("systems", "longhaul");
+        RunConfig without = selection();
+        RunConfig named = selection("systems", "longhaul");
         assertEquals(without.systems(), named.systems());
         assertEquals(without.budget(), named.budget());
         assertEquals(without.images(), named.images());
@@ -183,7 +183,7 @@ class SystemsPlanTest {
     @Test
     void schedulesFromFilesAndTheChaosJobAreOfLonghaulAlone() {
         BadChoice refused = assertThrows(BadChoice.class,
-                () -> new Properties(Map.of("systems", "etcd", "regions", "three-az")).chaos(1));
+                () -> new RunProperties(Map.of("systems", "etcd", "regions", "three-az")).chaos(1));
         assertTrue(
                 refused.getMessage().startsWith("-Dsystems=etcd: chaos mode uses faults that only the built-in node"),
                 refused.getMessage());

@@ -57,7 +57,7 @@ class TrialTypesTest {
                 "TimeToLeader,SplitBrain,ElectionFrequency,Revocation");
         String why = "longhaul-paxos has no leader";
 
-        assertThat(Plan.of(new Properties(given).selection(1)).cells().get(0).never()).startsWith(
+        assertThat(Plan.of(new RunProperties(given).run(1)).cells().get(0).never()).startsWith(
                 new LeftOut(TrialKind.COLD_START, 1, why), new LeftOut(TrialKind.QUIET, 1, why),
                 new LeftOut(TrialKind.WITHDRAWAL, 2, why), new LeftOut(TrialKind.BRIDGE, 2, why));
     }

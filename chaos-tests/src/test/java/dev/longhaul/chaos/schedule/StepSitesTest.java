@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longhaul.chaos.fault.Target;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
@@ -26,7 +26,7 @@ class StepSitesTest {
 
     private Schedule read(String text) throws IOException {
         return ScheduleReader.read(Files.writeString(folder.resolve("own.yaml"), text), "simulated", TOPOLOGY,
-                Properties.SETTINGS).schedule();
+                Settings.IN_FILES).schedule();
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.longhaul.chaos.suite;
 
 import dev.longhaul.chaos.cli.Main;
 import dev.longhaul.chaos.distance.DistancePlan;
-import dev.longhaul.chaos.scenario.Property;
+import dev.longhaul.chaos.scenario.Settings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ class DistanceJob {
         RunChecks.requireWritable(RUNS);
         List<String> words = new ArrayList<>(List.of("distance", "--runs", RUNS.toString()));
         System.getProperties().stringPropertyNames().stream()
-                .filter(name -> DistancePlan.takes(Property.released(name))).sorted()
+                .filter(name -> DistancePlan.takes(Settings.releasedName(name))).sorted()
                 .forEach(name -> words.add("-D" + name + "=" + System.getProperty(name)));
         StringWriter refused = new StringWriter();
         CommandLine line = Main.line().setErr(new PrintWriter(refused, true));

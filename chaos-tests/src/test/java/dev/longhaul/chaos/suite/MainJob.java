@@ -8,11 +8,11 @@ import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.experiment.Display;
 import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
-import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.experiment.TopologyText;
+import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Properties;
-import dev.longhaul.chaos.scenario.Selection;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.TrialResult;
@@ -46,11 +46,11 @@ final class MainJob {
 
     /** One test per configuration that the suite has trials in. The first suite also gets the {@link RunChecks}, so that Maven reports each once. */
     static Stream<DynamicTest> cells(Suite suite, Set<Metric> limited) throws IOException {
-        return cells(suite, limited, properties -> properties.selection(System.nanoTime()));
+        return cells(suite, limited, properties -> properties.run(System.nanoTime()));
     }
 
     /** The same of another reading of the properties. */
-    static Stream<DynamicTest> cells(Suite suite, Set<Metric> limited, Function<Properties, Selection> choice)
+    static Stream<DynamicTest> cells(Suite suite, Set<Metric> limited, Function<RunProperties, RunConfig> choice)
             throws IOException {
         boolean first = finished == null;
         Optional<Finished> run = run(choice);
@@ -103,7 +103,7 @@ final class MainJob {
     }
 
     /** Runs once; empty when only help was asked for, and after the first suite has reported that the run could not begin. */
-    private static Optional<Finished> run(Function<Properties, Selection> choice) throws IOException {
+    private static Optional<Finished> run(Function<RunProperties, RunConfig> choice) throws IOException {
         if (finished == null) {
             finished = Optional.empty();
             try {
@@ -117,11 +117,11 @@ final class MainJob {
         return finished;
     }
 
-    private static Optional<Finished> runChosen(Function<Properties, Selection> choice) throws IOException {
+    private static Optional<Finished> runChosen(Function<RunProperties, RunConfig> choice) throws IOException {
         Map<String, String> properties = new LinkedHashMap<>();
         System.getProperties().stringPropertyNames().stream().sorted()
                 .forEach(name -> properties.put(name, System.getProperty(name)));
-        Properties chosen = new Properties(properties);
+        RunProperties chosen = new RunProperties(properties);
         chosen.thousands().forEach(System.out::println);
         Optional<String> help = chosen.help();
         help.ifPresent(System.out::println);
@@ -130,7 +130,7 @@ final class MainJob {
                 : Optional.of(experiment(choice.apply(chosen)).showing(Display.underMaven(chosen.verbose())).run(RUNS));
     }
 
-    private static Experiment experiment(Selection selection) {
+    private static Experiment experiment(RunConfig selection) {
         TopologyText.print(selection, System.out);
         Plan.tooShort(selection).ifPresent(System.out::println);
         RunChecks.requireWritable(RUNS);

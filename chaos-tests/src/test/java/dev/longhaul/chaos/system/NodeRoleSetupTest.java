@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.Yaml;
 import java.net.InetSocketAddress;
@@ -118,10 +118,10 @@ class NodeRoleSetupTest {
             "options | witness | spare-site | this deployment places its own nodes",
             "node.preferred-leaders | 0,4 | tiebreaker | node 4 of topology tiebreaker is a witness"})
     void aRunThatCannotHonorARoleIsRefusedWhenItIsPlanned(String name, String value, String topology, String expected) {
-        Properties given = new Properties(
+        RunProperties given = new RunProperties(
                 Map.of(name, value, "regions", "src/test/resources/roles/" + topology + ".yaml"));
 
-        assertThatThrownBy(() -> Plan.of(given.selection(1))).isInstanceOf(BadChoice.class)
+        assertThatThrownBy(() -> Plan.of(given.run(1))).isInstanceOf(BadChoice.class)
                 .hasMessageContaining(expected);
     }
 }

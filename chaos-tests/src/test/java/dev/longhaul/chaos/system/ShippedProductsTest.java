@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ class ShippedProductsTest {
     @ParameterizedTest
     @ValueSource(strings = {"zookeeper", "nats", "cassandra", "galera"})
     void aProductIsChosenByItsName(String name) {
-        SystemDescriptor chosen = new Properties(Map.of("systems", name)).selection(1).systems().get(0).described()
+        SystemDescriptor chosen = new RunProperties(Map.of("systems", name)).run(1).systems().get(0).described()
                 .orElseThrow().descriptor();
 
         assertEquals(name, chosen.name());

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.Measured;
 import dev.longhaul.chaos.scenario.Plan;
-import dev.longhaul.chaos.scenario.Properties;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.record.LostRegion;
 import dev.longhaul.results.record.SimulatedCell;
@@ -25,8 +25,8 @@ class LeaderlessTwinTest {
     @Test
     void eachNodeIsLostInTurnAndAllRegionsAreServedAgain() {
         Plan.WorldPlan plan = Plan
-                .of(new Properties(Map.of("systems", "longhaul-paxos", "regions", "us-eu-ap", "faults", "kill"))
-                        .selection(1))
+                .of(new RunProperties(Map.of("systems", "longhaul-paxos", "regions", "us-eu-ap", "faults", "kill"))
+                        .run(1))
                 .worlds().get(0);
         Extent extent = new Extent(List.of(TrialKind.KILL), TRIALS, TRIALS, 0, 0.5, plan.cells().get(0).in(plan.world())
                 .clients(), 0, 1, 0);

@@ -67,6 +67,9 @@ final class OlderLines {
             if (type == RunHeader.class && !older.has(HARNESS_FAILURES)) {
                 older.putArray(HARNESS_FAILURES);
             }
+            if (type == RunHeader.class && !older.has(SETTINGS)) {
+                older.putObject(SETTINGS);
+            }
             if (type == RunHeader.class && !older.has(BACKEND_DESCRIPTION)) {
                 older.set(BACKEND_DESCRIPTION, RunFormat.MAPPER.valueToTree(backend(older)));
             }

@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
  * @param earlierRuns whose trials it has beside its own, the first one first
  * @param harnessFailures in the order in which they occurred
  * @param backendDescription what the backend says about itself
+ * @param settings the effective value of each property, by its released name; empty in older runs
  */
 public record RunHeader(int format, String id, String startedAt, String command, long seed, String backend,
         String backendReason, Map<String, String> backendFacts,
@@ -40,7 +41,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
         Map<String, String> versions, String status, int exitCode, long wall, double insideTrials,
         List<EarlierRun> earlierRuns,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HarnessFailure> harnessFailures,
-        BackendDescription backendDescription) {
+        BackendDescription backendDescription,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> settings) {
     /** The format that is written. */
     public static final int FORMAT = 6;
     /** The oldest format that is read. */
@@ -48,6 +50,7 @@ public record RunHeader(int format, String id, String startedAt, String command,
 
     public RunHeader {
         backendFacts = Collections.unmodifiableSortedMap(new TreeMap<>(backendFacts));
+        settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
         systems = List.copyOf(systems);
         earlierRuns = List.copyOf(earlierRuns);
         harnessFailures = List.copyOf(harnessFailures);
@@ -61,7 +64,7 @@ public record RunHeader(int format, String id, String startedAt, String command,
             double insideTrials, List<EarlierRun> earlierRuns, List<HarnessFailure> harnessFailures) {
         this(format, id, startedAt, command, seed, backend, backendReason, backendFacts, worlds, systems, cells,
                 objectives, machine, versions, status, exitCode, wall, insideTrials, earlierRuns, harnessFailures,
-                BackendDescription.implied(backend, backendFacts));
+                BackendDescription.implied(backend, backendFacts), Map.of());
     }
 
     /** Of a run without failures of the harness. */

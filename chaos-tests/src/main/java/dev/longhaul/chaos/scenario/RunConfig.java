@@ -1,0 +1,120 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.schedule.ScheduleChoice;
+import dev.longhaul.chaos.system.DescribedSystem;
+import dev.longhaul.chaos.system.InstalledSystem;
+import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TrialKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.apiguardian.api.API;
+
+/**
+ * The validated configuration of a run, which {@link RunProperties} builds. Read a setting with {@link #get} or
+ * {@link #find}. The other components combine several settings, so a new setting needs no component.
+ *
+ * @param worlds the topologies, in the order given
+ * @param systems the systems under test with their timeouts, in the order given
+ * @param nodeFlags further flags for the built-in node
+ * @param faults the kinds of fault trials that may run
+ * @param schedules the fault schedules, which run whichever suites are chosen
+ * @param rounds how often each schedule runs in each configuration, or {@link Rounds#ENDLESS}
+ * @param workload what clients do in fault trials, unless a schedule has its own workload
+ * @param objectives the limits that the user set, by name
+ * @param settings the effective settings as text, for {@code run.json}
+ * @param command the command line that repeats the run
+ */
+@API(status = API.Status.INTERNAL)
+public record RunConfig(SettingValues values, List<World> worlds, List<SystemChoice> systems, List<String> nodeFlags,
+        ImageNames images, Set<TrialKind> faults, List<ScheduleChoice> schedules, int rounds, Workload workload,
+        Map<String, Long> objectives, Map<String, String> settings, String command) {
+    /** The {@link #budget()} of a run without a time limit. */
+    public static final long NO_BUDGET = Long.MAX_VALUE;
+
+    /** The value of a setting that has a default. */
+    public <T> T get(Setting<T> setting) {
+        return values.get(setting);
+    }
+
+    /** The value of a setting, or empty if the user gave none and there is no default. */
+    public <T> Optional<T> find(Setting<T> setting) {
+        return values.find(setting);
+    }
+
+    public long seed() {
+        return get(Settings.SEED);
+    }
+
+    /** The time limit for all trials in nanoseconds, or {@link #NO_BUDGET}. */
+    public long budget() {
+        return find(Settings.BUDGET).orElse(NO_BUDGET);
+    }
+
+    /** The number of trials of each leader failure, if the user chose it. */
+    public OptionalInt trials() {
+        return find(Settings.TRIALS).stream().mapToInt(Long::intValue).findFirst();
+    }
+
+    public Set<Suite> suites() {
+        return get(Settings.SUITES);
+    }
+
+    public String backend() {
+        return get(Settings.CLUSTER);
+    }
+
+    public String protection() {
+        return get(Settings.PROTECTION);
+    }
+
+    /** Whether clients send requests during a leader failure. */
+    public boolean underLoad() {
+        return get(Settings.LOAD);
+    }
+
+    /** The length of the simulated steady state after the real trials, in nanoseconds; 0 for no simulation. */
+    public long twin() {
+        return get(Settings.TWIN);
+    }
+
+    public Optional<InstalledSystem> installation() {
+        return find(Settings.INSTALLATION);
+    }
+
+    /** The timeouts of the first system. */
+    public List<Timeouts> timeouts() {
+        return systems.get(0).timeouts();
+    }
+
+    /** The systems other than the built-in node. */
+    public List<DescribedSystem> others() {
+        return systems.stream().flatMap(system -> system.running().stream()).toList();
+    }
+
+    /**
+     * Returns this configuration, for a caller that judges products. Their timers alone are no evidence for that.
+     *
+     * @throws BadChoice if the built-in node would run in place of a product
+     */
+    public RunConfig withRealProducts() {
+        systems.stream().filter(SystemChoice::timersOnly).findFirst().ifPresent(product -> {
+            throw new BadChoice(Settings.CLUSTER.name(), backend(), product.described().orElseThrow().name()
+                    + " needs containers. Use -Dcluster=containers. To simulate only its election timers, use"
+                    + " 'longhaul run'.");
+        });
+        return this;
+    }
+
+    /** The first setting or system that the simulation lacks; empty if the whole run can be simulated. */
+    public Optional<String> notSimulated() {
+        return NodeSettings.REAL.stream().filter(name -> nodeFlags.contains(NodeSettings.flag(name)))
+                .map(name -> "-D" + name).findFirst()
+                .or(() -> systems.stream().filter(system -> !system.isSimulated()).map(SystemChoice::name).findFirst());
+    }
+}

@@ -1,0 +1,271 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.schedule.Scenario;
+import dev.longhaul.chaos.schedule.ScheduleChoice;
+import dev.longhaul.chaos.schedule.ScheduleReader;
+import dev.longhaul.chaos.system.InstalledSystem;
+import dev.longhaul.raft.ElectionTimer;
+import dev.longhaul.raft.ReadKind;
+import dev.longhaul.regions.ProfileException;
+import dev.longhaul.regions.World;
+import dev.longhaul.regions.Yaml;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TrialKind;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Builds one {@link RunConfig}. The reader decides which {@link Mode modes} apply, and derives the values that depend
+ * on several settings. A setting that stands on its own needs no code here.
+ */
+final class RunConfigReader {
+    private static final String SIMULATED = "simulated";
+    private static final String CONTAINERS = "containers";
+
+    private final SettingValues values;
+    private final String commandWithoutSeed;
+    private List<World> worlds;
+    private List<SystemChoice> systems;
+    private List<String> nodeFlags = List.of();
+    private Set<TrialKind> faults = Set.of();
+    private List<ScheduleChoice> schedules = List.of();
+    private Optional<LinkServer> proxy = Optional.empty();
+
+    RunConfigReader(SettingValues values, String commandWithoutSeed) {
+        this.values = values;
+        this.commandWithoutSeed = commandWithoutSeed;
+        values.refuseConflicts();
+    }
+
+    /** Reads a run that measures the chosen suites. */
+    RunConfig suites(Mode command, long freshSeed) {
+        if (values.has(Settings.INSTALLATION)) {
+            values.enter(Mode.EXISTING_CLUSTER);
+        }
+        values.enter(command);
+        if (command == Mode.DECISION && values.has(Settings.OPTIONS)) {
+            values.enter(Mode.DEPLOYMENTS);
+        }
+        if (values.has(Settings.TRIALS)) {
+            values.defaultTo(Settings.BUDGET, Setting.UNSET);
+        }
+        values.find(Settings.INSTALLATION).ifPresentOrElse(this::readExistingCluster, this::readNewCluster);
+        return config(freshSeed, rounds());
+    }
+
+    private void readExistingCluster(InstalledSystem cluster) {
+        if (values.get(Settings.SUITES).contains(Suite.REGION_LOSS)) {
+            throw values.error(Settings.SUITES, "on an existing cluster, Longhaul can only fail the leader's region."
+                    + " Use -Dfaults=region instead of the RegionLoss suite.");
+        }
+        Timeouts timeouts = cluster.described().usual().orElseThrow(() -> values.error(Settings.INSTALLATION,
+                "the descriptor named by 'like' has no 'timeouts' key. Add one, so that Longhaul knows how long to"
+                        + " wait for a leader."));
+        worlds = List.of(cluster.installation().world());
+        systems = List.of(new SystemChoice(Optional.of(cluster.described()), List.of(timeouts)));
+        if (!values.has(Settings.FAULTS)) {
+            values.ignore(Settings.FAULTS);
+        }
+        faults = InstalledFaults.of(cluster, values.find(Settings.FAULTS).filter(all -> values.has(Settings.FAULTS)));
+        values.enter(Mode.WITH_PRODUCTS);
+        values.override(Settings.CLUSTER, Optional.of("installation"));
+    }
+
+    private void readNewCluster() {
+        Set<Suite> suites = EnumSet.copyOf(values.get(Settings.SUITES));
+        if (suites.equals(Set.of(Suite.SAFETY))) {
+            values.defaultTo(Settings.FAULTS, "each");
+        }
+        worlds = TopologyChoices.of(values);
+        useSystems(SystemChoices.of(values));
+        if (systems.stream().noneMatch(SystemChoice::own)) {
+            values.refuse(Settings.PROTECTION, Settings.BUILT_IN_ONLY);
+            values.ignore(Settings.PROTECTION);
+        }
+        List<String> words = values.get(Settings.FAULTS);
+        schedules = new ArrayList<>(withWorkload(FaultChoices.schedules(words, worlds, backend(), Settings.IN_FILES)));
+        faults = FaultChoices.kinds(words);
+        boolean named = suites.contains(Suite.REGION_LOSS);
+        // A leaderless system has no leader's region to lose, so all systems also lose each region in turn.
+        if (named || faults.contains(TrialKind.REGION_LOSS)
+                && systems.stream().anyMatch(system -> system.traits().leaderless())) {
+            suites.add(Suite.REGION_LOSS);
+            schedules.add(new ScheduleChoice.EachRegion(named));
+        }
+        readNetworkAndNodes();
+        if (DirectLinks.chosen(values)) {
+            DirectLinks.check(worlds, faults, schedules, suites);
+        }
+        if (!schedules.isEmpty()) {
+            suites.add(Suite.SAFETY);
+        }
+        values.set(Settings.SUITES, suites.stream().map(Suite::text).collect(Collectors.joining(",")));
+    }
+
+    /** Reads a run that repeats fault schedules for a set time. */
+    RunConfig chaos(long freshSeed) {
+        values.enter(Mode.CHAOS);
+        if (!testsOnlyBuiltInNode()) {
+            throw values.error(Settings.SYSTEMS, "chaos mode uses faults that only the built-in node supports. Use"
+                    + " 'longhaul run' or -Pcross-region, and select faults with -Dfaults.");
+        }
+        worlds = TopologyChoices.of(values);
+        useSystems(List.of(SystemChoice.own(SystemChoices.of(values).get(0).timeouts())));
+        useOnlySchedules(withWorkload(
+                FaultChoices.schedulesOnly(values.get(Settings.FAULTS), worlds, backend(), Settings.IN_FILES)));
+        values.override(Settings.BUDGET, values.find(Settings.FOR));
+        return config(freshSeed, Rounds.ENDLESS);
+    }
+
+    /** Reads a run of the schedule in a scenario file. An error in a value from the file names its place there. */
+    RunConfig scenario(Path file, long freshSeed) {
+        values.enter(Mode.SCENARIO);
+        values.defaultTo(Settings.BUDGET, Setting.UNSET);
+        boolean hasTopology = values.has(Settings.REGIONS) || values.has(Settings.SITES);
+        worlds = hasTopology ? TopologyChoices.of(values) : List.of();
+        Scenario scenario = ScheduleReader.read(file, backend(), worlds, Settings.IN_FILES);
+        if (!hasTopology) {
+            values.ignore(Settings.REGIONS);
+            worlds = List.of(scenario.world().orElseThrow(
+                    () -> missing(file, "the scenario has no topology. Add a 'topology' key or pass -Dregions.")));
+        }
+        Map<String, Scenario.Given> fromFile = takeValues(scenario);
+        try {
+            useSystems(SystemChoices.of(values));
+            if (!values.has(Settings.TIMEOUTS) && systems.stream().anyMatch(SystemChoice::own)) {
+                throw missing(file, "the scenario has no election timeouts. Add a key such as"
+                        + " 'timeouts: 150-300/50' or pass -Dtimeouts.");
+            }
+            useOnlySchedules(List.of(new ScheduleChoice.Given(scenario.schedule())));
+            return config(scenario.seed().orElse(freshSeed), rounds());
+        } catch (BadChoice wrong) {
+            Scenario.Given source = fromFile.get(wrong.property());
+            throw source == null ? wrong : source.refusal().apply(wrong.cure());
+        }
+    }
+
+    /** Takes the file's value for each setting that the user did not give. Returns the properties that it took. */
+    private Map<String, Scenario.Given> takeValues(Scenario scenario) {
+        // The file's timeouts are meant for the file's system, and not for one that the user puts in its place.
+        if (testsOnlyBuiltInNode() && !values.has(Settings.TIMEOUTS)) {
+            scenario.timeouts().ifPresent(timeouts -> values.set(Settings.TIMEOUTS, timeouts.label()));
+        }
+        scenario.protection().ifPresent(protection -> values.defaultTo(Settings.PROTECTION, protection));
+        Map<String, Scenario.Given> taken = new HashMap<>(scenario.properties());
+        taken.keySet().removeIf(name -> values.has(Settings.named(name).orElseThrow()));
+        taken.forEach((name, source) -> values.set(Settings.named(name).orElseThrow(), source.value()));
+        return taken;
+    }
+
+    private static ProfileException missing(Path file, String message) {
+        return new ProfileException(file.toString(), new Yaml.Place(1, 1), message);
+    }
+
+    private boolean testsOnlyBuiltInNode() {
+        return values.get(Settings.SYSTEMS).equals(List.of(Cell.OWN));
+    }
+
+    /** Takes the systems, enters the modes that they imply, and makes sure that the backend can run them. */
+    private void useSystems(List<SystemChoice> chosen) {
+        systems = chosen;
+        for (SystemChoice system : systems) {
+            if (backend().equals(SIMULATED) && system.isOwnNode() && !system.isSimulated()) {
+                throw new BadChoice(Settings.CLUSTER.name(), backend(),
+                        system.name() + " cannot be simulated. Use -Dcluster=processes.");
+            }
+            if (!system.isOwnNode() && !backend().equals(CONTAINERS)) {
+                if (!backend().equals("auto")) {
+                    throw new BadChoice(Settings.CLUSTER.name(), backend(),
+                            system.name() + " needs containers. Use -Dcluster=containers.");
+                }
+                values.set(Settings.CLUSTER, CONTAINERS);
+            }
+        }
+        if (!systems.stream().allMatch(SystemChoice::own)) {
+            values.enter(Mode.WITH_PRODUCTS);
+        }
+        if (systems.stream().noneMatch(SystemChoice::own)) {
+            values.enter(Mode.ONLY_PRODUCTS);
+        }
+        if (backend().equals(SIMULATED)) {
+            values.enter(Mode.SIMULATED);
+        }
+    }
+
+    private void useOnlySchedules(List<ScheduleChoice> chosen) {
+        schedules = chosen;
+        values.set(Settings.SUITES, Suite.SAFETY.text());
+        readNetworkAndNodes();
+    }
+
+    /** A random schedule draws its own workload only if the user chose none. */
+    private List<ScheduleChoice> withWorkload(List<ScheduleChoice> chosen) {
+        return chosen.stream().map(choice -> choice instanceof ScheduleChoice.Drawn
+                ? new ScheduleChoice.Drawn(!values.has(Settings.WORKLOAD))
+                : choice).toList();
+    }
+
+    private void readNetworkAndNodes() {
+        proxy = ProxyChoice.of(values, backend(), systems, worlds, schedules);
+        nodeFlags = nodeFlags();
+        boolean simulates = values.get(Settings.TWIN) > 0;
+        if (simulates && (backend().equals(SIMULATED) || NodeSettings.WITHOUT_TWIN.stream()
+                .anyMatch(name -> values.has(Settings.named(name).orElseThrow())))) {
+            values.set(Settings.TWIN, "off");
+        }
+    }
+
+    private List<String> nodeFlags() {
+        List<String> flags = NodeSettings.flags(values.effective());
+        values.find(Settings.NODE_PREFERRED_LEADERS).ifPresent(ids -> NodeSettings.checkPreferredLeaders(ids, worlds));
+        List<Timeouts> timeouts = systems.stream().filter(SystemChoice::own)
+                .flatMap(system -> system.timeouts().stream()).toList();
+        values.find(Settings.NODE_TIMEOUTS).ifPresent(text -> NodeSettings.checkNodes(text, worlds, timeouts));
+        if (timeouts.stream().anyMatch(Timeouts::adaptive)) {
+            refuseBesideAdaptive(NodeSettings.ELECTION_TIMER, ElectionTimer.LAST_CONTACT.text(), flags);
+            refuseBesideAdaptive(NodeSettings.READS, ReadKind.LEASE.text(), flags);
+        }
+        return flags;
+    }
+
+    private static void refuseBesideAdaptive(String name, String value, List<String> flags) {
+        if (flags.contains(value)) {
+            throw new BadChoice(name, value,
+                    "this setting needs fixed timeouts. Remove it, or remove 'adaptive' from -Dtimeouts.");
+        }
+    }
+
+    private String backend() {
+        return values.get(Settings.CLUSTER);
+    }
+
+    private int rounds() {
+        return values.find(Settings.TRIALS).orElse(1L).intValue();
+    }
+
+    private RunConfig config(long defaultSeed, int rounds) {
+        values.defaultTo(Settings.SEED, Long.toString(defaultSeed));
+        values.validate();
+        Map<String, Long> objectives = new TreeMap<>();
+        for (Setting<Long> objective : Settings.OBJECTIVES) {
+            values.find(objective).ifPresent(
+                    limit -> objectives.put(objective.name().substring(Settings.OBJECTIVE_PREFIX.length()), limit));
+        }
+        ImageNames images = new ImageNames(values.find(Settings.IMAGE_NODE), values.find(Settings.IMAGE_TOXIPROXY),
+                values.find(Settings.IMAGE_JRE), proxy);
+        return new RunConfig(values, worlds, systems, nodeFlags, images, faults, schedules, rounds,
+                ClientChoices.of(values, systems), objectives, values.effective(),
+                commandWithoutSeed + " -Dseed=" + values.get(Settings.SEED));
+    }
+}

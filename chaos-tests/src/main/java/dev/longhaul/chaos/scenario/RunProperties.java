@@ -1,0 +1,139 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.regions.CloudSites;
+import dev.longhaul.regions.ProfileException;
+import dev.longhaul.text.NumberText;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * The properties that a user typed, on the command line or under Maven. There is one method for each command that
+ * turns them into a {@link RunConfig}. These methods throw {@link BadChoice} if a property is invalid, and use their
+ * {@code freshSeed} if the user gave no seed.
+ */
+@API(status = API.Status.INTERNAL)
+public final class RunProperties {
+    private static final String HELP = "help";
+
+    private final Map<String, String> given = new TreeMap<>();
+    /** The name that the user typed for each released name. */
+    private final Map<String, String> spellings = new TreeMap<>();
+    private final List<String> unknown = new ArrayList<>();
+
+    /**
+     * @param all properties of any origin; those of other programs are ignored
+     * @throws BadChoice if a name is a misspelling of a setting
+     */
+    public RunProperties(Map<String, String> all) {
+        all.keySet().forEach(name -> spellings.put(Settings.releasedName(name), name));
+        withReleasedNames(all).forEach((name, value) -> {
+            if (Settings.named(name).isPresent() || PropertyHints.asksForObjectives(name, value)) {
+                given.put(name, value);
+            } else {
+                PropertyHints.refuseTypo(name, value);
+                unknown.add(name);
+            }
+        });
+    }
+
+    /**
+     * Replaces each alias with the released name.
+     *
+     * @throws BadChoice if two names of one property have different values
+     */
+    public static Map<String, String> withReleasedNames(Map<String, String> properties) {
+        Map<String, String> values = new TreeMap<>();
+        Map<String, String> spellings = new TreeMap<>();
+        properties.forEach((spelling, value) -> {
+            String name = Settings.releasedName(spelling);
+            String other = values.put(name, value);
+            String otherSpelling = spellings.put(name, spelling);
+            if (other != null && !other.strip().equals(value.strip())) {
+                throw new BadChoice(spelling, value, "conflicts with -D" + otherSpelling + "=" + other
+                        + ". Both names set the same property, so remove one of them.");
+            }
+        });
+        return values;
+    }
+
+    /** Whether the user asked for one line per trial. */
+    public boolean verbose() {
+        return new SettingValues(given).get(Settings.VERBOSE);
+    }
+
+    /** The warnings for a command line, where every property is meant for Longhaul. */
+    public List<String> warnings() {
+        return Stream.concat(unknown.stream().map(PropertyHints::unknown), thousands().stream()).toList();
+    }
+
+    /** A warning for each number whose decimal point may be meant as a thousands separator. */
+    public List<String> thousands() {
+        return Stream.of(Settings.TIMEOUTS.name(), Settings.CLIENT_RATE.name()).filter(given::containsKey)
+                .flatMap(name -> NumberText.thousands(given.get(name).strip()).map(text -> "-D" + name + ": " + text)
+                        .stream())
+                .toList();
+    }
+
+    /** The help for each property whose value is {@code help}. */
+    public Optional<String> help() {
+        return given.keySet().stream().filter(name -> given.get(name).strip().equals(HELP))
+                .map(name -> Settings.named(name).map(Setting::longHelp).orElseGet(PropertyHints::objectives))
+                .reduce((first, second) -> first + System.lineSeparator() + second);
+    }
+
+    /** The configuration of {@code longhaul run}. */
+    public RunConfig run(long freshSeed) {
+        return read("mvn verify -Pcross-region", reader -> reader.suites(Mode.RUN, freshSeed));
+    }
+
+    /** The configuration of {@code longhaul decision}. */
+    public RunConfig decision(long freshSeed) {
+        return read(given.containsKey(Settings.INSTALLATION.name())
+                ? "java -jar chaos-tests/target/longhaul.jar decision"
+                : "mvn verify -Pdecision", reader -> reader.suites(Mode.DECISION, freshSeed).withRealProducts());
+    }
+
+    /** The configuration of {@code longhaul chaos}. */
+    public RunConfig chaos(long freshSeed) {
+        return read("mvn verify -Pchaos", reader -> reader.chaos(freshSeed));
+    }
+
+    /**
+     * The configuration of {@code longhaul run FILE}. Properties override the file.
+     *
+     * @throws ProfileException if the file is invalid
+     */
+    public RunConfig scenario(Path file, long freshSeed) {
+        return read("longhaul run " + file, reader -> reader.scenario(file, freshSeed));
+    }
+
+    /** An error names the property as the user typed it. */
+    private RunConfig read(String program, Function<RunConfigReader, RunConfig> reading) {
+        try {
+            return reading.apply(new RunConfigReader(new SettingValues(given), commandWithoutSeed(program)));
+        } catch (BadChoice wrong) {
+            String typed = spellings.getOrDefault(wrong.property(), wrong.property());
+            throw typed.equals(wrong.property()) ? wrong : new BadChoice(typed, wrong.value(), wrong.cure());
+        }
+    }
+
+    private String commandWithoutSeed(String program) {
+        StringBuilder line = new StringBuilder(program);
+        given.forEach((name, value) -> {
+            if (!name.equals(Settings.SEED.name()) && !name.equals(Settings.VERBOSE.name())) {
+                // A list of sites means the same without spaces and brackets, which a shell would interpret.
+                boolean sites = name.equals(Settings.SITES.name())
+                        || name.equals(Settings.REGIONS.name()) && CloudSites.isList(value);
+                line.append(" -D").append(name).append('=').append(sites ? value.replaceAll("[\\s\\[\\]]", "") : value);
+            }
+        });
+        return line.toString();
+    }
+}

@@ -1,0 +1,133 @@
+package dev.longhaul.chaos.scenario;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apiguardian.api.API;
+
+/**
+ * The value of each {@link Setting} in one run: the user's value, or else the first default that a mode supplied, or
+ * else the setting's own default. The values change only while a {@link RunConfig} is being built.
+ */
+@API(status = API.Status.INTERNAL)
+public final class SettingValues {
+    private final Map<String, String> given;
+    private final Map<String, String> defaults = new HashMap<>();
+    private final Set<String> unused = new HashSet<>();
+    private final Map<String, Optional<?>> parsed = new ConcurrentHashMap<>();
+
+    /** @param given the user's properties, under their released names */
+    SettingValues(Map<String, String> given) {
+        this.given = new HashMap<>(given);
+    }
+
+    /** Whether the user gave the setting. */
+    boolean has(Setting<?> setting) {
+        return given.containsKey(setting.name());
+    }
+
+    /** The value before parsing. */
+    String text(Setting<?> setting) {
+        return given.getOrDefault(setting.name(), defaults.getOrDefault(setting.name(), setting.defaultText())).strip();
+    }
+
+    /** The value of a setting that has a default. */
+    <T> T get(Setting<T> setting) {
+        return find(setting).orElseThrow(() -> new IllegalStateException("-D" + setting.name() + " has no default"));
+    }
+
+    /** The value, or empty if the user gave none and there is no default. */
+    @SuppressWarnings("unchecked") // Only the setting's parser and override() store under its name.
+    <T> Optional<T> find(Setting<T> setting) {
+        return (Optional<T>) parsed.computeIfAbsent(setting.name(),
+                name -> isSet(setting) ? Optional.of(setting.parse(text(setting))) : Optional.empty());
+    }
+
+    private boolean isSet(Setting<?> setting) {
+        return has(setting) || !text(setting).equals(Setting.UNSET);
+    }
+
+    /**
+     * Applies what each setting declares for a mode.
+     *
+     * @throws BadChoice if the user gave a setting that the mode refuses
+     */
+    void enter(Mode mode) {
+        for (Setting<?> setting : Settings.all()) {
+            Optional.ofNullable(setting.rules().refusals().get(mode)).ifPresent(why -> refuse(setting, why));
+            Optional.ofNullable(setting.rules().defaults().get(mode)).ifPresent(text -> defaultTo(setting, text));
+            if (!setting.isUsedIn(mode)) {
+                ignore(setting);
+            }
+        }
+    }
+
+    /** @throws BadChoice if two given settings conflict */
+    void refuseConflicts() {
+        for (Setting<?> setting : Settings.all()) {
+            setting.rules().conflicts().forEach((other, why) -> {
+                if (given.containsKey(other)) {
+                    refuse(setting, why);
+                }
+            });
+        }
+    }
+
+    /** Supplies a default, unless an earlier call or mode did. */
+    void defaultTo(Setting<?> setting, String text) {
+        if (defaults.putIfAbsent(setting.name(), text) == null && !has(setting)) {
+            parsed.remove(setting.name());
+        }
+    }
+
+    /** Replaces the value with one that follows from other settings. */
+    void set(Setting<?> setting, String text) {
+        given.put(setting.name(), text);
+        parsed.remove(setting.name());
+    }
+
+    /** Replaces the parsed value with one that has no text. */
+    <T> void override(Setting<T> setting, Optional<T> value) {
+        parsed.put(setting.name(), value);
+    }
+
+    /** Marks a setting as without effect in this run, and drops the user's value. */
+    void ignore(Setting<?> setting) {
+        unused.add(setting.name());
+        given.remove(setting.name());
+        parsed.remove(setting.name());
+    }
+
+    /** @throws BadChoice if the user gave the setting */
+    void refuse(Setting<?> setting, String why) {
+        if (has(setting)) {
+            throw error(setting, why);
+        }
+    }
+
+    BadChoice error(Setting<?> setting, String why) {
+        return new BadChoice(setting.name(), text(setting), why);
+    }
+
+    /**
+     * Parses every given value, so that an error is reported before the run starts.
+     *
+     * @throws BadChoice if a value is invalid
+     */
+    void validate() {
+        Settings.all().stream().filter(this::has).forEach(this::find);
+    }
+
+    /** The text of each setting that has a value and an effect, by released name. */
+    Map<String, String> effective() {
+        Map<String, String> texts = new TreeMap<>();
+        Settings.all().stream().filter(setting -> isSet(setting) && !unused.contains(setting.name()))
+                .forEach(setting -> texts.put(setting.name(), text(setting)));
+        texts.remove(Settings.VERBOSE.name());
+        return texts;
+    }
+}

@@ -1,0 +1,304 @@
+package dev.longhaul.chaos.scenario;
+
+import static dev.longhaul.chaos.scenario.Mode.CHAOS;
+import static dev.longhaul.chaos.scenario.Mode.DECISION;
+import static dev.longhaul.chaos.scenario.Mode.DEPLOYMENTS;
+import static dev.longhaul.chaos.scenario.Mode.EXISTING_CLUSTER;
+import static dev.longhaul.chaos.scenario.Mode.NO_PROXY;
+import static dev.longhaul.chaos.scenario.Mode.SCENARIO;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.schedule.ScheduleChoice;
+import dev.longhaul.chaos.schedule.ScheduleReader;
+import dev.longhaul.chaos.system.InstallationFile;
+import dev.longhaul.chaos.system.InstalledSystem;
+import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.decision.Documented;
+import dev.longhaul.results.record.Cell;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * Every property of a run, in the order in which help lists them. To add a property, declare a constant here and read
+ * it with {@link RunConfig#get}. Durations are in nanoseconds.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Settings {
+    /** The limit on the trials of one kind in one configuration. */
+    public static final int MAX_TRIALS = 100_000;
+    static final String OBJECTIVE_PREFIX = "objective.";
+    static final String BUILT_IN_ONLY = "this setting applies only to the built-in node. Remove it, or add longhaul to"
+            + " -Dsystems.";
+
+    private static final List<Setting<?>> ALL = new ArrayList<>();
+    private static final String SUBJECT = "What to test";
+    private static final String TRIAL = "Faults and trials";
+    private static final String CLIENT = "Clients";
+    private static final String NODE = "Built-in node";
+    private static final String BACKEND = "Backend";
+    private static final String OUTPUT = "Output";
+
+    private static final String FIXED_BY_CLUSTER = "cannot be combined with -Dexisting-cluster, because that cluster"
+            + " has its own nodes and settings. Remove this property.";
+    private static final String NOT_IN_CHAOS = "chaos mode does not use this property. Set the duration with -Dfor and"
+            + " select schedules with -Dfaults.";
+    private static final String ONLY_IN_CHAOS = "only chaos mode uses this property. Use -Dbudget to limit the time of"
+            + " this run.";
+    private static final String NOT_SIMULATED = "simulated nodes do not support this setting. Use -Dcluster=processes"
+            + " or -Dcluster=containers.";
+    private static final String USE_RUN = "'longhaul decision', or 'longhaul run' without a scenario file.";
+    private static final String OWN_NODES = " starts its own nodes. To test an existing cluster, use " + USE_RUN;
+    private static final String NO_EARLIER_RUN = " cannot include the trials of an earlier run. Use " + USE_RUN;
+    private static final String DEFAULT_SUITES = "ElectionFrequency,TimeToLeader,SplitBrain,WriteLatency,Safety";
+    private static final long MAX_OBJECTIVE = 1_000_000;
+    /** A pass for spurious elections needs four days of steady state. */
+    private static final Map<String, Long> SIMULATED_DAYS = Map.of("month", 30L, "off", 0L, "on", 4L);
+
+    public static final Setting<List<World>> REGIONS = add(Setting
+            .of(SUBJECT, "regions", "NAMES", TopologyChoices::topologies).aliases("topology", "topologies")
+            .byDefault("single-zone,three-az,us-eu-ap").defaultIn(DECISION, "us-eu-ap")
+            .defaultIn(NO_PROXY, "single-zone").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER).listing(World::names)
+            .help("Topologies to test: names from `longhaul topologies`, or"
+                    + " [YAML files](../guides/define-a-topology.md)."));
+    public static final Setting<List<World>> SITES = add(Setting.of(SUBJECT, "sites", "SITES", TopologyChoices::sites)
+            .conflictsWith(REGIONS, "cannot be combined with -Dregions, because each of them selects the topology."
+                    + " Remove one of the two.")
+            .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER).details(SiteHelp::text)
+            .help("[Cloud regions](../guides/define-a-topology.md#list-cloud-regions) to test in place of `-Dregions`,"
+                    + " one for each node, such as `aws:eu-west-1,aws:eu-west-1,gcp:europe-west4`."
+                    + " `longhaul topologies --sites` lists them."));
+    public static final Setting<List<String>> SYSTEMS = add(Setting
+            .of(SUBJECT, "systems", "NAMES", Parsers.namesOrPaths(SystemChoices::names)).byDefault(Cell.OWN)
+            .defaultIn(DECISION, "longhaul,etcd,openbao").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
+            .listing(SystemChoices::names)
+            .help("[Systems](systems.md) to test: names from `longhaul systems`, or descriptor files. `longhaul` is the"
+                    + " built-in node. Products need containers. A simulated run imitates only their election"
+                    + " timers."));
+    public static final Setting<List<String>> OPTIONS = add(Setting.of(SUBJECT, "options", "NAMES", Parsers::words)
+            .shownAs("deployments").aliases("deployment").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
+            .listing(OptionChoices::names)
+            .help("[Deployments](../guides/compare-systems.md#compare-deployments) to compare: names, YAML files or"
+                    + " `all`. A deployment is a system with specific settings and node placement. Deployments replace"
+                    + " the built-in node unless you list it in `-Dsystems`."));
+    public static final Setting<InstalledSystem> INSTALLATION = add(Setting
+            .of(SUBJECT, "installation", "FILE", Settings::existingCluster).shownAs("existing-cluster")
+            .refusedIn(CHAOS, "chaos mode" + OWN_NODES).refusedIn(SCENARIO, "a scenario" + OWN_NODES)
+            .help("A YAML file that describes [a running cluster](../guides/existing-cluster.md) to test. Replaces"
+                    + " `-Dsystems` and `-Dregions`."));
+    public static final Setting<List<String>> TIMEOUTS = add(Setting
+            .of(SUBJECT, "timeouts", "RANGES", SystemChoices::timeoutWords).byDefault("50-100,150-300,800-1200")
+            .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
+            .help("Election timeouts in ms, as `MIN-MAX` or `MIN-MAX/HEARTBEAT`. HEARTBEAT defaults to half of MIN."
+                    + " `adaptive` makes the built-in Raft node derive its timeouts from the RTT. `default` selects"
+                    + " each system's own timeouts, and is the default in runs that test a product."));
+
+    public static final Setting<List<String>> FAULTS = add(Setting.of(TRIAL, "faults", "NAMES", Parsers::words)
+            .byDefault("cold-start,kill,cut-off,one-way,bridge").defaultIn(DECISION, "kill,region,cut-off")
+            .defaultIn(CHAOS, ScheduleChoice.RANDOM).defaultIn(NO_PROXY, "cold-start,kill").ignoredIn(SCENARIO)
+            .listing(FaultChoices::words)
+            .help("[Faults](faults.md) to inject: names, `each`, `random` or schedule files."));
+    public static final Setting<Set<Suite>> SUITES = add(Setting.of(TRIAL, "suites", "NAMES", Settings::suites)
+            .byDefault(DEFAULT_SUITES)
+            .defaultIn(DECISION, "TimeToLeader,SplitBrain,WriteLatency,ElectionFrequency,Revocation")
+            .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO).listing(Settings::suiteNames)
+            .help("[What to measure](#suites). Besides the default suites, you can choose " + suiteNames().stream()
+                    .filter(suite -> !DEFAULT_SUITES.contains(suite)).collect(Collectors.joining(", ")) + "."));
+    public static final Setting<Long> TRIALS = add(Setting.of(TRIAL, "trials", "N", Parsers.whole(0, MAX_TRIALS))
+            .shownDefault("10").refusedIn(CHAOS, NOT_IN_CHAOS)
+            .help("Number of trials for each kind of leader failure in each configuration. With products, the default"
+                    + " is 6. Setting this property removes the default time budget."));
+    public static final Setting<Long> BUDGET = add(Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
+            .byDefault("290s").defaultIn(DECISION, "17m").defaultIn(Mode.WITH_PRODUCTS, "10m")
+            .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
+            .help("[Time limit](#time-budget) for all trials together. With products, the default is `10m`. Trials"
+                    + " that do not fit are skipped."));
+    public static final Setting<Long> FOR = add(Setting.of(TRIAL, "for", "TIME", Parsers::duration).byDefault("30m")
+            .refusedIn(Mode.RUN, ONLY_IN_CHAOS).refusedIn(DECISION, ONLY_IN_CHAOS).ignoredIn(SCENARIO, EXISTING_CLUSTER)
+            .help("Duration of `longhaul chaos`."));
+    public static final Setting<Long> SEED = add(Setting
+            .of(TRIAL, "seed", "N", Parsers.whole(Long.MIN_VALUE, Long.MAX_VALUE)).shownDefault("random")
+            .help("Seed for every random choice. On real nodes, the same faults can have different outcomes."));
+    /** The value is the length of the simulated steady state; 0 turns the simulations off. */
+    public static final Setting<Long> TWIN = add(Setting.of(TRIAL, "twin", "MODE", Settings::simulatedTime)
+            .shownAs("simulation").byDefault("on").defaultIn(DECISION, "off").defaultIn(CHAOS, "off")
+            .defaultIn(SCENARIO, "off").defaultIn(EXISTING_CLUSTER, "off").ignoredIn(EXISTING_CLUSTER)
+            .help("Whether to [simulate each configuration](../guides/simulate.md#add-simulations-to-a-real-run) after"
+                    + " the real trials: `on` (4 days without faults), `month` (30 days) or `off`."));
+
+    public static final Setting<Workload.Kind> WORKLOAD = add(Setting
+            .of(CLIENT, "workload", "NAME", ClientChoices::kind).byDefault("mixed").listing(Workload.Kind::names)
+            .help("The [operations](faults.md#workloads) that clients send during fault trials. Write latency trials"
+                    + " ignore this property."));
+    public static final Setting<Boolean> LOAD = add(Setting.of(CLIENT, "load", "on/off", Choices::isOn).byDefault("on")
+            .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
+            .help("With `off`, clients pause during each leader failure, so that only heartbeats reset the election"
+                    + " timers."));
+    public static final Setting<Double> CLIENT_RATE = add(Setting.of(CLIENT, "client.rate", "N", ClientChoices::rate)
+            .byDefault("20").defaultIn(DEPLOYMENTS, "1").help("Requests per second from each client, 0.1 to 1000."));
+    /** The value is empty if each region has its own keys. */
+    public static final Setting<OptionalInt> CLIENT_KEYS = add(Setting
+            .of(CLIENT, "client.keys", "N", ClientChoices::keys).byDefault("4").defaultIn(DEPLOYMENTS, "100")
+            .help("Number of keys that all clients share, 1 to 1000. With Vault, Galera or Cassandra, the default is"
+                    + " 100. With `own`, each region has its own keys."));
+    public static final Setting<Long> CLIENT_TIMEOUT = add(Setting
+            .of(CLIENT, "client.timeout", "TIME", ClientChoices::timeout).byDefault("2s").defaultIn(DEPLOYMENTS, "10s")
+            .help("How long a client waits for a response, at most 60s."));
+
+    /** The objectives that the user sets go to {@code run.json}. The results module applies the defaults. */
+    static final List<Setting<Long>> OBJECTIVES = List.of(
+            add(objective("timeToLeader", "TIME", Parsers::duration).aliases("objective.failover")
+                    .help("Maximum median time to leader, such as `2s`.")),
+            add(objective("timeToFirstWrite", "TIME", Parsers::duration)
+                    .help("Maximum p99 time to first write after a leader failure. With fewer than 299 trials, the"
+                            + " limit applies to the slowest trial.")),
+            add(objective("spuriousPerDay", "N", Parsers.whole(1, MAX_OBJECTIVE))
+                    .help("Maximum number of spurious elections per day.")),
+            add(objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE))
+                    .help("Maximum write latency, as a whole multiple of the minimum that the RTTs allow.")),
+            add(objective("rto", "TIME", Parsers::durationOrZero).shownDefault("60s")
+                    .help("Recovery time objective on the decision page: the longest acceptable downtime.")),
+            add(objective("rpo", "TIME", Parsers::durationOrZero).shownDefault("0")
+                    .help("Recovery point objective on the decision page: `5s` allows the loss of 5 seconds of"
+                            + " acknowledged writes.")),
+            add(objective("revocation", "TIME", Parsers::durationOrZero).shownDefault("30s")
+                    .help("How long a revoked token or a replaced secret may still be accepted.")),
+            add(objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L).shownDefault("off")
+                    .help("With `on`, a missed RTO, RPO or revocation objective fails the run.")));
+
+    public static final Setting<String> PROTECTION = add(Setting.of(NODE, "protection", "NAMES", Protection::parse)
+            .byDefault("all").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
+            .help("Raft extensions against spurious elections and stale leaders: `all`, `none`, or a list of"
+                    + " `prevote`, `checkquorum` and `stickiness`."));
+    public static final Setting<String> NODE_READS = add(node("reads", "MODE", (name, text) -> text)
+            .shownDefault("log").refusedIn(Mode.SIMULATED, NOT_SIMULATED)
+            .help("How [nodes](node.md) serve reads: `log`, `index`, `lease` or `follower`. Not available for"
+                    + " simulated nodes."));
+    public static final Setting<String> NODE_ELECTION_TIMER = add(node("election-timer", "MODE", (name, text) -> text)
+            .shownDefault("reset")
+            .help("With `reset`, each heartbeat restarts a follower's election timer. With `last-contact`, as in"
+                    + " OpenBao, Vault and Consul, a follower checks for a recent heartbeat only when its timer"
+                    + " expires, and a leader without a quorum steps down after half the minimum timeout."));
+    public static final Setting<String> NODE_TIMEOUTS = add(node("timeouts", "LIST", (name, text) -> text)
+            .help("Election timeouts of individual nodes, as `ID:MIN-MAX/HEARTBEAT` in ms, such as `0:1000-2000/100`."
+                    + " Node IDs start at 0. No MAX may exceed the MAX in `-Dtimeouts`."));
+    public static final Setting<String> NODE_PREFERRED_LEADERS = add(
+            node("preferred-leaders", "IDS", (name, text) -> text)
+                    .help("IDs of the nodes that should be leader, such as `0,1`."));
+    public static final Setting<String> NODE_SEGMENT_BYTES = add(node("segment-bytes", "N", (name, text) -> text)
+            .shownDefault("16777216").refusedIn(Mode.SIMULATED, NOT_SIMULATED)
+            .help("Size of a log segment in bytes. Not available for simulated nodes."));
+
+    public static final Setting<String> CLUSTER = add(Setting
+            .of(BACKEND, "cluster", "NAME", Parsers.oneOf(Backend::names)).byDefault("auto")
+            .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
+            .help("Where nodes run: `containers`, `processes` or `simulated`. `auto` takes the first of these that"
+                    + " the [operating system](#operating-systems) supports."));
+    public static final Setting<String> LINKS = add(Setting
+            .of(BACKEND, "links", "NAME", Parsers.oneOf(LinkServer::names)).shownAs("proxy").aliases("proxies")
+            .shownDefault("toxiproxy").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
+            .help("The [proxy](proxy.md) between containers: `toxiproxy`, `longhaul` (the embedded proxy) or `none`"
+                    + " (no added latency and no network faults). Runs with a product or a packet loss rate default"
+                    + " to `longhaul`."));
+    public static final Setting<String> IMAGE_NODE = add(image("node", ImageNames.NODE)
+            .help("[Image](../guides/install.md#images) of the built-in node. Longhaul builds the default image."));
+    public static final Setting<String> IMAGE_TOXIPROXY = add(
+            image("toxiproxy", ImageNames.TOXIPROXY).help("Image of Toxiproxy."));
+    public static final Setting<String> IMAGE_JRE = add(
+            image("jre", ImageNames.JRE).help("Base image for the built-in node and the embedded proxy."));
+
+    public static final Setting<Boolean> VERBOSE = add(Setting.flag(OUTPUT, "verbose")
+            .help("Prints one line per trial. Needs no value."));
+    public static final Setting<Path> ADD = add(Setting.of(OUTPUT, "add", "DIR", Parsers::path)
+            .refusedIn(CHAOS, "chaos mode" + NO_EARLIER_RUN).refusedIn(SCENARIO, "a scenario" + NO_EARLIER_RUN)
+            .help("[Adds the trials](../guides/compare-systems.md#add-more-trials) of an earlier run to this run."));
+    public static final Setting<List<Documented>> DOCUMENTED = add(Setting
+            .of(OUTPUT, "documented", "FILE", (name, text) -> DocumentedFile.read(Parsers.path(name, text)))
+            .ignoredIn(CHAOS, SCENARIO)
+            .help("A YAML file of [vendor-documented figures](../guides/compare-systems.md"
+                    + "#include-a-product-that-longhaul-cannot-start) for the decision page."));
+
+    /** Lets schedule files and scenario files accept the same timeouts and protection as the properties. */
+    public static final ScheduleReader.Settings IN_FILES = new ScheduleReader.Settings(
+            Parsers.inFile(TIMEOUTS.name(), SystemChoices::timeouts),
+            Parsers.inFile(PROTECTION.name(), PROTECTION.parser()));
+
+    private Settings() {
+    }
+
+    /** Every setting, in the order of declaration. */
+    public static List<Setting<?>> all() {
+        return List.copyOf(ALL);
+    }
+
+    /** The settings that have an effect in a mode, with the defaults of that mode. */
+    public static List<Setting<?>> in(Mode mode) {
+        return ALL.stream().filter(setting -> setting.isUsedIn(mode)).<Setting<?>>map(setting -> setting.in(mode))
+                .toList();
+    }
+
+    /** The setting with this name or alias. Case, {@code -} and {@code _} do not matter in an alias. */
+    public static Optional<Setting<?>> named(String spelling) {
+        return ALL.stream().filter(setting -> setting.spellings().stream().anyMatch(known -> known.equals(spelling)
+                || !known.equals(setting.name()) && Choices.plain(known).equals(Choices.plain(spelling)))).findFirst();
+    }
+
+    /** The released name for an alias. Any other name stays as it is. */
+    public static String releasedName(String spelling) {
+        return named(spelling).map(Setting::name).orElse(spelling);
+    }
+
+    private static <T> Setting<T> add(Setting<T> setting) {
+        ALL.add(setting);
+        return setting;
+    }
+
+    private static Setting.Builder<Long> objective(String name, String label, Setting.Parser<Long> parser) {
+        return Setting.of("Objectives", OBJECTIVE_PREFIX + name, label, parser);
+    }
+
+    private static <T> Setting.Builder<T> node(String name, String label, Setting.Parser<T> parser) {
+        return Setting.of(NODE, "node." + name, label, parser).refusedIn(Mode.ONLY_PRODUCTS, BUILT_IN_ONLY)
+                .ignoredIn(EXISTING_CLUSTER);
+    }
+
+    private static Setting.Builder<String> image(String role, String usual) {
+        return Setting.of(BACKEND, "image." + role, "IMAGE", (name, text) -> {
+            if (!text.matches("[a-z0-9][a-zA-Z0-9._:/@-]*")) {
+                throw new BadChoice(name, text, "invalid image name. Use a name such as " + usual + ".");
+            }
+            return text;
+        }).shownDefault(usual);
+    }
+
+    private static InstalledSystem existingCluster(String name, String text) {
+        return InstallationFile.read(Parsers.path(name, text), key -> Optional.ofNullable(System.getenv(key)));
+    }
+
+    private static List<String> suiteNames() {
+        return Stream.of(Suite.values()).map(Suite::text).toList();
+    }
+
+    private static Set<Suite> suites(String name, String text) {
+        return Parsers.words(name, text).stream()
+                .map(word -> Suite.values()[suiteNames().indexOf(Choices.oneOf(name, word, suiteNames()))])
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(Suite.class)));
+    }
+
+    private static long simulatedTime(String name, String text) {
+        List<String> modes = SIMULATED_DAYS.keySet().stream().sorted().toList();
+        return TimeUnit.DAYS.toNanos(SIMULATED_DAYS.get(Choices.oneOf(name, text, modes)));
+    }
+}

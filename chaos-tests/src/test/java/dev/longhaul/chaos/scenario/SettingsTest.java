@@ -1,0 +1,68 @@
+package dev.longhaul.chaos.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longhaul.results.record.TrialKind;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SettingsTest {
+    @Test
+    void everyNameIsUniqueAndEveryDefaultParses() {
+        assertThat(Settings.all()).flatExtracting(Setting::spellings).doesNotHaveDuplicates();
+        for (Setting<?> setting : Settings.all()) {
+            if (!setting.defaultText().equals(Setting.UNSET)) {
+                assertThat(setting.parse(setting.defaultText())).isNotNull();
+            }
+            setting.rules().defaults().values().forEach(text -> assertThat(setting.parse(text)).isNotNull());
+        }
+    }
+
+    @Test
+    void everyPropertyHasHelpAndCatchesATypo() {
+        for (Setting<?> setting : Settings.all()) {
+            assertThat(new RunProperties(Map.of(setting.name(), "help")).help().orElseThrow())
+                    .contains("Default: " + setting.shownDefault()).doesNotContain("`", "](");
+            if (setting.name().length() > 3) {
+                assertThatThrownBy(() -> new RunProperties(Map.of(setting.name() + "x", "1")))
+                        .hasMessageContainingAll("did you mean", setting.name());
+            }
+        }
+    }
+
+    @Test
+    void theDefaultOfTheCommandBeatsThatOfALaterMode() {
+        RunProperties product = new RunProperties(Map.of("systems", "etcd"));
+
+        assertThat(product.run(1).get(Settings.BUDGET)).isEqualTo(Duration.ofMinutes(10).toNanos());
+        assertThat(product.decision(1).get(Settings.BUDGET)).isEqualTo(Duration.ofMinutes(17).toNanos());
+    }
+
+    @Test
+    void theEffectiveSettingsHaveTheValuesThatApply() {
+        Map<String, String> given = Map.of("systems", "etcd", "topology", "three-az", "trials", "3", "verbose", "");
+
+        assertThat(new RunProperties(given).run(7).settings())
+                .containsAllEntriesOf(Map.of("regions", "three-az", "timeouts", "default", "cluster", "containers",
+                        "client.rate", "20", "seed", "7"))
+                .doesNotContainKeys("budget", "for", "protection", "verbose");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void theReleasedTypesGiveTheSameRun() {
+        Map<String, String> given = Map.of("regions", "three-az", "trials", "2", "client.rate", "5", "faults", "kill");
+        RunConfig config = new RunProperties(given).run(7);
+        Selection selection = new Properties(given).selection(7);
+
+        assertThat(Plan.of(selection).cells()).extracting(Plan.CellPlan::trials)
+                .isEqualTo(Plan.of(config).cells().stream().map(Plan.CellPlan::trials).toList());
+        assertThat(Selection.of(selection.config())).isEqualTo(selection);
+        assertThat(selection.config().get(Settings.CLIENT_RATE)).isEqualTo(5);
+        assertThat(selection.wants(TrialKind.KILL)).isTrue();
+        assertThat(selection.wants(TrialKind.CUT_OFF)).isFalse();
+        assertThat(Properties.all()).containsEntry("budget", "290s").containsEntry("seed", "random");
+    }
+}
