@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /**
  * Holds the measured against the configured round trip of each pair: one of the two nodes times echoes over both directed links. All pairs at
@@ -26,8 +27,6 @@ final class Calibrator {
     private static final long LEAST_TOLERANCE = 1_000_000;
     private static final double RELATIVE_TOLERANCE = 0.02;
     private static final long PATIENCE = 1_000_000_000;
-
-    private record Pair(int a, int b) {}
 
     private final EmulatedLinks links;
     private final Optional<NodeRest> rest;
@@ -48,57 +47,34 @@ final class Calibrator {
     }
 
     private Calibration measureAll(ClusterView view) {
-        List<Pair> pairs = new ArrayList<>();
+        List<PairProbe> probes = new ArrayList<>();
         for (int a = 0; a < nodes.size(); a++) {
             for (int b = a + 1; b < nodes.size(); b++) {
-                pairs.add(new Pair(a, b));
+                probes.add(result(a, b, -1));
             }
         }
-        List<PairProbe> probes = new ArrayList<>(probe(pairs, view, FIRST));
-        for (int round = 1; round < ROUNDS; round++) {
-            List<Integer> outside = outside(pairs, probes, view);
-            if (outside.isEmpty()) {
-                break;
-            }
+        Predicate<PairProbe> pending = pair -> !pair.ok() && obstacle(pair, view).isEmpty();
+        for (int round = 0; round < ROUNDS && probes.stream().anyMatch(pending); round++) {
             LockSupport.parkNanos(round * PAUSE);
-            List<PairProbe> again = probe(outside.stream().map(pairs::get).toList(), view, AGAIN);
-            for (int i = 0; i < outside.size(); i++) {
-                probes.set(outside.get(i), again.get(i));
-            }
+            Echoes echoes = round == 0 ? FIRST : AGAIN;
+            List<CompletableFuture<PairProbe>> running = probes.stream()
+                    .map(pair -> pending.test(pair) ? measure(pair, echoes) : CompletableFuture.completedFuture(pair))
+                    .toList();
+            probes = running.stream().map(CompletableFuture::join).toList();
         }
-        return judge(pairs, probes, view);
+        return judge(probes, view);
     }
 
-    /** Places of the pairs that could be measured and are outside the tolerance. */
-    private List<Integer> outside(List<Pair> pairs, List<PairProbe> probes, ClusterView view) {
-        List<Integer> outside = new ArrayList<>();
-        for (int i = 0; i < pairs.size(); i++) {
-            if (!probes.get(i).ok() && obstacle(pairs.get(i), view).isEmpty()) {
-                outside.add(i);
-            }
-        }
-        return outside;
-    }
-
-    private List<PairProbe> probe(List<Pair> pairs, ClusterView view, Echoes echoes) {
-        List<CompletableFuture<Long>> measured = pairs.stream()
-                .map(pair -> obstacle(pair, view).isEmpty()
-                        ? measure(pair, echoes)
-                        : CompletableFuture.completedFuture(-1L))
-                .toList();
-        List<PairProbe> probes = new ArrayList<>();
-        for (int i = 0; i < pairs.size(); i++) {
-            long time = measured.get(i).join();
-            Pair pair = pairs.get(i);
-            long configured = links.roundTrip(pair.a(), pair.b());
-            probes.add(new PairProbe(pair.a(), pair.b(), configured, time, within(configured, time)));
-        }
-        return probes;
-    }
-
-    private CompletableFuture<Long> measure(Pair pair, Echoes echoes) {
+    private CompletableFuture<PairProbe> measure(PairProbe pair, Echoes echoes) {
         long patience = PATIENCE + 4 * links.roundTrip(pair.a(), pair.b());
-        return rest.orElseThrow().probe(nodes.get(pair.a()).rest(), pair.b(), echoes, patience);
+        return rest.orElseThrow().probe(nodes.get(pair.a()).rest(), pair.b(), echoes, patience)
+                .thenApply(measured -> result(pair.a(), pair.b(), measured));
+    }
+
+    /** @param measured the RTT in nanoseconds, or -1 if there is none */
+    private PairProbe result(int a, int b, long measured) {
+        long configured = links.roundTrip(a, b);
+        return new PairProbe(a, b, configured, measured, within(configured, measured));
     }
 
     /** Whether a round trip was measured and is within max(1 ms, 2 %) of what it should be. */
@@ -108,7 +84,7 @@ final class Calibrator {
     }
 
     /** Why a pair cannot be measured; empty if it can. */
-    private String obstacle(Pair pair, ClusterView view) {
+    private String obstacle(PairProbe pair, ClusterView view) {
         for (int id : List.of(pair.a(), pair.b())) {
             NodeView node = view.node(id);
             if (!node.up() || node.paused()) {
@@ -118,13 +94,12 @@ final class Calibrator {
         return links.isPartitioned(pair.a(), pair.b()) ? "a link between the nodes is blocked" : "";
     }
 
-    private Calibration judge(List<Pair> pairs, List<PairProbe> probes, ClusterView view) {
+    private Calibration judge(List<PairProbe> probes, ClusterView view) {
         boolean valid = true;
         List<String> remarks = new ArrayList<>();
         List<String> silent = new ArrayList<>();
-        for (int i = 0; i < pairs.size(); i++) {
-            PairProbe probe = probes.get(i);
-            String obstacle = obstacle(pairs.get(i), view);
+        for (PairProbe probe : probes) {
+            String obstacle = obstacle(probe, view);
             if (!obstacle.isEmpty()) {
                 remarks.add(name(probe) + " not measured: " + obstacle);
             } else if (!probe.ok()) {

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.Journal;
 import dev.longhaul.chaos.cluster.aim.Aim;
 import dev.longhaul.chaos.cluster.aim.CutLinks;
 import dev.longhaul.chaos.cluster.aim.LinkMoves;
+import dev.longhaul.chaos.cluster.aim.LinkMoves.Move;
 import dev.longhaul.chaos.cluster.aim.OneWayMoves;
 import dev.longhaul.chaos.cluster.aim.SiteLinks;
 import dev.longhaul.chaos.cluster.place.Layout;
@@ -24,16 +25,18 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
-/** Faults on the links of a real cluster, from a cut to one that changes with time. Used by the trial's thread alone; what changes with time has its own. */
+/**
+ * Injects and heals the link faults of a real cluster. Only the trial's thread calls this class. A fault that changes
+ * over time makes its later changes on a thread of its own.
+ */
 final class LinkFaults {
-    /** What tells faults that are in effect apart. */
+    /** Tells active faults apart. */
     private record Key(Fault fault, long firstCall) {}
 
-    /** A fault in effect, and the links that it is about. */
-    private record Playing(LinkPlay play, List<LinkId> links) {}
-
-    /** What the end of a fault on links touched. */
+    /** The links of a healed fault, and the evidence that they are restored. */
     record Ended(Collection<LinkId> links, String how) {}
 
     private final Layout layout;
@@ -42,7 +45,7 @@ final class LinkFaults {
     private final EmulatedLinks links;
     private final Streams streams;
     private final boolean byMajority;
-    private final Map<Key, Playing> playing = new HashMap<>();
+    private final Map<Key, ActiveFault> active = new HashMap<>();
     private int begun;
 
     /**
@@ -65,22 +68,28 @@ final class LinkFaults {
             return Effect.none(fault, aim.nodes(), planned, "the fault affects no link");
         }
         Trouble trouble = fault instanceof Fault.OnLinks on ? on.trouble() : new Trouble.Cut();
-        boolean plain = trouble instanceof Trouble.Cut;
-        Iterator<LinkMoves.Move> moves = LinkMoves.of(trouble, aim.nodes(), which, layout.whole(),
+        Iterator<Move> moves = LinkMoves.of(trouble, aim.nodes(), which, layout.whole(),
                 streams.named("fault " + ++begun).generator());
-        LinkPlay play = new LinkPlay(links, OneWayMoves.of(fault, aim, layout.world(), moves), !plain,
-                e -> journal.fail(new ClusterFailure("the fault '" + fault.kind().text()
-                        + "' failed while it was active: " + e.getMessage(), e)));
+        ActiveFault injected = new ActiveFault(which, OneWayMoves.of(fault, aim, layout.world(), moves),
+                trouble instanceof Trouble.Cut);
         try {
-            Moment moment = play.begin();
-            String proof = plain ? cut(which, moment) : "degraded " + which + ", " + links.verify(which);
+            Moment moment = injected.apply(injected.moves.next());
+            String proof = injected.partition ? cut(which, moment) : "degraded " + which + ", " + links.verify(which);
             Effect effect = new Effect(fault, aim.nodes(), planned, moment.firstCall() - origin,
                     inEffect(fault, isMinority(aim), moment) - origin, 0, 0, proof);
-            playing.put(new Key(fault, effect.firstCall()), new Playing(play, which));
-            play.goOn();
+            active.put(new Key(fault, effect.firstCall()), injected);
+            if (moves.hasNext()) {
+                Thread thread = new Thread(() -> injected.applyRemaining(fault), "longhaul-moves");
+                thread.setDaemon(true);
+                thread.start();
+            }
             return effect;
         } catch (LinkException e) {
-            takeBack(play, e);
+            try {
+                injected.heal();
+            } catch (LinkException also) {
+                e.addSuppressed(also);
+            }
             return Effect.none(fault, aim.nodes(), planned, e.getMessage());
         }
     }
@@ -127,17 +136,9 @@ final class LinkFaults {
                         (moment.lastReturn() - moment.betweenNodes()) / 1e6, ofClients);
     }
 
-    private static void takeBack(LinkPlay play, LinkException why) {
-        try {
-            play.close();
-        } catch (LinkException also) {
-            why.addSuppressed(also);
-        }
-    }
-
     /** Whether the effect is one of these, healed or not. */
     boolean has(Effect effect) {
-        return playing.containsKey(new Key(effect.fault(), effect.firstCall()));
+        return active.containsKey(new Key(effect.fault(), effect.firstCall()));
     }
 
     /**
@@ -146,16 +147,64 @@ final class LinkFaults {
      * @throws LinkException if a link does not come back
      */
     Ended end(Effect effect) {
-        Playing ending = playing.get(new Key(effect.fault(), effect.firstCall()));
-        ending.play().close();
-        links.verify(ending.links());
-        return new Ended(ending.links(), ending.play().recorded()
-                ? ending.play().made() + " link changes applied, link settings verified"
-                : "link settings verified");
+        return active.get(new Key(effect.fault(), effect.firstCall())).heal();
     }
 
-    /** Ends the threads of those that nobody healed; links stay as they are, for they go with their server. */
+    /** Stops the faults that nobody healed. Their links stay impaired until the network is closed. */
     void abandon() {
-        playing.values().forEach(left -> left.play().stop());
+        active.values().forEach(ActiveFault::stop);
+    }
+
+    /** The sequence of changes that one fault makes to its links. */
+    private final class ActiveFault {
+        private final List<LinkId> affected;
+        private final Iterator<Move> moves;
+        /** The changes of a plain partition are not recorded, because the fault's own record describes them. */
+        private final boolean partition;
+        private final long start = System.nanoTime();
+        private final CountDownLatch stopped = new CountDownLatch(1);
+        private int applied;
+
+        ActiveFault(List<LinkId> affected, Iterator<Move> moves, boolean partition) {
+            this.affected = affected;
+            this.moves = moves;
+            this.partition = partition;
+        }
+
+        Moment apply(Move move) {
+            applied++;
+            return links.inject(this, move.strains(), !partition);
+        }
+
+        void applyRemaining(Fault fault) {
+            try {
+                while (moves.hasNext()) {
+                    Move move = moves.next();
+                    stopped.await(start + move.after() - System.nanoTime(), TimeUnit.NANOSECONDS);
+                    synchronized (this) {
+                        if (stopped.getCount() == 0) {
+                            return;
+                        }
+                        apply(move);
+                    }
+                }
+            } catch (LinkException | InterruptedException e) {
+                journal.fail(new ClusterFailure(
+                        "the fault '" + fault.kind().text() + "' failed while it was active: " + e.getMessage(), e));
+            }
+        }
+
+        /** Waits for a change that is under way. No change follows. */
+        synchronized void stop() {
+            stopped.countDown();
+        }
+
+        Ended heal() {
+            stop();
+            links.heal(this, !partition);
+            links.verify(affected);
+            return new Ended(affected,
+                    (partition ? "" : applied + " link changes applied, ") + "link settings verified");
+        }
     }
 }
