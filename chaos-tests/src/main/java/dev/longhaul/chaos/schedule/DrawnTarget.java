@@ -63,8 +63,10 @@ final class DrawnTarget {
     /** One of each sort, so that none is rarer for having fewer of its like. */
     private List<Target> candidates() {
         List<Target> targets = new ArrayList<>(List.of(Target.FOLLOWER, new Target.Minority(), new Target.Majority(),
-                Target.ALL, Target.node(random.nextInt(size)), new Target.Region(oneOf(world.nodes())),
-                new Target.Client(oneOf(world.clients()))));
+                Target.ALL, Target.node(random.nextInt(size)), new Target.Region(oneOf(world.nodes()))));
+        if (!world.clients().isEmpty()) {
+            targets.add(new Target.Client(oneOf(world.clients())));
+        }
         if (first) {
             // what it is about; without this it would be one of eight
             targets.addAll(List.of(Target.LEADER, Target.LEADER, Target.LEADER));

@@ -19,6 +19,9 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
@@ -27,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +45,19 @@ class DrawnScheduleTest {
     private static Schedule drawn(long seed, World world) {
         return DrawnSchedule.draw("random-" + seed, new Streams(seed).generator(), world, TIMEOUTS,
                 Backend.supports("simulated"), true);
+    }
+
+    @Test
+    void noClientIsDrawnInATopologyWithoutClients(@TempDir Path folder) throws IOException {
+        World world = World.load(Files.writeString(folder.resolve("silent.yaml"), """
+                title: Nobody writes
+                nodes: [a, b, c]
+                clients: []
+                source: assumed
+                roundTrips: {a: {b: 10, c: 10}, b: {c: 10}}
+                """).toString());
+        assertTrue(LongStream.range(0, 20).mapToObj(seed -> drawn(seed, world)).flatMap(one -> one.steps().stream())
+                .noneMatch(step -> step.fault().target() instanceof Target.Client));
     }
 
     @Test
