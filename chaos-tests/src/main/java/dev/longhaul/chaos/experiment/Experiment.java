@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
@@ -148,16 +149,16 @@ public final class Experiment {
     public Finished run(Path runs) throws IOException {
         Instant started = Instant.now();
         Optional<EarlierTrials> earlier = config.find(Settings.ADD).map(EarlierTrials::read);
-        try (SharedMachine machine = new SharedMachine(inRealTime, hasTheJvm, plan, console);
+        try (HostMonitor host = new HostMonitor(inRealTime, hasTheJvm, console);
                 Backend backend = backend()) {
             refuseUnsupported(backend);
             if (fellBack(backend)) {
-                machine.ignore();
+                host.stop();
             }
             if (plan.cells().stream().anyMatch(cell -> cell.cell().own())) {
                 backend.expectKills();
             }
-            machine.look(length());
+            ClusterLimit limit = host.limit(concurrency(backend), length());
             RunSystems systems = new RunSystems(config, backend);
             earlier.ifPresent(before -> {
                 before.refuseOthers(new Header(config, plan, backend, systems.records(), "", started).running());
@@ -177,7 +178,7 @@ public final class Experiment {
                     if (earlier.isPresent()) {
                         earlier.get().copyTo(writer, config.twin() == 0 || fellBack(backend));
                     }
-                    failed = trials(backend, machine, systems, writer, header,
+                    failed = trials(backend, host, limit, systems, writer, header,
                             earlier.map(EarlierTrials::trials).orElse(0), stop);
                 } catch (IOException | UncheckedIOException lost) {
                     if (writer.failure().isEmpty()) {
@@ -245,6 +246,12 @@ public final class Experiment {
         return new Finished(directory, directory, analysis, exit);
     }
 
+    private int concurrency(Backend backend) {
+        return backend.sideBySide()
+                ? HostMonitor.defaultConcurrency(plan, Runtime.getRuntime().availableProcessors())
+                : 1;
+    }
+
     /** NO_BUDGET is more than any plan takes. */
     private long length() {
         return Math.min(config.budget(), plan.length());
@@ -292,35 +299,40 @@ public final class Experiment {
     }
 
     /** @param named how many trials the run has already */
-    private boolean trials(Backend backend, SharedMachine machine, RunSystems systems, RunWriter writer, Header header,
-            int named, ShutdownHook stop) throws IOException {
+    private boolean trials(Backend backend, HostMonitor host, ClusterLimit limit, RunSystems systems, RunWriter writer,
+            Header header, int named, ShutdownHook stop) throws IOException {
         console.block(header.told(console.verbose()));
         config.systems().forEach(system -> system.warnings().forEach(console::line));
-        long budget = machine.left(config.budget());
-        long deadline = config.budget() == RunConfig.NO_BUDGET
-                ? Long.MAX_VALUE
-                : backend.deadline(budget);
-        RunProgress progress = new RunProgress(plan,
-                deadline == Long.MAX_VALUE ? Long.MAX_VALUE : System.nanoTime() + budget);
+        boolean simulated = backend.description().simulated();
+        long nanos = host.remaining(config.budget());
+        long begun = backend.now();
+        TimeBudget budget = TimeBudget.start(backend, plan, config.budget() == RunConfig.NO_BUDGET
+                ? OptionalLong.empty()
+                : OptionalLong.of(nanos));
+        List<TrialQueue> queues = Scheduler.queues(plan, !simulated);
+        RunProgress progress = new RunProgress(queues, limit,
+                simulated || budget.deadline() == Long.MAX_VALUE ? Long.MAX_VALUE : System.nanoTime() + nanos,
+                simulated);
         TrialLog log = new TrialLog(writer, console, config.suites(), progress);
         log.goOn(named);
-        long begun = backend.now();
         stop.trialsBegin(() -> stopping(writer.directory()), () -> interrupt(backend, writer, header, begun, log));
-        if (backend.name().equals("simulated")) {
-            progress.simulated();
-        }
-        boolean failed;
         console.beginPhase(progress::now);
         try {
-            failed = new WorldThreads(dev.longhaul.chaos.scenario.Selection.of(config), plan, backend, systems, writer,
-                    header.running(), log)
-                    .run(machine.time(backend, deadline));
+            new Scheduler(queues, budget, limit, backend::now, log)
+                    .run(new ClusterWorker(backend, systems, writer, header.running(), log));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         } finally {
             console.endPhase();
         }
+        boolean failed = Thread.currentThread().isInterrupted()
+                || log.failures().stream().anyMatch(failure -> !failure.retried());
         log.allEnded();
-        boolean late = machine.isLate();
-        machine.trialsEnded();
+        boolean late = host.isBusy();
+        host.stop();
+        if (inRealTime && !simulated) {
+            console.line("Trials finished in " + Console.time(backend.now() - begun) + ".");
+        }
         header.trialsEnded(backend.now(), begun, log);
         if (writer.failure().isPresent()) {
             return true;

@@ -43,8 +43,8 @@ final class MachineCheck {
 
     private static String cost(BackgroundLoad load, int carries, int worlds) {
         if (carries < worlds) {
-            return ". Testing " + (carries == 1 ? "one topology" : carries + " topologies") + " at a time instead of "
-                    + worlds + ", so fewer trials will run.";
+            return ". Testing " + TrialWords.count(carries, "cluster") + " at a time instead of " + worlds
+                    + ", so fewer trials will run.";
         }
         return load.busy() ? ". Timings will be less precise, and trials may be discarded." : ".";
     }

@@ -68,7 +68,7 @@ final class ProgressLines {
         tally(cell).skipped += TrialWords.total(trials);
         String line = cell.label() + ": skipped " + TrialWords.count(TrialWords.total(trials), "trial") + " ("
                 + TrialWords.byKind(trials) + "): " + reason;
-        if (reason.equals(CellTrials.NO_TIME)) {
+        if (reason.equals(TrialLog.NO_TIME)) {
             trials.forEach((kind, count) -> lackedTime.merge(kind, count, Integer::sum));
             console.detail(line + "  (" + progress.now().text() + ")");
         } else {
@@ -77,7 +77,7 @@ final class ProgressLines {
     }
 
     /** A configuration has released its cluster. It gets a second line only if it later runs more trials. */
-    synchronized void configuration(Cell cell) {
+    synchronized void configuration(Cell cell, int postponed) {
         Tally tally = tally(cell);
         if (console.verbose() || tally.reported == tally.trials) {
             return;
@@ -88,7 +88,7 @@ final class ProgressLines {
         console.line(tally.number + "/" + progress.configurations() + " " + cell.label() + ": "
                 + TrialWords.count(tally.trials, "trial") + " run" + some(tally.discarded, "discarded")
                 + some(tally.untimed, "too imprecise to time") + some(tally.unrecovered, "without recovery")
-                + some(tally.skipped, "skipped") + some(TrialWords.total(progress.toCome(cell)), "postponed")
+                + some(tally.skipped, "skipped") + some(postponed, "postponed")
                 + (now.left() < 1_000_000_000L ? "" : " (" + Progress.clock(now.left()) + " left)"));
     }
 

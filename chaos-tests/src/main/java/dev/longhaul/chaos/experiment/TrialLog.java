@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.chaos.scenario.TrialResult;
+import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleWriter;
 import dev.longhaul.results.measure.Span;
@@ -19,32 +20,35 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Names trials, writes them to the run directory and tells of each in one line. Used by all worlds' threads. */
+/** Names trials, and records finished and skipped ones in the run directory and on the console. Thread-safe. */
 final class TrialLog {
+    /** The reason for trials that did not fit into the time budget. */
+    static final String NO_TIME = "no time left";
+    /** The reason for trials that were pending when the run aborted a trial. */
+    static final String ABORTED = "the time budget ran out during a trial";
+
+    /**
+     * What the console says about a finished trial.
+     *
+     * @param imprecise whether the measurement error is too large for the trial's timing to be used
+     */
+    record Line(TrialRecord trial, String kind, String result, boolean imprecise) {}
+
     private final RunWriter writer;
     private final Console console;
     private final Set<Suite> suites;
-    private final RunProgress progress;
     private final ProgressLines lines;
     private final AtomicInteger names = new AtomicInteger();
     private final List<Span> inside = new ArrayList<>();
     private final Map<Cell, List<LeftOut>> leftOut = new HashMap<>();
-    private final Map<Cell, Map<TrialKind, Integer>> counted = new ConcurrentHashMap<>();
-    private final CountDownLatch first = new CountDownLatch(1);
     private final List<HarnessFailure> failures = new CopyOnWriteArrayList<>();
     private volatile boolean unmeasured;
 
@@ -52,7 +56,6 @@ final class TrialLog {
         this.writer = writer;
         this.console = console;
         this.suites = suites;
-        this.progress = progress;
         this.lines = new ProgressLines(console, progress);
     }
 
@@ -66,9 +69,9 @@ final class TrialLog {
         return "t" + names.incrementAndGet();
     }
 
-    /** Waits until a trial has ended, but no longer than that, ns. */
-    void awaitFirst(long most) throws InterruptedException {
-        first.await(most, TimeUnit.NANOSECONDS);
+    /** Returns false once a write to the run directory has failed. */
+    boolean isWritable() {
+        return writer.failure().isEmpty();
     }
 
     /** Time in which at least one world was inside a trial, in nanoseconds. */
@@ -99,8 +102,8 @@ final class TrialLog {
         }
     }
 
-    /** Writes a trial that has ended and prints its line. */
-    void ended(Cluster cluster, CellPlan plan, TrialKind kind, String name, long seed, ClusterRecorder flight,
+    /** Writes a trial that has ended and returns its line for {@link #print}. */
+    Line write(Cluster cluster, CellPlan plan, TrialKind kind, String name, long seed, ClusterRecorder flight,
             TrialResult result) {
         Cell cell = plan.cell();
         List<FaultRecord> faults = result.faults(cluster, name);
@@ -111,33 +114,17 @@ final class TrialLog {
         synchronized (inside) {
             inside.add(new Span(result.begun(), result.phases().end()));
         }
-        if (result.valid()) {
-            counted.computeIfAbsent(cell, of -> new ConcurrentHashMap<>()).merge(kind, 1, Integer::sum);
-        }
-        progress.done(cell, kind, result.phases().end() - result.begun());
-        lines.trial(trial, Words.kind(kind, flight.isLeaderless(trial)), flight.told(trial, faults),
+        return new Line(trial, Words.kind(kind, flight.isLeaderless(trial)), flight.told(trial, faults),
                 flight.latest().filter(measured -> !measured.exact()).isPresent());
-        first.countDown();
     }
 
-    /** How many trials of a cell have run and count, on whatever cluster. */
-    int counted(Cell cell, TrialKind kind) {
-        return counted.getOrDefault(cell, Map.of()).getOrDefault(kind, 0);
+    void print(Line line) {
+        lines.trial(line.trial(), line.kind(), line.result(), line.imprecise());
     }
 
-    /** A trial will be repeated. */
-    void again(Cell cell, TrialKind kind) {
-        progress.again(cell, kind);
-    }
-
-    /** The planned trials of a cell that have not run, by kind. */
-    Map<TrialKind, Integer> toCome(Cell cell) {
-        return progress.toCome(cell);
-    }
-
-    /** A configuration has released its cluster, or could not begin. */
-    void released(Cell cell) {
-        lines.configuration(cell);
+    /** A configuration has closed a cluster, or could not start. */
+    void released(TrialQueue queue) {
+        lines.configuration(queue.plan().cell(), TrialWords.total(queue.pending()));
     }
 
     /** No further trial will run. */
@@ -145,72 +132,73 @@ final class TrialLog {
         lines.skippedForTime();
     }
 
-    /** Says which invariant ended a cell in virtual time. */
-    void violated(Cell cell, String what) {
-        console.line(cell.label() + ": VIOLATED: " + what);
-        ended(cell, "an invariant was violated: " + what);
+    /** Removes all pending trials from a queue, and records why. */
+    void skip(TrialQueue queue, String why) {
+        skip(queue, type -> true, why);
     }
 
-    /** Says which trials of a cell were planned and will not run, if any, and why, and keeps that for the run directory. */
-    void ended(Cell cell, String why) {
-        ended(cell, kind -> why);
+    /** Removes the pending trials of some types from a queue, and records why. */
+    void skip(TrialQueue queue, Predicate<TrialType> types, String why) {
+        Cell cell = queue.plan().cell();
+        Map<TrialKind, Integer> skipped = queue.remove(types);
+        boolean endless = skipped.values().removeIf(count -> count == 0);
+        if (!skipped.isEmpty()) {
+            leftOut(cell, skipped, why);
+            lines.skipped(cell, skipped, why);
+        }
+        // Endless schedules are meant to end with the time budget.
+        if (endless && !why.equals(NO_TIME) && !why.equals(ABORTED)) {
+            leftOut(cell, Map.of(TrialKind.SCHEDULE, 0), why);
+            console.line(cell.label() + ": skipped all further trials: " + why);
+        }
     }
 
-    /** The same where trials of some kinds have a reason of their own. */
-    void ended(Cell cell, Function<TrialKind, String> why) {
-        ended(cell, kind -> true, why);
-    }
-
-    /** The same of some kinds alone. */
-    void ended(Cell cell, Predicate<TrialKind> kinds, Function<TrialKind, String> why) {
-        Map<String, Map<TrialKind, Integer>> reasons = new LinkedHashMap<>();
-        progress.ended(cell, kinds).forEach((kind, count) -> reasons
-                .computeIfAbsent(why.apply(kind), reason -> new EnumMap<>(TrialKind.class)).put(kind, count));
-        reasons.forEach((reason, left) -> {
-            leftOut(cell, left, reason);
-            lines.skipped(cell, left, reason);
-        });
-    }
-
-    /** Says that what only time was to end did end before, and why. */
-    void brokenOff(Cell cell, String why) {
-        leftOut(cell, Map.of(TrialKind.SCHEDULE, 0), why);
-        console.line(cell.label() + ": skipped all further trials: " + why);
+    /** Ends a simulated configuration that has violated an invariant. */
+    void violated(TrialQueue queue, String what) {
+        console.line(queue.plan().cell().label() + ": VIOLATED: " + what);
+        skip(queue, "an invariant was violated: " + what);
     }
 
     /** Records and announces a retry on a new cluster; false if this configuration has had its one retry. */
-    boolean retries(Cell cell, String why) {
-        if (failures.stream().anyMatch(earlier -> earlier.where().equals(cell.label()))) {
+    synchronized boolean retries(TrialQueue queue, String why) {
+        String label = queue.plan().cell().label();
+        if (failures.stream().anyMatch(earlier -> earlier.where().equals(label))) {
             return false;
         }
-        HarnessFailure failure = new HarnessFailure(cell.label(), why, true);
+        HarnessFailure failure = new HarnessFailure(label, why, true);
         failures.add(failure);
-        console.line(cell.label() + ": retrying on a new cluster after a harness failure: " + failure.cause());
+        console.line(label + ": retrying on a new cluster after a harness failure: " + failure.cause());
         return true;
     }
 
-    /** Records the failure that ended the thread of a topology. */
-    void crashed(String topology, Throwable failure) {
-        failures.add(new HarnessFailure(topology, failure.toString(), false));
-        console.failure("HARNESS FAILED in " + topology + ":", failure);
+    /** Ends a configuration after an unexpected exception. A full disk is reported elsewhere. */
+    void crashed(TrialQueue queue, Throwable failure) {
+        if (isWritable()) {
+            String label = queue.plan().cell().label();
+            failures.add(new HarnessFailure(label, failure.toString(), false));
+            console.failure("HARNESS FAILED in " + label + ":", failure);
+            skip(queue, HarnessFailure.LEFT_OUT + failure);
+        }
     }
 
     List<HarnessFailure> failures() {
         return List.copyOf(failures);
     }
 
-    /** What went wrong in the harness keeps the rest of the cell from being run. */
-    void failed(Cell cell, String why) {
-        console.line(cell.label() + ": HARNESS FAILED: " + why);
-        failures.add(new HarnessFailure(cell.label(), why, false));
-        ended(cell, HarnessFailure.LEFT_OUT + why);
+    /** Ends a configuration in which the harness has failed. */
+    void failed(TrialQueue queue, String why) {
+        String label = queue.plan().cell().label();
+        console.line(label + ": HARNESS FAILED: " + why);
+        failures.add(new HarnessFailure(label, why, false));
+        skip(queue, HarnessFailure.LEFT_OUT + why);
     }
 
-    /** Another system than Longhaul's own did not do what it has to: what was measured of it stays, and the run goes on. */
-    void notMeasured(Cell cell, String why) {
-        console.line(cell.label() + ": NOT MEASURED: " + why.strip().replaceAll("\\R", "\n            "));
+    /** Ends a configuration whose product has failed. Its earlier trials stay valid, and the run continues. */
+    void notMeasured(TrialQueue queue, String why) {
+        console.line(
+                queue.plan().cell().label() + ": NOT MEASURED: " + why.strip().replaceAll("\\R", "\n            "));
         unmeasured = true;
-        ended(cell, oneLine(why));
+        skip(queue, oneLine(why));
     }
 
     /** Keeps only the first of the quoted log lines, which are indented by four spaces under a title. */

@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.chaos.scenario.TrialTypes;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -46,7 +48,8 @@ public final class Unmeasured {
     }
 
     private static Set<TrialKind> ways(PlannedCell cell) {
-        return cell.trials().keySet().stream().filter(Plan.LOSSES::contains).collect(Collectors.toSet());
+        return cell.trials().keySet().stream().filter(kind -> TrialTypes.of(kind).stage() == Stage.FAILOVER)
+                .collect(Collectors.toSet());
     }
 
     /** Which they are and what helps; empty if there are none. */
@@ -66,7 +69,7 @@ public final class Unmeasured {
 
     private static boolean wasBusy(Analysis analysis) {
         return analysis.run().header().cells().stream().flatMap(cell -> cell.leftOut().stream())
-                .anyMatch(left -> left.why().equals(Spoilt.WHY))
+                .anyMatch(left -> left.why().equals(LeftOut.BUSY))
                 || analysis.trials().stream().filter(trial -> !trial.exact()).map(TrialResult::trial)
                         .anyMatch(NotCounted::isOfTheMachine);
     }

@@ -41,7 +41,7 @@ class MachineCheckTest {
         assertEquals(1, carries(ONE_CORE_TAKEN));
         assertEquals(
                 "The host is busy: other programs use 1.0 of 2 cores, and link"
-                        + " latency is up to 4.0 ms above target. Testing one topology at"
+                        + " latency is up to 4.0 ms above target. Testing 1 cluster at"
                         + " a time instead of 3, so fewer trials will run.",
                 told.get(1));
     }

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -22,7 +23,8 @@ class ProgressLinesTest {
     private final Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8));
     private final Plan plan = Plan.of(new RunProperties(Map.of("regions", "three-az", "suites", "Failover")).run(1));
     private final Cell cell = plan.cells().get(0).cell();
-    private final ProgressLines lines = new ProgressLines(console, new RunProgress(plan, Long.MAX_VALUE));
+    private final ProgressLines lines = new ProgressLines(console,
+            new RunProgress(Scheduler.queues(plan, false), ClusterLimit.fixed(1), Long.MAX_VALUE, false));
 
     private void trial(String name, boolean valid, Outcome outcome, boolean imprecise) {
         lines.trial(new TrialRecord(1, "c1", name, cell, "processes", TrialKind.KILL, List.of(), 1, 0,
@@ -41,8 +43,8 @@ class ProgressLinesTest {
         trial("t3", false, Outcome.OK, false);
         trial("t4", true, Outcome.NOT_RECOVERED, false);
         trial("t5", true, Outcome.OK, true);
-        lines.configuration(cell);
-        lines.configuration(cell);
+        lines.configuration(cell, 0);
+        lines.configuration(cell, 0);
 
         assertThat(printed()).satisfiesExactly(line -> assertThat(line).contains("Warning", "result of t2"),
                 line -> assertThat(line).contains("Warning", "result of t4"), line -> assertThat(line).contains(
@@ -51,12 +53,12 @@ class ProgressLinesTest {
 
     @Test
     void lackOfTimeIsReportedOnceForTheWholeRunAndOtherReasonsAtOnce() {
-        lines.skipped(cell, Map.of(TrialKind.KILL, 4), CellTrials.NO_TIME);
-        lines.skipped(plan.cells().get(1).cell(), Map.of(TrialKind.KILL, 5), CellTrials.NO_TIME);
-        lines.skipped(cell, Map.of(TrialKind.QUIET, 1), Spoilt.WHY);
+        lines.skipped(cell, Map.of(TrialKind.KILL, 4), TrialLog.NO_TIME);
+        lines.skipped(plan.cells().get(1).cell(), Map.of(TrialKind.KILL, 5), TrialLog.NO_TIME);
+        lines.skipped(cell, Map.of(TrialKind.QUIET, 1), LeftOut.BUSY);
         lines.skippedForTime();
 
-        assertThat(printed()).satisfiesExactly(line -> assertThat(line).contains("1 steady state", Spoilt.WHY),
+        assertThat(printed()).satisfiesExactly(line -> assertThat(line).contains("1 steady state", LeftOut.BUSY),
                 line -> assertThat(line).contains("Skipped 9 trials", "(9 leader kill)", "-Dbudget"));
     }
 }

@@ -1,0 +1,88 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.LateLinks;
+import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.experiment.Scheduler.Slot;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.simulation.invariant.Violation;
+import dev.longhaul.chaos.system.DescriptorFailure;
+import dev.longhaul.chaos.system.SystemFailure;
+import dev.longhaul.links.LinkException;
+import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunWriter;
+import java.util.function.Consumer;
+
+/** Opens a cluster for a slot, runs trials on it, closes it, and decides who is to blame if it fails. */
+record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunHeader header, TrialLog log)
+        implements
+            Consumer<Slot> {
+    @Override
+    public void accept(Slot slot) {
+        try {
+            run(slot);
+        } catch (ClusterFailure | SystemFailure | EngineException | LinkException | IllegalStateException failure) {
+            handle(slot, failure);
+        }
+    }
+
+    private void run(Slot slot) {
+        TrialQueue queue = slot.queue();
+        Cell cell = queue.plan().cell();
+        Streams random = new Streams(header.seed()).named(queue.topology().name())
+                .named(cell.label() + (slot.number() == 1 ? "" : " cluster " + slot.number()));
+        ClusterRecorder recorder = new ClusterRecorder(writer, header);
+        if (!cell.own()) {
+            recorder.withhold();
+        }
+        try (Cluster cluster = systems.open(cell, queue.topology(), random.named("cluster"), recorder)) {
+            slot.clusterReady();
+            try {
+                new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
+                        Goals.of(header.objectives()).revocation()).run();
+                recorder.release();
+            } catch (Violation violation) {
+                report(violation, queue, recorder, cluster.id());
+            } catch (ClusterFailure | EngineException | LinkException | IllegalStateException failure) {
+                // Unlike a wrong descriptor, these failures leave the earlier measurements valid.
+                recorder.release();
+                throw failure;
+            }
+        } catch (Violation whileOpening) {
+            report(whileOpening, queue, recorder, "");
+        }
+    }
+
+    private void report(Violation violation, TrialQueue queue, ClusterRecorder recorder, String cluster) {
+        recorder.accept(new RunEvent.InvariantBroken(backend.now(), cluster, "", violation.node(),
+                violation.invariant(), violation.getMessage()));
+        log.violated(queue, violation.getMessage());
+    }
+
+    /** A product that fails by itself would fail again, so only failures of the harness get a second cluster. */
+    private void handle(Slot slot, RuntimeException failure) {
+        TrialQueue queue = slot.queue();
+        boolean ours = queue.plan().cell().own() || isHarnessFailure(failure);
+        if (backend.now() >= slot.allowance().hardEnd() && !(failure instanceof DescriptorFailure)) {
+            log.skip(queue, TrialLog.ABORTED);
+        } else if (failure.getCause() instanceof LateLinks && slot.hostIsBusy()) {
+            log.skip(queue, RunHeader.LeftOut.BUSY);
+        } else if ((ours || isHarnessFailure(failure.getCause())) && !Thread.currentThread().isInterrupted()
+                && log.isWritable() && log.retries(queue, failure.getMessage())) {
+            slot.retry();
+        } else if (ours) {
+            log.failed(queue, failure.getMessage());
+        } else {
+            log.notMeasured(queue, failure.getMessage());
+        }
+    }
+
+    private static boolean isHarnessFailure(Throwable failure) {
+        return failure instanceof EngineException || failure instanceof LinkException;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.scenario.Plan;
+
+/** Watches the load of the host from before the first trial to after the last one, and derives the cluster limit. */
+final class HostMonitor implements AutoCloseable {
+    private static final long SAMPLE = 2_000_000_000L;
+    /** A busy host is sampled at most this many more times before the run starts anyway. */
+    private static final int MAX_RESAMPLES = 7;
+    /** The wait for an idle host takes at most this fraction of the run's length. */
+    private static final double MAX_WAIT = 0.1;
+    /**
+     * The cores that a product's cluster needs, with its clients and proxies. With fewer cores, clusters slow each
+     * other's writes severalfold before any link is late enough to show it.
+     */
+    private static final double CORES_PER_PRODUCT = 1.5;
+
+    private final Console console;
+    private final Runnable resumeOptimizer;
+    private final long created = System.nanoTime();
+    /** Null if the load of the host does not matter. */
+    private LagWatch watch;
+    private long waited;
+
+    /**
+     * Starts to watch.
+     *
+     * @param realTime whether the trials run in real time
+     * @param ownsJvm whether nothing else runs in this JVM, so that its optimizing compiler may pause
+     */
+    HostMonitor(boolean realTime, boolean ownsJvm, Console console) {
+        this.console = console;
+        resumeOptimizer = realTime && ownsJvm ? Optimiser.pause() : () -> {};
+        watch = realTime ? new LagWatch() : null;
+    }
+
+    /** Returns one cluster per topology, or fewer if the host lacks the cores for that many product clusters. */
+    static int defaultConcurrency(Plan plan, int cores) {
+        int topologies = plan.inTurn().size();
+        return plan.cells().stream().allMatch(cell -> cell.cell().yardstick())
+                ? topologies
+                : (int) Math.max(1, Math.min(topologies, cores / CORES_PER_PRODUCT));
+    }
+
+    /**
+     * Samples the load, waits briefly if the host is busy, and returns the limit for the run.
+     *
+     * @param ceiling how many clusters may be open on an idle host
+     * @param runLength the expected nanoseconds of the run
+     */
+    ClusterLimit limit(int ceiling, long runLength) {
+        if (watch == null) {
+            return ClusterLimit.fixed(ceiling);
+        }
+        long from = System.nanoTime();
+        int initial = ceiling;
+        try {
+            watch.awaitFirst();
+            int resamples = (int) Math.min(MAX_RESAMPLES, MAX_WAIT * runLength / SAMPLE);
+            initial = new MachineCheck(() -> BackgroundLoad.during(SAMPLE, watch), resamples, console::line)
+                    .carries(ceiling);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+        waited = System.nanoTime() - from;
+        return new ClusterLimit(initial, ceiling, watch::since, System::nanoTime, console::line);
+    }
+
+    /** Returns the rest of a budget. Preparing the nodes costs at most half of it, and sampling the load is free. */
+    long remaining(long budget) {
+        return watch == null ? budget : Math.max(budget / 2, budget - (System.nanoTime() - created - waited));
+    }
+
+    /** Returns whether the host delays links at this moment. */
+    boolean isBusy() {
+        return watch != null && watch.since(System.nanoTime() - SAMPLE).often() > BackgroundLoad.LATE;
+    }
+
+    /** Stops watching, and lets the optimizing compiler resume. */
+    void stop() {
+        if (watch != null) {
+            watch.close();
+            resumeOptimizer.run();
+            watch = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        stop();
+    }
+}

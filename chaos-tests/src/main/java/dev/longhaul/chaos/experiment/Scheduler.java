@@ -1,0 +1,264 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.experiment.TimeBudget.Claim;
+import dev.longhaul.chaos.experiment.TimeBudget.Demand;
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.chaos.scenario.Plan.WorldPlan;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides which configuration gets the next cluster. Each cluster runs on its own thread and takes trials from its
+ * configuration's {@link TrialQueue} until its share of the {@link TimeBudget} ends. Only the thread that calls
+ * {@link #run} ever waits, and it opens no more clusters than the {@link ClusterLimit} permits.
+ *
+ * <p>Every configuration gets one cluster first. Free capacity then goes to configurations that have trials left, even
+ * if they still have an open cluster.
+ */
+final class Scheduler {
+    private final List<Configuration> configurations;
+    private final TimeBudget budget;
+    private final ClusterLimit limit;
+    private final LongSupplier clock;
+    private final TrialLog log;
+    /** The open clusters, oldest first. */
+    private final List<Slot> open = new CopyOnWriteArrayList<>();
+    /** Wakes the scheduler after each trial and after each cluster. */
+    private final Semaphore changes = new Semaphore(0);
+
+    /** The scheduling state of one queue. */
+    private static final class Configuration {
+        private final TrialQueue queue;
+        private final AtomicInteger clusters = new AtomicInteger();
+        private volatile boolean started;
+        /** Set when a cluster found no trial to run, so that no further cluster is opened for nothing. */
+        private volatile boolean exhausted;
+        /** The nanoseconds that opening a cluster takes: an estimate at first, then the latest measurement. */
+        private volatile long opening;
+
+        Configuration(TrialQueue queue) {
+            this.queue = queue;
+            this.opening = queue.plan().in(queue.topology()).opening();
+        }
+
+        Demand demand() {
+            Demand trials = queue.demand();
+            return new Demand(opening + trials.required(), trials.regular());
+        }
+    }
+
+    /**
+     * Creates a scheduler.
+     *
+     * @param queues in the order in which their configurations start
+     * @param clock nanoseconds since the run's origin
+     */
+    Scheduler(List<TrialQueue> queues, TimeBudget budget, ClusterLimit limit, LongSupplier clock, TrialLog log) {
+        this.configurations = queues.stream().map(Configuration::new).toList();
+        this.budget = budget;
+        this.limit = limit;
+        this.clock = clock;
+        this.log = log;
+    }
+
+    /**
+     * Returns the queues of a plan in starting order. On real built-in nodes the longest election timeouts go first,
+     * because they best tolerate the load while the JVMs warm up. Controls without protections go last.
+     */
+    static List<TrialQueue> queues(Plan plan, boolean realTime) {
+        List<TrialQueue> queues = new ArrayList<>();
+        for (int topology = 0; topology < plan.inTurn().size(); topology++) {
+            for (WorldPlan world : plan.inTurn().get(topology)) {
+                List<CellPlan> cells = new ArrayList<>(world.cells());
+                // Trial names follow this order, and a simulation's seed must reproduce them in every release.
+                Collections.rotate(cells, realTime ? 0 : -topology);
+                cells.forEach(cell -> queues.add(new TrialQueue(cell, world.world())));
+            }
+        }
+        if (!realTime || !plan.cells().stream().allMatch(cell -> cell.cell().own())) {
+            return queues;
+        }
+        return queues.stream()
+                .sorted(Comparator.comparing((TrialQueue queue) -> queue.plan().cell().protection().equals("none"))
+                        .thenComparingLong(queue -> -queue.plan().cell().timeouts().least()))
+                .toList();
+    }
+
+    /**
+     * Runs the queues, and reports the trials that did not fit.
+     *
+     * @param worker opens a cluster for a slot, runs trials on it and closes it
+     * @throws InterruptedException after it has interrupted the clusters' threads
+     */
+    void run(Consumer<Slot> worker) throws InterruptedException {
+        try {
+            while (true) {
+                boolean idle = open.isEmpty();
+                Optional<Configuration> next = open.size() < limit.get() && log.isWritable()
+                        ? nextUnstarted().or(this::nextUnfinished)
+                        : Optional.empty();
+                if (next.isPresent()) {
+                    new Slot(next.get(), worker).start();
+                } else if (idle) {
+                    break;
+                } else {
+                    changes.acquire();
+                }
+            }
+        } finally {
+            open.forEach(slot -> slot.thread.interrupt());
+        }
+        configurations.forEach(configuration -> log.skip(configuration.queue, TrialLog.NO_TIME));
+    }
+
+    private Optional<Configuration> nextUnstarted() {
+        for (Configuration configuration : unstarted()) {
+            Optional<String> obstacle = obstacle(configuration);
+            if (obstacle.isEmpty()) {
+                return Optional.of(configuration);
+            }
+            log.skip(configuration.queue, obstacle.get());
+            log.released(configuration.queue);
+        }
+        return Optional.empty();
+    }
+
+    private List<Configuration> unstarted() {
+        return configurations.stream().filter(each -> !each.started && !each.queue.pending().isEmpty()).toList();
+    }
+
+    /** The first configuration always starts. So does a product, unless it is one of several deployments. */
+    private Optional<String> obstacle(Configuration configuration) {
+        CellPlan plan = configuration.queue.plan();
+        long now = clock.getAsLong();
+        if (configuration == configurations.get(0)) {
+            return Optional.empty();
+        }
+        if (plan.system().option().isPresent() && !budget.covers(now, plan.least(configuration.queue.topology()))) {
+            return Optional.of("the time budget was too short for the first trials");
+        }
+        return budget.hardEnd() == Long.MAX_VALUE || budget.covers(now, configuration.opening)
+                ? Optional.empty()
+                : Optional.of(TrialLog.NO_TIME);
+    }
+
+    private Optional<Configuration> nextUnfinished() {
+        return configurations.stream().filter(this::gainsFromCluster).min(Comparator
+                .comparingLong(this::openClusters).thenComparingInt(configuration -> configuration.queue.finished()));
+    }
+
+    /** A new cluster needs time for a trial. Beside open ones, it must work for longer than it takes to open. */
+    private boolean gainsFromCluster(Configuration configuration) {
+        long ready = clock.getAsLong() + configuration.opening;
+        Allowance time = budget.allowance(new Claim(ready, configuration.demand()), load(), ready);
+        if (configuration.exhausted || !budget.covers(ready, 0) || !configuration.queue.hasTrial(time)) {
+            return false;
+        }
+        long others = openClusters(configuration);
+        return others == 0 || configuration.queue.finished() > 0
+                && configuration.queue.demand().total() / (others + 1) > configuration.opening;
+    }
+
+    private long openClusters(Configuration configuration) {
+        return open.stream().filter(slot -> slot.configuration == configuration).count();
+    }
+
+    private TimeBudget.Load load() {
+        List<Configuration> unstarted = unstarted();
+        long remaining = configurations.stream().mapToLong(each -> each.queue.demand().total()).sum()
+                + unstarted.stream().mapToLong(each -> each.opening).sum();
+        return new TimeBudget.Load(limit.get(), open.stream().map(slot -> slot.claim).toList(),
+                unstarted.stream().map(Configuration::demand).toList(), remaining);
+    }
+
+    /** The permission to keep one cluster open. No method of a slot blocks. */
+    final class Slot {
+        private final Configuration configuration;
+        private final int number;
+        private final Claim claim;
+        private final Thread thread;
+        private boolean ranTrial;
+
+        private Slot(Configuration configuration, Consumer<Slot> worker) {
+            this.configuration = configuration;
+            this.number = configuration.clusters.incrementAndGet();
+            this.claim = new Claim(clock.getAsLong(), configuration.demand());
+            this.thread = new Thread(() -> work(worker), "longhaul-" + queue().topology().name());
+        }
+
+        private void start() {
+            configuration.started = true;
+            open.add(this);
+            thread.start();
+        }
+
+        private void work(Consumer<Slot> worker) {
+            try {
+                worker.accept(this);
+                configuration.exhausted |= !ranTrial && configuration.started;
+                if (openClusters(configuration) == 1 && !budget.covers(clock.getAsLong(), configuration.opening)) {
+                    log.skip(queue(), TrialLog.NO_TIME);
+                }
+                log.released(queue());
+            } catch (RuntimeException | Error crash) {
+                log.crashed(queue(), crash);
+            } finally {
+                open.remove(this);
+                changes.release();
+            }
+        }
+
+        TrialQueue queue() {
+            return configuration.queue;
+        }
+
+        /** Returns the number of this cluster among those of its configuration, from 1. */
+        int number() {
+            return number;
+        }
+
+        /** Returns when the slot was granted, in nanoseconds since the run's origin. */
+        long granted() {
+            return claim.opened();
+        }
+
+        /** Records that the cluster is ready for trials. */
+        void clusterReady() {
+            configuration.opening = clock.getAsLong() - granted();
+        }
+
+        /** Returns the time left for this cluster. After the limit has fallen, the oldest clusters make room. */
+        Allowance allowance() {
+            Allowance time = budget.allowance(claim, load(), clock.getAsLong());
+            List<Slot> slots = List.copyOf(open);
+            return slots.indexOf(this) < slots.size() - limit.get() ? time.requiredOnly() : time;
+        }
+
+        /** Records a trial, and returns whether the host was overloaded although no other cluster is open. */
+        boolean trialEnded(long nanos) {
+            ranTrial = true;
+            boolean overloaded = limit.adapt(queue().plan().cell().timeouts(), nanos, open.size());
+            changes.release();
+            return overloaded;
+        }
+
+        /** Asks for a new cluster in place of this one, which has failed. */
+        void retry() {
+            configuration.started = false;
+        }
+
+        /** See {@link ClusterLimit#hostIsBusy}. */
+        boolean hostIsBusy() {
+            return limit.hostIsBusy();
+        }
+    }
+}

@@ -1,0 +1,322 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.experiment.Allowance.Priority;
+import dev.longhaul.chaos.experiment.TimeBudget.Demand;
+import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.chaos.scenario.Rounds;
+import dev.longhaul.chaos.scenario.TrialType;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.chaos.scenario.TrialTypes;
+import dev.longhaul.chaos.scenario.Trials;
+import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.regions.NodeRole;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/**
+ * The trials that one configuration has yet to run. Several clusters can take trials from one queue at once.
+ *
+ * <p>The order is cold start, faults in rotation, steady state, operations, schedules and write latency. A write
+ * latency trial moves up when a fault has produced a new leader, which saves moving the leader there later.
+ */
+final class TrialQueue {
+    /** The built-in node runs its asymmetric partitions after this many rounds of failovers; products run them last. */
+    private static final int ROUNDS_BEFORE_ASYMMETRIC = 3;
+    /** How many faults, and how many operations of each type, run even without time. */
+    private static final int REQUIRED = 2;
+    /** A median needs this many samples for its confidence interval. */
+    private static final int SAMPLES_FOR_INTERVAL = 6;
+
+    /**
+     * A trial that a cluster has taken.
+     *
+     * @param index see {@link TrialType.Request}
+     */
+    record Entry(TrialType type, int index, Optional<Schedule> schedule) {}
+
+    /** The counters of one trial type. */
+    private static final class Lane {
+        private final TrialType type;
+        private final int planned;
+        /** How many trials are likely to run. If no election can succeed, the first one shows it. */
+        private final int likely;
+        private int pending;
+        private int taken;
+        private int running;
+        private int valid;
+        private int precise;
+        private int repeats;
+        /** The expected nanoseconds of the next trial. */
+        private long duration;
+
+        Lane(TrialType type, int planned, Trials trials) {
+            this.type = type;
+            this.planned = planned;
+            this.pending = planned;
+            // Endless schedules claim a large and equal amount of time in every configuration.
+            this.likely = trials.likely(type.kind(), Short.MAX_VALUE);
+            this.duration = is(Stage.STEADY_STATE) ? Trials.LEAST_QUIET : type.estimate(trials);
+        }
+
+        boolean is(Stage stage) {
+            return type.stage() == stage;
+        }
+
+        boolean isFault() {
+            return is(Stage.FAILOVER) || is(Stage.ASYMMETRIC);
+        }
+    }
+
+    private final CellPlan plan;
+    private final World topology;
+    private final Trials trials;
+    private final List<Lane> lanes;
+    private final Set<Integer> measuredLeaders = new HashSet<>();
+    private final Set<Integer> repeatedLeaders = new HashSet<>();
+    private int finished;
+
+    TrialQueue(CellPlan plan, World topology) {
+        this.plan = plan;
+        this.topology = topology;
+        this.trials = plan.in(topology);
+        this.lanes = TrialTypes.all().stream().filter(type -> plan.trials().containsKey(type.kind()))
+                .map(this::lane).toList();
+    }
+
+    private Lane lane(TrialType type) {
+        boolean endless = type.stage() == Stage.SCHEDULE && plan.rounds().endless();
+        return new Lane(type, endless ? Rounds.ENDLESS : plan.count(type.kind()), trials);
+    }
+
+    CellPlan plan() {
+        return plan;
+    }
+
+    World topology() {
+        return topology;
+    }
+
+    /**
+     * Takes the next trial that fits the allowance.
+     *
+     * @param newLeader the leader, if the cluster's previous trial elected one and it serves clients
+     */
+    synchronized Optional<Entry> poll(Allowance time, OptionalInt newLeader) {
+        Optional<Lane> next = next(time);
+        if (newLeader.isPresent() && !measuredLeaders.contains(newLeader.getAsInt())) {
+            Optional<Lane> writes = pending(Stage.WRITE_LATENCY).findFirst()
+                    .filter(lane -> fits(lane, time) && next.stream().allMatch(other -> precedes(lane, other, time)));
+            if (writes.isPresent()) {
+                return Optional.of(take(writes.get(), newLeader.getAsInt()));
+            }
+        }
+        return next.map(lane -> take(lane, index(lane)));
+    }
+
+    /** Returns whether {@link #poll} would return a trial. */
+    synchronized boolean hasTrial(Allowance time) {
+        return next(time).isPresent();
+    }
+
+    private Optional<Lane> next(Allowance time) {
+        List<Lane> order = new ArrayList<>(pending(Stage.START).toList());
+        nextFault().ifPresent(order::add);
+        Stream.of(Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.WRITE_LATENCY)
+                .forEach(stage -> pending(stage).forEach(order::add));
+        return order.stream().filter(lane -> fits(lane, time)).findFirst();
+    }
+
+    private Optional<Lane> nextFault() {
+        Optional<Lane> failover = pending(Stage.FAILOVER).min(Comparator.comparingInt(lane -> lane.taken));
+        return failover.filter(lane -> !plan.cell().own() || lane.taken < ROUNDS_BEFORE_ASYMMETRIC)
+                .or(() -> pending(Stage.ASYMMETRIC).findFirst()).or(() -> failover);
+    }
+
+    /** A write latency trial may not delay a required fault, nor take the time of any other fault. */
+    private boolean precedes(Lane writes, Lane other, Allowance time) {
+        if (!other.isFault()) {
+            return !other.is(Stage.START);
+        }
+        long faults = lanes.stream().filter(Lane::isFault).mapToLong(lane -> lane.pending * lane.duration).sum();
+        return priority(other) != Priority.REQUIRED
+                && time.fits(Priority.REGULAR, faults + writes.duration + demand().required());
+    }
+
+    private boolean fits(Lane lane, Allowance time) {
+        Priority priority = priority(lane);
+        long duration = schedule(lane).map(trials::estimate).orElse(lane.duration);
+        return time.fits(priority, priority == Priority.REQUIRED ? duration : duration + demand().required());
+    }
+
+    private Priority priority(Lane lane) {
+        boolean firstFaults = lane.isFault()
+                && sum(Lane::isFault, fault -> fault.taken) < Math.max(REQUIRED, failoverTypes());
+        if (firstFaults || required(lane) > 0) {
+            return Priority.REQUIRED;
+        }
+        return isExtra(lane) ? Priority.EXTRA : Priority.REGULAR;
+    }
+
+    /** Returns how many of a lane's pending trials a verdict needs. */
+    private int required(Lane lane) {
+        int quota = switch (lane.type.stage()) {
+            case START, FAILOVER, STEADY_STATE, WRITE_LATENCY -> 1;
+            case ASYMMETRIC -> 0;
+            case OPERATION -> REQUIRED;
+            case SCHEDULE -> plan.rounds().isNamed(0) || failoverTypes() == 0 ? 1 : 0;
+        };
+        return Math.max(0, Math.min(lane.pending, quota - lane.taken));
+    }
+
+    /** Between nearby nodes, write latency hardly depends on the leader. */
+    private boolean isExtra(Lane lane) {
+        return lane.is(Stage.WRITE_LATENCY) && trials.nodesAreNear();
+    }
+
+    /** Returns how many types of failover are planned. */
+    int failoverTypes() {
+        return sum(lane -> lane.is(Stage.FAILOVER), lane -> 1);
+    }
+
+    private int index(Lane lane) {
+        if (lane.is(Stage.WRITE_LATENCY)) {
+            return topology.nodesWith(NodeRole.VOTER).stream().filter(node -> !measuredLeaders.contains(node))
+                    .findFirst().orElseThrow();
+        }
+        return lane.isFault() ? lane.valid + lane.running : lane.taken;
+    }
+
+    private Optional<Schedule> schedule(Lane lane) {
+        if (!lane.is(Stage.SCHEDULE)) {
+            return Optional.empty();
+        }
+        int perRound = plan.rounds().choices().size();
+        return Optional.of(plan.rounds().round(lane.taken / perRound).get(lane.taken % perRound));
+    }
+
+    private Entry take(Lane lane, int index) {
+        Entry entry = new Entry(lane.type, index, schedule(lane));
+        lane.pending--;
+        lane.taken++;
+        lane.running++;
+        if (lane.is(Stage.WRITE_LATENCY)) {
+            measuredLeaders.add(index);
+        }
+        return entry;
+    }
+
+    /** Returns a trial that produced no result to the head of its lane. */
+    synchronized void putBack(Entry entry) {
+        Lane lane = laneOf(entry);
+        lane.running--;
+        requeue(lane, entry, true);
+    }
+
+    /**
+     * Records the end of a trial.
+     *
+     * @param precise whether the measurement error is small enough for the trial's timing to be used
+     */
+    synchronized void finish(Entry entry, long nanos, boolean valid, boolean precise) {
+        Lane lane = laneOf(entry);
+        finished++;
+        lane.running--;
+        lane.valid += valid ? 1 : 0;
+        lane.precise += precise ? 1 : 0;
+        if (!lane.is(Stage.STEADY_STATE)) {
+            lane.duration = lane.taken == 1 ? nanos : (lane.duration + nanos) / 2;
+        }
+    }
+
+    /**
+     * Queues a replacement for an invalid or imprecise trial, if the report needs one. A fault type gets at most as
+     * many replacements as it has planned trials, and each leader's write latency gets one.
+     */
+    synchronized void replace(Entry entry, boolean valid) {
+        Lane lane = laneOf(entry);
+        if (lane.is(Stage.WRITE_LATENCY) && !valid && repeatedLeaders.add(entry.index())) {
+            requeue(lane, entry, true);
+        }
+        int wanted = lane.planned >= SAMPLES_FOR_INTERVAL ? lane.planned : 1;
+        boolean needed = !valid || lane.precise + lane.running + lane.pending < wanted;
+        if (lane.isFault() && needed && lane.repeats++ < lane.planned) {
+            // A type without any result goes first, because the time may end before its next turn.
+            requeue(lane, entry, lane.repeats == 1 && lane.precise == 0);
+        }
+    }
+
+    private void requeue(Lane lane, Entry entry, boolean atHead) {
+        lane.pending++;
+        lane.taken -= atHead ? 1 : 0;
+        if (lane.is(Stage.WRITE_LATENCY)) {
+            measuredLeaders.remove(entry.index());
+        }
+    }
+
+    /** Removes the pending trials of some types, and returns their counts as {@link #pending()} does. */
+    synchronized Map<TrialKind, Integer> remove(Predicate<TrialType> types) {
+        Map<TrialKind, Integer> removed = pending();
+        removed.keySet().removeIf(kind -> !types.test(TrialTypes.of(kind)));
+        lanes.stream().filter(lane -> types.test(lane.type)).forEach(lane -> lane.pending = 0);
+        return removed;
+    }
+
+    /** Returns the number of pending trials of each kind that has any. Endless schedules have the number 0. */
+    synchronized Map<TrialKind, Integer> pending() {
+        Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);
+        lanes.stream().filter(lane -> lane.pending > 0)
+                .forEach(lane -> counts.put(lane.type.kind(), lane.planned == Rounds.ENDLESS ? 0 : lane.pending));
+        return counts;
+    }
+
+    /** Returns the estimated duration of the pending trials, without extra trials. */
+    synchronized Demand demand() {
+        long required = 0;
+        long regular = 0;
+        for (Lane lane : lanes) {
+            required += required(lane) * lane.duration;
+            regular += isExtra(lane)
+                    ? 0
+                    : Math.max(0, Math.min(lane.pending, lane.likely) - required(lane)) * lane.duration;
+        }
+        return new Demand(required, regular);
+    }
+
+    synchronized int finished() {
+        return finished;
+    }
+
+    /** Returns the number of trials that are finished, running or pending. */
+    synchronized int total() {
+        return finished + sum(lane -> true, lane -> lane.running) + TrialWords.total(pending());
+    }
+
+    /** Returns whether any fault has a usable timing. */
+    synchronized boolean hasTimedFault() {
+        return sum(Lane::isFault, lane -> lane.precise) > 0;
+    }
+
+    private int sum(Predicate<Lane> which, ToIntFunction<Lane> counter) {
+        return lanes.stream().filter(which).mapToInt(counter).sum();
+    }
+
+    private Stream<Lane> pending(Stage stage) {
+        return lanes.stream().filter(lane -> lane.is(stage) && lane.pending > 0);
+    }
+
+    private Lane laneOf(Entry entry) {
+        return lanes.stream().filter(lane -> lane.type.kind() == entry.type().kind()).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,181 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.Service;
+import dev.longhaul.chaos.experiment.Scheduler.Slot;
+import dev.longhaul.chaos.experiment.TrialQueue.Entry;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialResult;
+import dev.longhaul.chaos.scenario.TrialType;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.chaos.scenario.Trials;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord.Outcome;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Runs trials from a queue on one open cluster, and gives up when further trials could not change the result. */
+final class TrialRunner {
+    /** The runner gives up after this many consecutive trials without a leader, or on an overloaded host. */
+    private static final int MAX_STREAK = 2;
+    private static final String NO_LEADER = MAX_STREAK + " consecutive trials ended without a leader";
+    private static final Set<Stage> ELECTIONS = EnumSet.of(Stage.START, Stage.FAILOVER, Stage.ASYMMETRIC);
+
+    private final Cluster cluster;
+    private final Slot slot;
+    private final TrialQueue queue;
+    private final Cell cell;
+    private final Trials trials;
+    private final Streams random;
+    private final ClusterRecorder recorder;
+    private final TrialLog log;
+    private final long revocation;
+    private final Map<TrialKind, Integer> leaderlessStreaks = new EnumMap<>(TrialKind.class);
+    private int leaderlessStreak;
+    private int overloadStreak;
+    private int started;
+    private boolean sawFailover;
+
+    /**
+     * Creates a runner.
+     *
+     * @param revocation the revocation objective in nanoseconds
+     */
+    TrialRunner(Cluster cluster, Slot slot, Streams random, ClusterRecorder recorder, TrialLog log, long revocation) {
+        this.cluster = cluster;
+        this.slot = slot;
+        this.queue = slot.queue();
+        this.cell = queue.plan().cell();
+        this.trials = queue.plan().in(cluster.world());
+        this.random = random;
+        this.recorder = recorder;
+        this.log = log;
+        this.revocation = revocation;
+    }
+
+    /** Returns when no trial of the queue fits the slot's allowance. */
+    void run() {
+        if (!cell.own() && !cluster.await(cluster.now() + trials.leaderWait(), Service.of(cluster)::isSeen)) {
+            log.notMeasured(queue, "no leader was detected within "
+                    + TimeUnit.NANOSECONDS.toSeconds(trials.leaderWait())
+                    + " s. Either no node was elected, or no log line matches the descriptor's 'role: Leader' pattern");
+            return;
+        }
+        boolean afterElection = true;
+        while (true) {
+            Allowance time = slot.allowance();
+            boolean canMoveLeader = cluster.faultsAreCheap() && !cluster.view().isLeaderless();
+            OptionalInt leader = afterElection || !canMoveLeader ? servingLeader() : OptionalInt.empty();
+            Optional<Entry> next = queue.poll(time, leader);
+            if (next.isEmpty()) {
+                return;
+            }
+            Entry entry = next.get();
+            if (entry.type().stage() == Stage.WRITE_LATENCY && !canMoveLeader && leader.isEmpty()) {
+                queue.putBack(entry);
+                log.skip(queue, entry.type()::equals, "the cluster did not serve clients");
+            } else {
+                run(entry, time);
+            }
+            afterElection = ELECTIONS.contains(entry.type().stage());
+        }
+    }
+
+    private OptionalInt servingLeader() {
+        ClusterView view = cluster.view();
+        return Service.of(cluster).isThere(view, Optional.empty(), cluster.now())
+                ? OptionalInt.of(view.leader())
+                : OptionalInt.empty();
+    }
+
+    private void run(Entry entry, Allowance time) {
+        TrialType type = entry.type();
+        String name = log.nextName();
+        Streams streams = random.named(type.kind() + "-" + started++);
+        long deadline = type.stage() == Stage.STEADY_STATE ? time.spareEnd() : time.shareEnd();
+        TrialResult result;
+        try {
+            entry.schedule().ifPresent(log::playing);
+            cluster.trial(name);
+            result = type.create(new TrialType.Request(trials, name, entry.index(), cluster.now(), deadline,
+                    slot.granted(), recorder.lastUp(), revocation, entry.schedule())).run(cluster, streams);
+            confirmLeaderDetection(type, result);
+        } catch (RuntimeException | Error failure) {
+            queue.putBack(entry);
+            throw failure;
+        } finally {
+            cluster.trial("");
+        }
+        account(entry, name, streams.seed(), result);
+        requireAllNodes(result);
+    }
+
+    /** A product's events count only after its first failover has shown that Longhaul detects the right leader. */
+    private void confirmLeaderDetection(TrialType type, TrialResult result) {
+        if (!sawFailover && type.stage() == Stage.FAILOVER) {
+            cluster.compareLeaders();
+            sawFailover = !endedWithoutLeader(result);
+            recorder.release();
+        }
+    }
+
+    private void account(Entry entry, String name, long seed, TrialResult result) {
+        TrialType type = entry.type();
+        long nanos = result.phases().end() - result.begun();
+        boolean punctual = result.valid() && !result.late(cell.timeouts());
+        TrialLog.Line line = log.write(cluster, queue.plan(), type.kind(), name, seed, recorder, result);
+        boolean precise = punctual && !line.imprecise();
+        queue.finish(entry, nanos, result.valid(), precise);
+        boolean overloaded = slot.trialEnded(nanos) && !punctual;
+        if (type.stage() != Stage.START) {
+            overloadStreak = overloaded ? overloadStreak + 1 : 0;
+        }
+        // An overloaded host would spoil the replacement too. An existing cluster gets no fault just for precision.
+        if (!precise && !overloaded && (!result.valid() || cluster.faultsAreCheap())) {
+            queue.replace(entry, result.valid());
+        }
+        log.print(line);
+        giveUpIfFutile(type, result);
+    }
+
+    private void giveUpIfFutile(TrialType type, TrialResult result) {
+        boolean leaderless = endedWithoutLeader(result);
+        leaderlessStreak = leaderless ? leaderlessStreak + 1 : 0;
+        leaderlessStreaks.merge(type.kind(), leaderless ? 1 : 0, (streak, one) -> leaderless ? streak + 1 : 0);
+        if (overloadStreak >= MAX_STREAK) {
+            log.skip(queue, LeftOut.BUSY);
+        } else if (leaderlessStreak >= MAX_STREAK
+                && (!queue.hasTimedFault() || leaderlessStreak >= queue.failoverTypes())) {
+            // The steady-state trial still runs, because it measures how often such a cluster has no leader.
+            log.skip(queue, other -> other.stage() != Stage.STEADY_STATE, NO_LEADER);
+        } else if (leaderlessStreaks.get(type.kind()) >= MAX_STREAK && type.stage() != Stage.STEADY_STATE) {
+            // Losing the region of the only database leaves no leader, but other failovers may still succeed.
+            log.skip(queue, type::equals, NO_LEADER);
+        }
+    }
+
+    private static boolean endedWithoutLeader(TrialResult result) {
+        return result.outcome() == Outcome.CENSORED || result.outcome() == Outcome.FAILED_TO_START;
+    }
+
+    /** A product's node that stays down is a finding, and later trials on the damaged cluster would mislead. */
+    private void requireAllNodes(TrialResult result) {
+        if (!cell.own() && result.outcome() == Outcome.NOT_HEALED && !cluster.view().allUp()) {
+            throw new ClusterFailure("a node of " + cell.system() + " exited unexpectedly or did not restart: "
+                    + cluster.view().nodes().stream().filter(node -> !node.up()).map(node -> {
+                        String output = cluster.lastWords(node.id());
+                        return "n" + node.id() + (output.isEmpty() ? "" : " with " + output);
+                    }).collect(Collectors.joining(", ")));
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.experiment.Scheduler.Slot;
+import dev.longhaul.chaos.experiment.TrialQueue.Entry;
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.TrialKind;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scheduler's threads, with workers that open no cluster. */
+@Timeout(60)
+class SchedulerTest {
+    private static final long TRIAL = 2_000_000_000L;
+
+    @TempDir
+    private Path runs;
+
+    private final List<TrialKind> finished = new CopyOnWriteArrayList<>();
+    private volatile Lag lag = Lag.NONE;
+
+    private static RunConfig kills(String timeouts) {
+        return new RunProperties(
+                Map.of("regions", "single-zone", "timeouts", timeouts, "suites", "TimeToLeader", "faults",
+                        "kill", "trials", "30"))
+                .run(1);
+    }
+
+    private TrialLog run(RunConfig config, int clusters, Consumer<Slot> worker) throws Exception {
+        Plan plan = Plan.of(config);
+        List<TrialQueue> queues = Scheduler.queues(plan, true);
+        ClusterLimit limit = new ClusterLimit(clusters, clusters, since -> lag, () -> 0, line -> {});
+        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+                RunWriter writer = new RunWriter(runs.resolve("run"),
+                        new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
+            TrialLog log = new TrialLog(writer, new Console(new PrintStream(OutputStream.nullOutputStream())),
+                    config.suites(), new RunProgress(queues, limit, Long.MAX_VALUE, false));
+            new Scheduler(queues, new TimeBudget(Long.MAX_VALUE, Long.MAX_VALUE), limit, () -> 0, log).run(worker);
+            return log;
+        }
+    }
+
+    private boolean runOne(Slot slot) {
+        Optional<Entry> next = slot.queue().poll(slot.allowance(), OptionalInt.empty());
+        next.ifPresent(entry -> {
+            finished.add(entry.type().kind());
+            slot.queue().finish(entry, TRIAL, true, true);
+            slot.trialEnded(TRIAL);
+        });
+        return next.isPresent();
+    }
+
+    private void drain(Slot slot) {
+        boolean more = true;
+        while (more) {
+            more = runOne(slot);
+        }
+    }
+
+    @Test
+    void severalClustersShareTheTrialsOfOneConfiguration() throws Exception {
+        Set<Integer> working = ConcurrentHashMap.newKeySet();
+        TrialLog log = run(kills("150-300"), 3, slot -> {
+            runOne(slot);
+            working.add(slot.number());
+            await().until(() -> working.size() >= 3);
+            drain(slot);
+        });
+
+        assertThat(log.failures()).isEmpty();
+        assertThat(working).contains(1, 2, 3);
+        assertThat(finished).hasSize(30);
+    }
+
+    @Test
+    void theOldestClusterClosesWhenTheLimitFallsAndItsTrialsRunLater() throws Exception {
+        AtomicInteger open = new AtomicInteger();
+        AtomicInteger closed = new AtomicInteger();
+        List<String> clusters = new CopyOnWriteArrayList<>();
+        TrialLog log = run(kills("150-300,800-1200"), 2, slot -> {
+            open.incrementAndGet();
+            await().until(() -> open.get() + closed.get() >= 2);
+            if (slot.queue().plan().cell().label().endsWith("800-1200")) {
+                lag = new Lag(TRIAL, TRIAL);
+            } else {
+                await().until(() -> closed.get() == 1 && slot.allowance().shareEnd() == Long.MAX_VALUE);
+            }
+            drain(slot);
+            clusters.add(slot.queue().plan().cell().label() + ": " + slot.queue().finished());
+            open.decrementAndGet();
+            closed.incrementAndGet();
+        });
+
+        assertThat(log.failures()).isEmpty();
+        assertThat(clusters).containsExactly("single-zone 800-1200: 2", "single-zone 150-300: 30",
+                "single-zone 800-1200: 30");
+    }
+
+    @Test
+    void aCrashEndsOnlyItsOwnConfiguration() throws Exception {
+        TrialLog log = run(kills("150-300,800-1200"), 1, slot -> {
+            if (slot.queue().plan().cell().label().endsWith("800-1200")) {
+                throw new ArithmeticException("a bug");
+            }
+            drain(slot);
+        });
+
+        assertThat(log.failures()).extracting(HarnessFailure::where).containsExactly("single-zone 800-1200");
+        assertThat(finished).hasSize(30);
+    }
+
+    @Test
+    void theLongestTimeoutsStartFirstAndTheUnprotectedControlLast() {
+        Plan plan = Plan.of(new RunProperties(Map.of("regions", "three-az")).run(1));
+
+        assertThat(Scheduler.queues(plan, true)).extracting(queue -> queue.plan().cell().label()).containsExactly(
+                "three-az 800-1200", "three-az 150-300", "three-az 50-100", "three-az 150-300 protection=none");
+    }
+}

@@ -1,0 +1,256 @@
+package dev.longhaul.chaos.experiment;
+
+import static dev.longhaul.results.record.TrialKind.CUT_OFF;
+import static dev.longhaul.results.record.TrialKind.KILL;
+import static dev.longhaul.results.record.TrialKind.QUIET;
+import static dev.longhaul.results.record.TrialKind.REGION_LOSS;
+import static dev.longhaul.results.record.TrialKind.SCHEDULE;
+import static dev.longhaul.results.record.TrialKind.WRITES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.cluster.Altered;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.NoClusters;
+import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.chaos.scenario.SystemChoice;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.record.Role;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which trials run, which are replaced and which are skipped, on simulated clusters. */
+class TrialRunnerTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final String NO_LEADER = "2 consecutive trials ended without a leader";
+    private static final Map<String, String> ALL_SUITES = Map.of("faults", "kill,cut-off", "trials", "3");
+    private static final Altered NOTHING_TAKES_EFFECT = new Altered() {
+        @Override
+        public Effect apply(Cluster cluster, Fault fault) {
+            return Effect.none(fault, List.of(), cluster.now(), "no link obeys");
+        }
+
+        @Override
+        public boolean handOver(Cluster cluster, int node) {
+            return false;
+        }
+    };
+
+    @TempDir
+    private Path runs;
+
+    private static ScheduledRun failovers(int trials) {
+        return new ScheduledRun(Map.of("suites", "TimeToLeader", "faults", "kill,cut-off", "trials", "" + trials));
+    }
+
+    private static List<Long> counts(Run run, TrialKind... kinds) {
+        return List.of(kinds).stream().map(kind -> run.trials().stream().filter(trial -> trial.kind() == kind).count())
+                .toList();
+    }
+
+    private static List<LeftOut> skipped(Run run) {
+        return run.header().cells().stream().flatMap(cell -> cell.leftOut().stream()).toList();
+    }
+
+    /** The first partitions take effect at an imprecise moment. */
+    private static Altered latePartitions(int count) {
+        return new Altered() {
+            private int partitions;
+
+            @Override
+            public Effect apply(Cluster cluster, Fault fault) {
+                boolean late = fault instanceof Fault.CutOff && partitions++ < count;
+                return late ? Altered.late(cluster, fault, 200_000_000) : cluster.apply(fault);
+            }
+        };
+    }
+
+    @Test
+    void invalidTrialsAreReplacedAtMostOnceEachAndTheProgressCountsThem() throws Exception {
+        ScheduledRun scheduled = failovers(2).withFaults(NOTHING_TAKES_EFFECT);
+
+        assertThat(counts(scheduled.run(runs), KILL, CUT_OFF)).containsExactly(4L, 4L);
+        assertThat(scheduled.printed()).contains("(8/8 trials");
+    }
+
+    @Test
+    void anImpreciseTrialOfASmallSampleIsReplacedOnlyIfNoPreciseOneRemains() throws Exception {
+        assertThat(counts(failovers(2).withFaults(latePartitions(1)).run(runs), CUT_OFF)).containsExactly(2L);
+        assertThat(counts(failovers(2).withFaults(latePartitions(2)).run(runs), CUT_OFF)).containsExactly(3L);
+    }
+
+    @Test
+    void everyImpreciseTrialIsReplacedIfTheSampleIsMeantForAConfidenceInterval() throws Exception {
+        assertThat(counts(failovers(6).withFaults(latePartitions(2)).run(runs), KILL, CUT_OFF)).containsExactly(6L, 8L);
+    }
+
+    @Test
+    void anInvalidWriteLatencyTrialIsReplacedOncePerLeader() throws Exception {
+        Run run = new ScheduledRun(Map.of("suites", "WriteLatency")).withFaults(NOTHING_TAKES_EFFECT).run(runs);
+
+        assertThat(run.trials()).extracting(TrialRecord::valid).containsExactly(true, false, false, false, false);
+    }
+
+    @Test
+    void anOverloadedHostEndsTheConfigurationWithoutReplacements() throws Exception {
+        Run run = new ScheduledRun(ALL_SUITES).withFaults(NOTHING_TAKES_EFFECT).onOverloadedHost().run(runs);
+
+        assertThat(counts(run, KILL, CUT_OFF, WRITES, QUIET)).containsExactly(1L, 1L, 0L, 0L);
+        assertThat(skipped(run)).extracting(LeftOut::why).containsOnly(LeftOut.BUSY);
+    }
+
+    @Test
+    void aFailedCalibrationIsAHarnessFailureOnlyOnAnIdleHost() throws Exception {
+        Run busy = failovers(1).withBackend(NoClusters::of).onOverloadedHost().run(runs);
+        Run idle = failovers(1).withBackend(NoClusters::of).run(runs);
+
+        assertThat(busy.header().harnessFailures()).isEmpty();
+        assertThat(skipped(busy)).extracting(LeftOut::why).containsOnly(LeftOut.BUSY);
+        assertThat(idle.header().harnessFailures()).extracting(HarnessFailure::retried).containsExactly(true, false);
+    }
+
+    @Test
+    void withoutTimeOnlyTheRequiredTrialsRun() throws Exception {
+        Run run = new ScheduledRun(ALL_SUITES).until(1).run(runs);
+
+        assertThat(counts(run, KILL, CUT_OFF, WRITES, QUIET)).containsExactly(1L, 1L, 1L, 1L);
+        assertThat(skipped(run)).containsExactly(new LeftOut(KILL, 2, TrialLog.NO_TIME),
+                new LeftOut(CUT_OFF, 2, TrialLog.NO_TIME), new LeftOut(WRITES, 2, TrialLog.NO_TIME));
+        assertThat(run.trials()).filteredOn(trial -> trial.kind() == QUIET)
+                .extracting(trial -> trial.phases().to() - trial.phases().from()).containsExactly(5 * SECOND);
+    }
+
+    @Test
+    void noTrialStartsThatTheRunWouldAbort() throws Exception {
+        Run run = new ScheduledRun(ALL_SUITES).until(1, 1).run(runs);
+
+        assertThat(run.trials()).isEmpty();
+        assertThat(skipped(run)).extracting(LeftOut::why).containsOnly(TrialLog.NO_TIME);
+    }
+
+    @Test
+    void withoutTimeAScheduleRunsOnlyIfItWasNamed() throws Exception {
+        Map<String, String> implied = Map.of("systems", "longhaul,longhaul-paxos", "timeouts", "default", "regions",
+                "three-az", "protection", "all", "faults", "region", "trials", "1");
+        Map<String, String> named = Map.of("regions", "three-az", "protection", "all", "faults", "region", "suites",
+                "TimeToLeader,RegionLoss", "trials", "1");
+
+        assertThat(counts(new ScheduledRun(implied).until(1, 30 * SECOND).run(runs), REGION_LOSS, SCHEDULE))
+                .containsExactly(1L, 0L);
+        assertThat(counts(new ScheduledRun(named).until(1).run(runs), SCHEDULE)).containsExactly(1L);
+    }
+
+    @Test
+    void aDeploymentWithoutTimeForItsFirstTrialsIsSkippedUnlessItIsTheFirst() throws Exception {
+        Run run = new ScheduledRun(
+                Map.of("timeouts", "150-300,300-600", "suites", "TimeToLeader", "faults", "kill", "trials", "2"))
+                .withCells(cell -> new CellPlan(cell.cell(),
+                        new SystemChoice(cell.system().described(), cell.system().timeouts(), Optional.of(List.of())),
+                        cell.trials(), cell.rounds(), cell.underLoad(), cell.workload(), cell.never()))
+                .until(1).run(runs);
+
+        assertThat(run.trials()).extracting(TrialRecord::cell).containsOnly(run.header().cells().get(0).cell());
+        assertThat(run.header().cells().get(1).leftOut())
+                .contains(new LeftOut(KILL, 2, "the time budget was too short for the first trials"));
+    }
+
+    @Test
+    void aClusterThatCannotElectALeaderSkipsAllButTheSteadyState() throws Exception {
+        Run run = new ScheduledRun(Map.of("regions", "us-eu-ap", "timeouts", "50-100", "faults", "kill,cut-off"))
+                .run(runs);
+
+        assertThat(counts(run, QUIET)).containsExactly(1L);
+        assertThat(skipped(run)).extracting(LeftOut::why).containsOnly(NO_LEADER);
+        assertThat(run.trials().size() + skipped(run).stream().mapToInt(LeftOut::trials).sum())
+                .isEqualTo(TrialWords.total(run.header().cells().get(0).trials()));
+    }
+
+    @Test
+    void aFaultThatLeavesNoQuorumIsSkippedAndTheOthersContinue() throws Exception {
+        Path topology = Files.writeString(runs.resolve("two-regions.yaml"), """
+                title: most nodes in one region
+                nodes: [us-east-1, us-east-1, eu-west-1]
+                clients: [us-east-1]
+                source: assumed
+                roundTrips: {us-east-1: {eu-west-1: 80}}
+                local: {roundTrip: 0.3, source: assumed}
+                """);
+        Run run = new ScheduledRun(Map.of("regions", topology.toString(), "faults", "kill,region", "suites",
+                "TimeToLeader", "trials", "5")).run(runs);
+
+        assertThat(counts(run, KILL)).containsExactly(5L);
+        assertThat(skipped(run))
+                .containsExactly(new LeftOut(REGION_LOSS, 5 - counts(run, REGION_LOSS).get(0).intValue(), NO_LEADER));
+    }
+
+    @Test
+    void aProductNodeThatDoesNotRestartIsReportedWithItsOutput() throws Exception {
+        ScheduledRun scheduled = failovers(2).withFaults(new Altered() {
+            @Override
+            public Effect heal(Cluster cluster, Effect effect) {
+                return effect;
+            }
+
+            @Override
+            public String lastWords(int node) {
+                return "status 1; it printed: no database";
+            }
+        }).withCells(plan -> new CellPlan(
+                new Cell(plan.cell().world(), "another", plan.cell().timeouts(), plan.cell().protection()),
+                plan.system(), plan.trials(), plan.rounds(), plan.underLoad(), plan.workload(), plan.never()));
+        scheduled.run(runs);
+
+        assertThat(scheduled.printed()).containsPattern("NOT MEASURED: a node of another exited unexpectedly or did "
+                + "not restart: n\\d with status 1; it printed: no database");
+    }
+
+    @Test
+    void noFaultStartsWhileANodeDoesNotVote() throws Exception {
+        Run run = failovers(2).withFaults(new Altered() {
+            @Override
+            public List<Integer> notVotingYet(Cluster cluster) {
+                return cluster.now() < 20 * SECOND ? List.of(2) : List.of();
+            }
+        }).run(runs);
+
+        assertThat(run.trials()).filteredOn(trial -> !trial.valid()).extracting(TrialRecord::reason)
+                .containsExactly("node 2 started without data and did not become a voter within 10.0 s");
+        assertThat(run.faults()).hasSize(4).allMatch(fault -> fault.t() >= 20 * SECOND);
+    }
+
+    @Test
+    void anInterruptedRunIsUndecidedUnlessItSawAViolation() throws Exception {
+        RunHeader clean = failovers(2).interruptedAfter().run(runs).header();
+        RunHeader unsafe = failovers(2).interruptedAfter(new RunEvent.RoleChanged(1, "c9", "", 0, Role.Leader, 7),
+                new RunEvent.RoleChanged(2, "c9", "", 1, Role.Leader, 7)).run(runs).header();
+
+        assertThat(clean.status()).isEqualTo("interrupted");
+        assertThat(clean.insideTrials()).isBetween(0.5, 1.0);
+        assertThat(clean.exitCode()).isEqualTo(ExitCode.UNKNOWN.code());
+        assertThat(unsafe.exitCode()).isEqualTo(ExitCode.UNSAFE.code());
+    }
+
+    @Test
+    void configurationsShareAShortBudgetAndUseAllOfIt() throws Exception {
+        Run run = new ScheduledRun(Map.of("timeouts", "150-300,200-400,250-500", "suites", "TimeToLeader", "faults",
+                "kill", "trials", "100")).until(120 * SECOND).run(runs);
+
+        assertThat(run.trials().get(run.trials().size() - 1).phases().end()).isBetween(110 * SECOND, 122 * SECOND);
+        assertThat(run.header().cells()).allSatisfy(cell -> assertThat(run.trials().stream()
+                .filter(trial -> trial.cell().equals(cell.cell())).mapToLong(trial -> trial.phases().end() - trial.t())
+                .sum()).isBetween(30 * SECOND, 50 * SECOND));
+    }
+}
