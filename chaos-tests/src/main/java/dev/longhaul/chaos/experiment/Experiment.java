@@ -247,9 +247,8 @@ public final class Experiment {
     }
 
     private int concurrency(Backend backend) {
-        return backend.sideBySide()
-                ? HostMonitor.defaultConcurrency(plan, Runtime.getRuntime().availableProcessors())
-                : 1;
+        int usual = HostMonitor.defaultConcurrency(plan, Runtime.getRuntime().availableProcessors());
+        return backend.sideBySide() ? config.find(Settings.CONCURRENCY).map(Long::intValue).orElse(usual) : 1;
     }
 
     /** NO_BUDGET is more than any plan takes. */

@@ -125,6 +125,10 @@ public final class Settings {
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("[Time limit](#time-budget) for all trials together. With products, the default is `10m`. Trials"
                     + " that do not fit are skipped."));
+    public static final Setting<Long> CONCURRENCY = add(Setting.of(TRIAL, "concurrency", "N", Parsers.whole(1, 64))
+            .shownDefault("one per topology")
+            .refusedIn(EXISTING_CLUSTER, "there is only one existing cluster. Remove this property.")
+            .help("Maximum number of [real clusters at a time](#concurrency)."));
     public static final Setting<Long> FOR = add(Setting.of(TRIAL, "for", "TIME", Parsers::duration).byDefault("30m")
             .refusedIn(Mode.RUN, ONLY_IN_CHAOS).refusedIn(DECISION, ONLY_IN_CHAOS).ignoredIn(SCENARIO, EXISTING_CLUSTER)
             .help("Duration of `longhaul chaos`."));
