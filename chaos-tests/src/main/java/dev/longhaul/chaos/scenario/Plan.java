@@ -219,7 +219,7 @@ public record Plan(List<WorldPlan> worlds) {
             counts.put(ScheduleTrial.TYPE.kind(), rounds.planned());
         }
         Cell cell = new Cell(configuration.world().name(), system.name(), timeouts,
-                system.own() ? config.protection() : "all");
+                system.own() ? config.protection() : "all", system.timersOf());
         return new CellPlan(cell, system, counts, rounds, config.underLoad(), config.workload(), never);
     }
 

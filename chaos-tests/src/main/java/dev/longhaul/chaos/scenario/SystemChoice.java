@@ -80,7 +80,12 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** Its name in cells. */
     public String name() {
-        return (timersOnly ? Cell.TIMERS_OF : "") + described.map(DescribedSystem::name).orElse(Cell.OWN);
+        return (timersOnly ? "timers-of-" : "") + described.map(DescribedSystem::name).orElse(Cell.OWN);
+    }
+
+    /** Returns the value of {@link Cell#timersOf()} in the configurations of this system. */
+    String timersOf() {
+        return timersOnly ? described.orElseThrow().name() : "";
     }
 
     /** Whether it is Longhaul's own node. */

@@ -89,13 +89,18 @@ final class SystemChoices {
                         + " imitates only configurable Raft election timers, such as those of etcd, openbao and vault."
                         + " Use -Dcluster=containers.");
             }
+            String name = system.simulated().name();
+            if (!system.isOwnNode() && systems.stream().anyMatch(one -> one.isOwnNode() && one.name().equals(name))) {
+                throw new BadChoice(PROPERTY, name, "the simulation of " + system.name() + " has the same name as"
+                        + " this system. Rename the descriptor file, or test the two in separate runs.");
+            }
         }
         return systems.stream().map(SystemChoice::simulated).toList();
     }
 
     private static DescribedSystem load(String name) {
         DescribedSystem system = DescribedSystem.load(name);
-        if (Cell.isOwn(system.name())) {
+        if (system.name().equals(Cell.OWN)) {
             throw new BadChoice(PROPERTY, name, "the system name '" + system.name()
                     + "' is reserved for the built-in node. Rename the descriptor file.");
         }

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,46 @@ class ProductTimersTest {
         assertTrue(Files.readString(finished.directory().resolve("report.md")).contains("not measurements of etcd"));
         assertTrue(FilmPages.page(run, run.trials().get(0).trial()).contains("built-in node with the timers of etcd"));
         assertFalse(Files.exists(finished.directory().resolve(Report.DECISION)), "no product is judged");
+
+        for (String file : List.of("run.json", "trials.ndjson")) {
+            Path older = finished.directory().resolve(file);
+            String text = Files.readString(older);
+            assertTrue(text.contains("timers_of"), file);
+            Files.writeString(older, text.replaceAll(",\\s*\"timers_of\" ?: ?\"etcd\"", ""));
+            assertFalse(Files.readString(older).contains("timers_of"), file);
+        }
+        assertEquals(run, RunReader.read(finished.directory()), "a directory without the key is read the same way");
+    }
+
+    @Test
+    void aDescriptorMayHaveTheNameOfAnImitationUnlessBothAreInOneRun() throws IOException {
+        Path file = Files.copy(Path.of("systems/longhaul-paxos.yaml"), folder.resolve("timers-of-etcd.yaml"));
+        RunProperties both = new RunProperties(Map.of("cluster", "simulated", "systems", "etcd," + file));
+
+        Run run = LeaderPartitions.run(folder, """
+                topology: three-az
+                system: %s
+                schedule:
+                  - {at: 1s, fault: kill, target: node 0, for: 1s}
+                """.formatted(file), Map.of("cluster", "simulated"));
+
+        assertEquals("timers-of-etcd", run.trials().get(0).cell().system());
+        assertFalse(run.trials().get(0).cell().own());
+        assertFalse(Files.readString(run.directory().resolve(Report.PAGE)).contains(NOTICE));
+        String message = assertThrows(BadChoice.class, () -> both.run(1)).getMessage();
+        assertTrue(message.contains("the simulation of etcd has the same name"), message);
+    }
+
+    @Tag("long")
+    @Test
+    void theTitleNamesTheImitatedProductInWords() throws IOException {
+        RunProperties properties = new RunProperties(Map.of("cluster", "simulated", "systems", "etcd", "regions",
+                "three-az", "trials", "3"));
+
+        String title = Report
+                .headline(new Experiment(properties.run(1), new PrintStream(console)).run(folder).analysis());
+
+        assertTrue(title.startsWith("900-1900/100 ms election timeouts with simulated etcd timers work"), title);
     }
 
     @Test

@@ -67,8 +67,9 @@ final class WatchPage {
     }
 
     private static String cell(Cell cell) {
-        String system = Cell.timersOf(cell.system()).map(product -> ", built-in node with the timers of " + product)
-                .orElse(cell.own() ? "" : ", " + cell.system());
+        String system = cell.timersOnly()
+                ? ", built-in node with the timers of " + cell.timersOf()
+                : cell.own() ? "" : ", " + cell.system();
         return cell.world() + system + ", election timeouts of "
                 + cell.timeouts().text() + (cell.protection().equals("all")
                         ? ""

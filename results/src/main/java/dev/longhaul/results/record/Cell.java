@@ -1,7 +1,7 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * One cell of the comparison: a world, the system that stands in it, its timeout setting, the protections in force.
@@ -9,17 +9,24 @@ import java.util.Optional;
  * @param world name of the region profile
  * @param system name of what its nodes are: {@link #OWN} or another product
  * @param protection "all", "none", or a list such as "prevote,checkquorum"
+ * @param timersOf the product whose election timers the built-in Raft node has in a simulation. That product did not
+ *            run. Empty if the system ran as itself.
  */
-public record Cell(String world, String system, Timeouts timeouts, String protection) {
+public record Cell(String world, String system, Timeouts timeouts, String protection,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String timersOf) {
     /** Longhaul's own node. */
     public static final String OWN = "longhaul";
     /** The same without a leader, on Paxos. */
     public static final String OWN_PAXOS = "longhaul-paxos";
-    /** Begins the name of the built-in Raft node where it is simulated with a product's timers: "timers-of-etcd". */
-    public static final String TIMERS_OF = "timers-of-";
 
     public Cell {
         Objects.requireNonNull(system, "system");
+        Objects.requireNonNull(timersOf, "timersOf");
+    }
+
+    /** Creates the configuration of a system that runs as itself. */
+    public Cell(String world, String system, Timeouts timeouts, String protection) {
+        this(world, system, timeouts, protection, "");
     }
 
     /** Of Longhaul's own nodes. */
@@ -29,32 +36,34 @@ public record Cell(String world, String system, Timeouts timeouts, String protec
 
     /** Whether its nodes are Longhaul's own, on Raft. */
     public boolean own() {
-        return isOwn(system);
+        return OWN.equals(system) || timersOnly();
     }
 
-    /** See {@link #own()}. */
-    public static boolean isOwn(String system) {
-        return OWN.equals(system) || timersOf(system).isPresent();
-    }
-
-    /** Returns the product whose election timers the built-in node has under this name. The product did not run. */
-    public static Optional<String> timersOf(String system) {
-        return system.startsWith(TIMERS_OF) ? Optional.of(system.substring(TIMERS_OF.length())) : Optional.empty();
+    /** Returns whether the built-in node ran with the timers of the product {@link #timersOf()}. */
+    public boolean timersOnly() {
+        return !timersOf.isEmpty();
     }
 
     /** Whether it shows what a protocol can do, and is no product that anybody could choose. */
     public boolean yardstick() {
-        return isYardstick(system);
+        return isYardstick(system) || timersOnly();
     }
 
-    /** See {@link #yardstick()}. */
+    /** Returns whether this is the name of the built-in node, on Raft or on Paxos. */
     public static boolean isYardstick(String system) {
-        return isOwn(system) || OWN_PAXOS.equals(system);
+        return OWN.equals(system) || OWN_PAXOS.equals(system);
     }
 
     /** For example "us-eu-ap 150-300", with the system before the timeouts where it is another, and the protection appended where it is not "all". */
     public String label() {
         return world + " " + (OWN.equals(system) ? "" : system + " ") + timeouts.label()
                 + ("all".equals(protection) ? "" : " protection=" + protection);
+    }
+
+    /** A sweep's fingerprint hashes this text. If the text changed, sweeps of earlier versions could not be resumed. */
+    @Override
+    public String toString() {
+        return "Cell[world=" + world + ", system=" + system + ", timeouts=" + timeouts + ", protection=" + protection
+                + (timersOnly() ? ", timersOf=" + timersOf : "") + "]";
     }
 }

@@ -17,12 +17,14 @@ import dev.longhaul.results.record.RunFormat.Lines;
 final class FileEnds {
     static final String IN_PART = "The run directory may have been copied incompletely.";
     private final Path directory;
+    private final RunHeader header;
     private final LineCounts counts;
     private final List<String> remarks = new ArrayList<>();
     private final List<Lines> torn = new ArrayList<>();
 
-    FileEnds(Path directory, LineCounts counts) {
+    FileEnds(Path directory, RunHeader header, LineCounts counts) {
         this.directory = directory;
+        this.header = header;
         this.counts = counts;
     }
 
@@ -49,7 +51,7 @@ final class FileEnds {
     }
 
     <T extends RunLine> void read(Lines lines, Class<T> type, Consumer<T> sink) throws IOException {
-        LineReader<T> reader = new LineReader<>(directory.resolve(lines.file), type);
+        LineReader<T> reader = new LineReader<>(directory.resolve(lines.file), type, header.imitatedProducts());
         reader.forEach(sink).ifPresent(remark -> {
             remarks.add(remark);
             torn.add(lines);

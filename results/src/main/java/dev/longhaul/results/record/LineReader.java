@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
@@ -23,10 +24,17 @@ final class LineReader<T> {
     private final Path path;
     private final ObjectReader reader;
     private final Class<T> type;
+    private final Map<String, String> imitated;
     private int number;
     private long handedOver;
 
     LineReader(Path path, Class<T> type) {
+        this(path, type, Map.of());
+    }
+
+    /** @param imitated the run's {@link RunHeader#imitatedProducts()}, which older lines do not name */
+    LineReader(Path path, Class<T> type, Map<String, String> imitated) {
+        this.imitated = imitated;
         this.path = path;
         this.type = type;
         this.reader = RunFormat.MAPPER.readerFor(type);
@@ -119,7 +127,7 @@ final class LineReader<T> {
     private T parse(byte[] line) throws RunFormatException {
         try {
             T value = type.cast(OlderLines.concern(type)
-                    ? reader.readValue(OlderLines.line(RunFormat.MAPPER.readTree(line), type))
+                    ? reader.readValue(OlderLines.line(RunFormat.MAPPER.readTree(line), type, imitated))
                     : reader.readValue(line));
             if (value == null) {
                 throw refused("the line is null");

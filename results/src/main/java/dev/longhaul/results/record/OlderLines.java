@@ -21,6 +21,7 @@ final class OlderLines {
     private static final String SETTINGS = "settings";
     private static final String LEADERLESS = "leaderless";
     private static final String ADAPTIVE = "adaptive";
+    private static final String IMITATION_TITLE = "Built-in Raft node, simulated with the election timers of ";
 
     private OlderLines() {
     }
@@ -31,10 +32,14 @@ final class OlderLines {
                 || type == FaultRecord.class;
     }
 
-    /** Brings a line up to date; one that is already stays as it is. */
-    static JsonNode line(JsonNode line, Class<?> type) {
+    /**
+     * Brings a line up to date; one that is already stays as it is.
+     *
+     * @param imitated the {@link RunHeader#imitatedProducts()} of the line's run
+     */
+    static JsonNode line(JsonNode line, Class<?> type, Map<String, String> imitated) {
         if (line instanceof ObjectNode older) {
-            cell(older.path(CELL));
+            cell(older.path(CELL), imitated);
             if (type == TrialRecord.class) {
                 OlderReasons.retire(older);
             } else if (type == FaultRecord.class) {
@@ -51,7 +56,8 @@ final class OlderLines {
     /** Brings the header of a run or a sweep up to date. */
     static JsonNode header(JsonNode header, Class<?> type) {
         if (header instanceof ObjectNode older) {
-            older.path(CELLS).forEach(cell -> cell(type == SweepHeader.class ? cell : cell.path(CELL)));
+            Map<String, String> imitated = imitatedProducts(older.path(SYSTEMS));
+            older.path(CELLS).forEach(cell -> cell(type == SweepHeader.class ? cell : cell.path(CELL), imitated));
             if (type == RunHeader.class && !older.has(SYSTEMS)) {
                 older.putArray(SYSTEMS);
             }
@@ -118,9 +124,22 @@ final class OlderLines {
         }
     }
 
-    private static void cell(JsonNode cell) {
-        if (cell instanceof ObjectNode older && !older.has(SYSTEM)) {
-            older.put(SYSTEM, Cell.OWN);
+    /** Before cells had {@code timers_of}, only the title told an imitation from a product with the same name. */
+    private static Map<String, String> imitatedProducts(JsonNode systems) {
+        Map<String, String> products = new HashMap<>();
+        for (JsonNode system : systems) {
+            String title = system.path("title").asText();
+            if (title.startsWith(IMITATION_TITLE)) {
+                products.put(system.path("name").asText(), title.substring(IMITATION_TITLE.length()));
+            }
+        }
+        return products;
+    }
+
+    private static void cell(JsonNode cell, Map<String, String> imitated) {
+        if (cell instanceof ObjectNode older) {
+            older.putIfAbsent(SYSTEM, older.textNode(Cell.OWN));
+            older.putIfAbsent("timers_of", older.textNode(imitated.getOrDefault(older.path(SYSTEM).asText(), "")));
         }
         timeouts(cell.path("timeouts"));
     }

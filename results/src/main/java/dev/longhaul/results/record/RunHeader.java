@@ -2,6 +2,7 @@ package dev.longhaul.results.record;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +100,14 @@ public record RunHeader(int format, String id, String startedAt, String command,
     /** What stood in the place of a cell's nodes, where the run says more of it than the name. */
     public Optional<SystemRecord> system(Cell cell) {
         return systems.stream().filter(one -> one.name().equals(cell.system())).findFirst();
+    }
+
+    /** Returns the {@link Cell#timersOf() product} of each system that has only a product's timers, by system name. */
+    public Map<String, String> imitatedProducts() {
+        Map<String, String> products = new LinkedHashMap<>();
+        cells.stream().map(PlannedCell::cell).filter(Cell::timersOnly)
+                .forEach(cell -> products.put(cell.system(), cell.timersOf()));
+        return products;
     }
 
     /** Whether no node of a cell's system ever leads. */

@@ -30,7 +30,7 @@ public final class RunReader {
      */
     public static Run read(Path directory) throws IOException {
         Head head = head(directory);
-        FileEnds ends = new FileEnds(directory, head.counts());
+        FileEnds ends = new FileEnds(directory, head.header(), head.counts());
         Run run = read(head.header(), ends);
         ends.refuseInPart(run);
         return run;
@@ -38,7 +38,8 @@ public final class RunReader {
 
     /** The same of a run that this process itself wrote: nothing of it was lost on the way. */
     public static Run readOwn(Path directory) throws IOException {
-        return read(header(directory), new FileEnds(directory, LineCounts.NONE));
+        RunHeader header = header(directory);
+        return read(header, new FileEnds(directory, header, LineCounts.NONE));
     }
 
     private static Run read(RunHeader header, FileEnds ends) throws IOException {
@@ -178,7 +179,8 @@ public final class RunReader {
         Path directory = file.toAbsolutePath().getParent();
         if (file.getFileName().toString().startsWith(Lines.HISTORY.file)
                 && Files.isRegularFile(directory.resolve(RunFormat.HEADER))) {
-            new FileEnds(directory, head(directory).counts()).demandAll(Lines.HISTORY, reader);
+            Head head = head(directory);
+            new FileEnds(directory, head.header(), head.counts()).demandAll(Lines.HISTORY, reader);
         }
         return torn;
     }

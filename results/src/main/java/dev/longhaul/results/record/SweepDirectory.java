@@ -138,8 +138,8 @@ public final class SweepDirectory implements AutoCloseable {
 
     /** The cell of such a line. */
     public static SimulatedCell cell(String line) throws IOException {
-        return RunFormat.MAPPER.treeToValue(OlderLines.line(RunFormat.MAPPER.readTree(line), SimulatedCell.class),
-                SimulatedCell.class);
+        return RunFormat.MAPPER.treeToValue(
+                OlderLines.line(RunFormat.MAPPER.readTree(line), SimulatedCell.class, Map.of()), SimulatedCell.class);
     }
 
     /** Keeps a finished cell. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OlderLinesTest {
@@ -20,6 +21,14 @@ class OlderLinesTest {
                 RunFormat.MAPPER.treeToValue(system, SystemRecord.class));
     }
 
+    /** The text is part of a sweep's fingerprint, which decides whether an older sweep can be resumed. */
+    @Test
+    void aCellPrintsAsInEarlierVersions() {
+        Timeouts timeouts = new Timeouts(4, 8, 1);
+        assertEquals("Cell[world=w, system=longhaul, timeouts=" + timeouts + ", protection=all]",
+                new Cell("w", timeouts, "all").toString());
+    }
+
     /** Programs that know only fixed timeouts go on reading runs that have no others. */
     @Test
     void onlyAdaptiveTimeoutsSaySo() throws IOException {
@@ -29,7 +38,7 @@ class OlderLinesTest {
             Cell cell = new Cell("w", timeouts, "all");
             JsonNode line = RunFormat.MAPPER.createObjectNode().set("cell", RunFormat.MAPPER.valueToTree(cell));
             assertEquals(cell, RunFormat.MAPPER
-                    .treeToValue(OlderLines.line(line, TrialRecord.class).path("cell"), Cell.class));
+                    .treeToValue(OlderLines.line(line, TrialRecord.class, Map.of()).path("cell"), Cell.class));
         }
         assertEquals("w adaptive", new Cell("w", Timeouts.ADAPTIVE, "all").label());
     }

@@ -134,7 +134,7 @@ public final class ProtocolsPage {
     }
 
     private String name(Cell cell) {
-        if (!cell.yardstick() || Cell.timersOf(cell.system()).isPresent()) {
+        if (!cell.yardstick() || cell.timersOnly()) {
             return new ChoiceNames(first).of(cell);
         }
         boolean several = runs.cells(cell.world()).stream().anyMatch(other -> other.own() && !other.equals(cell));

@@ -25,7 +25,8 @@ public final class ProductSettings {
         if (system.name().equals(Cell.OWN) || tried <= 1) {
             return Optional.empty();
         }
-        String settings = " of the " + tried + " timeouts tested for " + ChoiceNames.of(system) + " in " + world;
+        String settings = " of the " + tried + " timeouts tested for " + new ChoiceNames(facts.header()).of(system)
+                + " in " + world;
         return Optional.of(facts.analysis.best(world, system.name()).map(best -> advice(system, settings, best))
                 .orElseGet(() -> Prose.of("The trials support none" + settings + ".")));
     }

@@ -85,7 +85,7 @@ final class TestRecord {
                 .text(" has every confidence interval and the source of every RTT."));
         Table systems = new Table("Product", "Version", "License", "Image", "Proxy");
         boolean existing = facts.backend().existingCluster();
-        run.systems().forEach(system -> systems.row(existing ? system.title() : ChoiceNames.of(system),
+        run.systems().forEach(system -> systems.row(existing ? system.title() : new ChoiceNames(run).of(system),
                 system.version(), system.licence(), system.image(), existing ? "none" : system.links()));
         Table worlds = new Table("Topology", "Description", "Node regions", "Added latency");
         run.worlds().forEach(world -> worlds.row(world.name(), world.title(), String.join(", ", world.nodesWithRoles()),

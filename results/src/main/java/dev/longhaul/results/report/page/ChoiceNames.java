@@ -30,21 +30,22 @@ public final class ChoiceNames {
         if (run.backendDescription().existingCluster()) {
             return run.system(cell).map(SystemRecord::title).orElse(cell.system());
         }
-        return cell.yardstick() ? builtIn(cell.system()) : run.system(cell).map(ChoiceNames::of).orElse(cell.system());
+        return cell.yardstick() ? builtIn(cell.system()) : run.system(cell).map(this::of).orElse(cell.system());
     }
 
     /** Returns a system's name, capitalized as in its title: "openbao" becomes "OpenBao". */
-    public static String of(SystemRecord system) {
-        if (Cell.isYardstick(system.name())) {
+    public String of(SystemRecord system) {
+        if (Cell.isYardstick(system.name()) || run.imitatedProducts().containsKey(system.name())) {
             return builtIn(system.name());
         }
         return Arrays.stream(system.name().split("(?<=-)")).map(part -> spelled(part, system.title()))
                 .collect(Collectors.joining());
     }
 
-    private static String builtIn(String system) {
-        return "Built-in " + (Cell.isOwn(system) ? "Raft" : "Paxos") + " node"
-                + Cell.timersOf(system).map(product -> " with " + product + " timers").orElse("");
+    private String builtIn(String system) {
+        String product = run.imitatedProducts().get(system);
+        return "Built-in " + (Cell.OWN_PAXOS.equals(system) ? "Paxos" : "Raft") + " node"
+                + (product == null ? "" : " with " + product + " timers");
     }
 
     private static String spelled(String part, String title) {

@@ -109,7 +109,7 @@ public final class Facts {
 
     /** Returns whether the run tested any system other than the built-in Raft node. */
     public boolean products() {
-        return systems.stream().anyMatch(system -> !Cell.isOwn(system));
+        return analysis.cells().stream().anyMatch(result -> !result.cell().own());
     }
 
     public List<String> protections() {
@@ -134,7 +134,8 @@ public final class Facts {
     }
 
     public Optional<CellResult> cell(String world, Setting setting, String protection) {
-        return analysis.cell(new Cell(world, setting.system(), setting.timeouts(), protection));
+        return analysis.cell(new Cell(world, setting.system(), setting.timeouts(), protection,
+                header().imitatedProducts().getOrDefault(setting.system(), "")));
     }
 
     /** Returns the configurations of a topology, the shortest timeouts first and the controls last. */

@@ -1,6 +1,5 @@
 package dev.longhaul.results.report.page;
 
-import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +14,8 @@ public final class ImitatedTimers {
 
     /** Returns the notice for the first screen; empty if none of the runs imitated a product. */
     public static Optional<String> notice(RunHeader... runs) {
-        List<String> products = Stream.of(runs).flatMap(run -> run.systems().stream())
-                .flatMap(system -> Cell.timersOf(system.name()).stream()).distinct().toList();
+        List<String> products = Stream.of(runs).flatMap(run -> run.imitatedProducts().values().stream())
+                .distinct().toList();
         if (products.isEmpty()) {
             return Optional.empty();
         }
@@ -28,7 +27,7 @@ public final class ImitatedTimers {
 
     /** Returns one line for each imitated configuration, with the product's own setting. */
     public static List<String> settings(RunHeader run) {
-        return run.systems().stream().filter(system -> Cell.timersOf(system.name()).isPresent())
+        return run.systems().stream().filter(system -> run.imitatedProducts().containsKey(system.name()))
                 .flatMap(system -> system.settings().entrySet().stream().map(setting -> system.name() + " "
                         + setting.getKey() + " ms imitates " + setting.getValue()).sorted())
                 .toList();

@@ -3,6 +3,7 @@ package dev.longhaul.results.report.run;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
@@ -83,13 +84,19 @@ public final class Headline {
                     ? "no tested setting works%s"
                     : tooBusy(facts) ? "" : "not enough data to recommend a setting%s";
         }
-        String timeouts = facts.text(best.get().cell()).replace("%", "%%") + " election timeouts";
+        String timeouts = timeouts(facts, best.get().cell()).replace("%", "%%");
         boolean alone = facts.usual(topology).size() == 1;
         return switch (Status.of(best.get())) {
             case MISSES_OBJECTIVE -> timeouts + (alone ? "" : " are best but") + " miss an objective%s";
             case FRAGILE -> timeouts + (alone ? " work" : " are best") + "%s, but are fragile";
             default -> alone ? timeouts + " work%s" : "use " + timeouts + "%s";
         } + (best.get().verdict().simulated() ? " (based on simulation only)" : "");
+    }
+
+    private static String timeouts(Facts facts, Cell cell) {
+        return cell.timersOnly()
+                ? cell.timeouts().text() + " election timeouts with simulated " + cell.timersOf() + " timers"
+                : facts.text(cell) + " election timeouts";
     }
 
     /** Returns why the recommended timeouts beat the others, or nothing if the table of verdicts has to say it. */
