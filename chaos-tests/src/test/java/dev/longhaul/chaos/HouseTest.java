@@ -27,6 +27,7 @@ class HouseTest {
     private static final String CHAOS = "dev.longhaul.chaos..";
     private static final String JUNIT = "dev.longhaul.chaos.junit..";
     private static final String ENGINE = "dev.longhaul.chaos.engine..";
+    private static final String RUNTIME = "dev.longhaul.chaos.runtime..";
     private static final String PROTOCOLS = "dev.longhaul.chaos.system.*..";
 
     @ArchTest
@@ -72,9 +73,20 @@ class HouseTest {
     @ArchTest
     static final ArchRule onlyTheBackendKnowsWhatIsBehindIt = noClasses().that()
             .resideInAPackage("dev.longhaul.chaos..").and()
-            .resideOutsideOfPackage("dev.longhaul.chaos.cluster.*").and().doNotBelongToAnyOf(Backend.class).should()
+            .resideOutsideOfPackages("dev.longhaul.chaos.cluster.*", RUNTIME).and()
+            .haveNameNotMatching(Backend.class.getName() + "(Factory)?").should()
             .dependOnClassesThat(resideInAPackage("dev.longhaul.chaos.cluster.*")
                     .and(resideOutsideOfPackage("dev.longhaul.chaos.cluster.aim")));
+
+    @ArchTest
+    static final ArchRule runtimesKnowNoKindOfCluster = noClasses().that().resideInAPackage(RUNTIME).should()
+            .dependOnClassesThat(resideInAPackage("dev.longhaul.chaos.cluster.*")
+                    .and(resideOutsideOfPackage("dev.longhaul.chaos.cluster.place")));
+
+    @ArchTest
+    static final ArchRule realClustersKnowNoParticularRuntime = noClasses().that()
+            .resideInAPackage("dev.longhaul.chaos.cluster.real").should().dependOnClassesThat()
+            .haveNameMatching(".*[.]runtime[.](Container|Process).*");
 
     @ArchTest
     static final ArchRule clustersStandSideBySide = slices().matching("dev.longhaul.chaos.cluster.(*)").should()

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.cluster.installed.InstalledBackend;
-import dev.longhaul.chaos.cluster.place.BackendChoice;
+import dev.longhaul.chaos.cluster.place.NodeClasses;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.simulated.SimulatedBackend;
 import dev.longhaul.chaos.engine.EngineException;
@@ -10,8 +10,9 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
+import dev.longhaul.chaos.runtime.ProcessProvider;
 import dev.longhaul.chaos.simulation.invariant.Invariant;
-import dev.longhaul.chaos.simulation.invariant.Invariants;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.BackendDescription;
 import java.nio.file.Path;
@@ -34,20 +35,7 @@ public interface Backend extends AutoCloseable {
      * @throws ClusterFailure if this machine cannot carry it
      */
     static Backend open(String name, ImageNames images) {
-        if (name.equals(SimulatedBackend.NAME)) {
-            return simulated(Invariants::all);
-        }
-        BackendChoice choice;
-        try {
-            choice = BackendChoice.of(name, images);
-        } catch (EngineException missing) {
-            if (!name.equals("auto") || Host.isWindows()) {
-                throw missing;
-            }
-            return new SimulatedBackend(Invariants::all, Map.of(), 0,
-                    "fallback, because real nodes need Linux or containers: " + missing.getMessage());
-        }
-        return new RealBackend(choice);
+        return BackendFactory.open(name, images);
     }
 
     /**
@@ -56,7 +44,7 @@ public interface Backend extends AutoCloseable {
      * @throws ClusterFailure if this machine cannot carry it
      */
     static Backend processesOfOthers() {
-        return new RealBackend(BackendChoice.of("processes", ImageNames.DEFAULTS), List.of(), false);
+        return new RealBackend(new NodeRuntimes.Choice(new ProcessProvider(NodeClasses.ofHarness(), false)));
     }
 
     /**
@@ -108,7 +96,7 @@ public interface Backend extends AutoCloseable {
 
     /** What {@link #open} takes. */
     static List<String> names() {
-        return List.of("auto", "containers", "processes", SimulatedBackend.NAME);
+        return BackendFactory.names();
     }
 
     /** {@code processes}, {@code containers} or {@code simulated}. */

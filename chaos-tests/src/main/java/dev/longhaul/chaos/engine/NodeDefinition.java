@@ -18,12 +18,13 @@ final class NodeDefinition extends UnreapedContainer {
     private final boolean sharesPids;
 
     /** @param sharesPids whether the container also joins the pod's PID namespace, where a {@link PodHelper} runs */
-    NodeDefinition(DockerClient client, Launch launch, String pod, boolean sharesPids) {
-        super(PodSet.present(launch.image()));
-        this.client = client;
+    NodeDefinition(Owner owner, Launch launch, String pod, boolean sharesPids) {
+        super(owner, launch.image());
+        this.client = owner.client();
         this.launch = launch;
         this.sharesPids = sharesPids;
-        withEnv(launch.environment()).withNetworkMode("container:" + pod)
+        // The run's mark takes precedence over the launch's environment.
+        withEnv(launch.environment()).withEnv(Engine.RUN, owner.run()).withNetworkMode("container:" + pod)
                 .withCommand(launch.arguments().toArray(String[]::new))
                 .withCreateContainerCmdModifier(this::configure);
         if (sharesPids) {

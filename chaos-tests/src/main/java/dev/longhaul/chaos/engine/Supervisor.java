@@ -104,8 +104,9 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
             if (!end()) {
                 return false;
             }
+            Files.deleteIfExists(folder.resolve("emptied"));
             Files.writeString(folder.resolve("orders"), "empty " + data + "\n", StandardOpenOption.WRITE);
-            return true;
+            return await("delete the node's data", () -> read("emptied")).isPresent();
         } catch (IOException | EngineException gone) {
             return false;
         }
@@ -167,6 +168,10 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
                 .orElseThrow(() -> new EngineException("the container exited")), folder.resolve(READY)));
     }
 
+    boolean isSpareReady() {
+        return Files.exists(folder.resolve(READY));
+    }
+
     boolean hasSpare() {
         return Files.exists(folder.resolve("spare"));
     }
@@ -182,7 +187,7 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
                     && running().filter(node -> tell(node, arguments)).isPresent()) {
                 return Optional.of(this);
             }
-            if (!Files.exists(folder.resolve(READY))) {
+            if (!isSpareReady()) {
                 return Optional.empty();
             }
             Files.writeString(folder.resolve("word"), lines(arguments) + "\n", StandardOpenOption.WRITE);

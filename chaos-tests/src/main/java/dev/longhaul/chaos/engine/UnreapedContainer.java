@@ -3,19 +3,37 @@ package dev.longhaul.chaos.engine;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.DockerClientDelegate;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.PortBinding;
+import com.github.dockerjava.api.model.Ports.Binding;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
+import java.util.List;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
+import org.testcontainers.images.PullPolicy;
 import org.testcontainers.images.RemoteDockerImage;
+import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.ImageNameSubstitutor;
 
 /**
  * A container that only Longhaul removes. Testcontainers' shutdown hook removes every container with its session label;
  * it would race with {@link Sweep}, and it dies with a stack trace when a removal is already in progress.
  */
 class UnreapedContainer extends GenericContainer<UnreapedContainer> {
-    UnreapedContainer(RemoteDockerImage image) {
-        super(image);
+    private final Owner owner;
+
+    UnreapedContainer(Owner owner, String image) {
+        super(present(image));
+        this.owner = owner;
+        withLabels(owner.labels()).withEnv(Engine.RUN, owner.run()).waitingFor(new AbstractWaitStrategy() {
+            @Override
+            protected void waitUntilReady() {
+                // Callers check readiness themselves: Testcontainers' checks need a shell in the image.
+            }
+        });
         DockerClient client = dockerClient;
         dockerClient = new DockerClientDelegate() {
             @Override
@@ -28,6 +46,33 @@ class UnreapedContainer extends GenericContainer<UnreapedContainer> {
                 return withoutSessionLabel(client.createContainerCmd(name));
             }
         };
+    }
+
+    /** The image under exactly this name. Testcontainers' hub prefix must not apply to locally built images. */
+    static RemoteDockerImage present(String image) {
+        return new RemoteDockerImage(DockerImageName.parse(image))
+                .withImageNameSubstitutor(ImageNameSubstitutor.noop())
+                .withImagePullPolicy(name -> ImageSource.mayPull(image) && PullPolicy.defaultPolicy().shouldPull(name));
+    }
+
+    /** Starts the container at a static address in a network, and publishes the given ports. */
+    void startIn(PodNetwork network, String address, List<String> aliases, List<Integer> ports) {
+        withExposedPorts(ports.toArray(Integer[]::new)).withCreateContainerCmdModifier(create -> {
+            Binding binding = Binding.bindIp(owner.engine().publishedOn());
+            create.getHostConfig().withNetworkMode(network.id()).withPortBindings(
+                    ports.stream().map(port -> new PortBinding(binding, ExposedPort.tcp(port))).toList());
+            create.withAliases(aliases).withIpv4Address(address);
+        }).start();
+    }
+
+    /** Where the harness reaches a published port. */
+    InetSocketAddress published(int port) {
+        Binding[] bindings = EngineException.translating("reading the published ports of " + owner.cluster(),
+                () -> getContainerInfo().getNetworkSettings().getPorts()).getBindings().get(ExposedPort.tcp(port));
+        if (bindings == null || bindings.length == 0) {
+            throw new EngineException("port " + port + " of " + owner.cluster() + " is not published");
+        }
+        return new InetSocketAddress(owner.engine().host(), Integer.parseInt(bindings[0].getHostPortSpec()));
     }
 
     /** Testcontainers adds the label after all modifiers of the command, so only {@code exec} can remove it. */

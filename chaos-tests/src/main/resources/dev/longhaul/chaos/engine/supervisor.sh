@@ -2,7 +2,7 @@
 # ends keeps the engine busy for a while. It waits without looking.
 # $1: a folder; $2: the node's arguments, a line each; what follows is its program. In the folder: "arguments", those of the next life; "lives", with
 # a line for each life of the node: its process id, as it is in here, and after its end its exit status; "orders", a pipe: a line that is written
-# there after an end begins the next life, but for "empty FOLDER", which removes the data of the last one.
+# there after an end begins the next life, but for "empty FOLDER", which removes the data of the last one and then writes "emptied".
 # USR1 has a spare process started beside the node, which the order "spare" makes the next life: "spare" says which it is, "word" is a pipe from
 # which it alone reads, and "ready" a folder of its own.
 # TERM ends the node, and then the container with the same status.
@@ -64,5 +64,6 @@ while :; do
         until read -r order data <&3; do :; done
         [ "$order" = empty ] || break
         find "${data:?}" -mindepth 1 -delete || exit 125
+        echo yes >"$folder/emptied"
     done
 done

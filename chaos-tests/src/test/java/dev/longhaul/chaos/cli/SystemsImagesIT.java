@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SystemsImagesIT {
     @Test
     void aMissingImageIsNotBlamedOnTheDescriptor(@TempDir Path folder) throws IOException {
-        Containers.choice();
+        Containers.setup();
         Path file = Files.writeString(folder.resolve("mine.yaml"), """
                 like: etcd
                 title: Mine

@@ -1,8 +1,9 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.cluster.place.BackendChoice;
+import dev.longhaul.chaos.cluster.place.NodeClasses;
 import dev.longhaul.chaos.cluster.real.RealBackend;
-import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
+import dev.longhaul.chaos.runtime.ProcessProvider;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,6 +14,7 @@ public final class BrokenProcesses {
 
     /** @param classes a folder of classes that stand before those of the node */
     public static Backend open(Path classes) {
-        return new RealBackend(BackendChoice.of("processes", ImageNames.DEFAULTS), List.of(classes));
+        return new RealBackend(
+                new NodeRuntimes.Choice(new ProcessProvider(NodeClasses.ofHarness().behind(List.of(classes)), true)));
     }
 }

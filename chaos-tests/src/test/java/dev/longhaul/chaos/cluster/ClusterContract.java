@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.real.ClusterNode;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
@@ -113,7 +112,7 @@ public abstract class ClusterContract {
     void aLinkWhoseDelayIsNotWhatWasSetIsFound() throws IOException {
         awaitLeader();
         LinkId link = LinkId.nodes(0, 1);
-        InetSocketAddress api = ((ToxiproxyNetwork) ((RealCluster) cluster).place().network()).control();
+        InetSocketAddress api = ((ToxiproxyNetwork) ((RealCluster) cluster).runtime().network()).control();
         Latency toxic = new ToxiproxyClient(api.getHostString(), api.getPort()).getProxy(cluster.id() + "-" + link)
                 .toxics().get("latency_" + link, Latency.class);
         long asSet = toxic.getLatency();
@@ -135,8 +134,8 @@ public abstract class ClusterContract {
 
     @Test
     void whatTheLinksAddIsMeasuredAndRecorded() {
-        ClusterPlace place = ((RealCluster) cluster).place();
-        Overhead added = place.overheads().get(place.network()).orElseThrow();
+        RealCluster real = (RealCluster) cluster;
+        Overhead added = real.backend().overheads().get(real.runtime().network()).orElseThrow();
         assertTrue(added.delayed() >= added.bare() && added.bare() > 0, added::toString);
         assertTrue(backend.facts().get(Overheads.FACT).contains(Overheads.text(added)), backend.facts()::toString);
         assertEquals(0, lines.stream().filter(line -> line instanceof Down down && down.t() < firstUp()).count(),

@@ -8,9 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
-import dev.longhaul.chaos.cluster.place.ContainerClusterPlace;
-import dev.longhaul.chaos.cluster.place.EngineKilledProcess;
-import dev.longhaul.chaos.cluster.place.HostKilledProcess;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.cluster.place.Programs;
 import dev.longhaul.chaos.cluster.real.ClusterNode;
@@ -27,6 +24,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.runtime.ContainerProcess;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import java.io.ByteArrayOutputStream;
@@ -35,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -52,11 +51,11 @@ class ContainerClusterIT extends ClusterContract {
     }
 
     private PodSet pods() {
-        return place().pods();
+        return Containers.pods(cluster());
     }
 
-    private ContainerClusterPlace place() {
-        return (ContainerClusterPlace) ((RealCluster) cluster()).place();
+    private NodeContainer container(int node) {
+        return pods().pod(node).latest().orElseThrow();
     }
 
     @Test
@@ -96,7 +95,7 @@ class ContainerClusterIT extends ClusterContract {
     /** Exit status of a shell in a node's container that dials. */
     private long dial(int node, String host, int port) {
         var client = DockerClientFactory.instance().client();
-        String exec = client.execCreateCmd(pods().life(node).id())
+        String exec = client.execCreateCmd(container(node).id())
                 .withAttachStderr(true).withCmd("timeout", "2", "bash", "-c", "</dev/tcp/" + host + "/" + port).exec()
                 .getId();
         try {
@@ -112,7 +111,7 @@ class ContainerClusterIT extends ClusterContract {
     @Test
     void aNameLeadsToTheGatewayInTheNodesOwnNetwork() throws Exception {
         var client = DockerClientFactory.instance().client();
-        String exec = client.execCreateCmd(pods().life(0).id()).withAttachStdout(true)
+        String exec = client.execCreateCmd(container(0).id()).withAttachStdout(true)
                 .withCmd("getent", "hosts", PodSet.peerName(1)).exec().getId();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         client.execStartCmd(exec).exec(
@@ -130,11 +129,11 @@ class ContainerClusterIT extends ClusterContract {
     void aDeathByTheEngineIsBoundedByEvidenceOnBothSides() throws Exception {
         try (PodSet other = lonely("evidence")) {
             assumeTrue(other.processesSeen(), "the supervisor needs an engine on this kernel");
-            NodeContainer seen = other.start(0, launch());
+            NodeContainer seen = other.pod(0).start(launch());
             awaitAnswer(other);
-            NodeProcess exact = new HostKilledProcess(seen);
-            NodeProcess blind = new EngineKilledProcess(NodeContainer.elsewhere(seen.client(), seen.id()),
-                    Lonely.rest(other));
+            NodeProcess exact = ContainerProcess.viaHost(seen);
+            NodeProcess blind = ContainerProcess.viaEngine(NodeContainer.elsewhere(seen.client(), seen.id()),
+                    Optional.of(Lonely.rest(other)));
             assertFalse(blind.killsAtOnce());
             blind.kill();
             long alive = 0;
@@ -154,7 +153,7 @@ class ContainerClusterIT extends ClusterContract {
     void aKilledNodeLeavesItsContainerWhichNeedsNoEngineToStartItAgain() {
         assumeTrue(pods().processesSeen(), "the supervisor needs an engine on this kernel");
         int leader = awaitLeader();
-        NodeContainer before = pods().life(leader);
+        NodeContainer before = container(leader);
         ContainerState started = state(before.id());
         Effect effect = cluster().apply(new Fault.Kill(Target.LEADER));
         assertTrue(effect.proof().contains("(process " + before.hostPid().getAsLong() + ") exited with status 137"),
@@ -162,7 +161,7 @@ class ContainerClusterIT extends ClusterContract {
         assertEquals(0, Programs.state(before.hostPid().getAsLong()), "reaped");
         assertTrue(before.running());
         cluster().heal(effect);
-        NodeContainer after = pods().life(leader);
+        NodeContainer after = container(leader);
         assertEquals(before.id(), after.id());
         assertNotEquals(before.hostPid(), after.hostPid());
         assertEquals(started.getPidLong(), state(after.id()).getPidLong());
@@ -178,12 +177,12 @@ class ContainerClusterIT extends ClusterContract {
     @Test
     void aContainerThatIsToldToStopEndsWithItsNodeByTheNodesOwnStatus() throws Exception {
         try (PodSet other = lonely("stopped")) {
-            NodeContainer node = other.start(0, launch());
+            NodeContainer node = other.pod(0).start(launch());
             awaitAnswer(other);
             node.client().stopContainerCmd(node.id()).withTimeout(100).exec();
             assertEquals(143, node.exitCode(), "SIGTERM to the JVM; a kill would be 137");
             assertFalse(node.running());
-            NodeContainer again = other.start(0, launch());
+            NodeContainer again = other.pod(0).start(launch());
             awaitAnswer(other);
             assertEquals(node.id(), again.id());
         }
@@ -195,16 +194,16 @@ class ContainerClusterIT extends ClusterContract {
         Images ours = Images.of(Engine.find(), ImageNames.DEFAULTS);
         Image plain = new Image(ours.node().name(), ours.node().id(), List.of());
         try (PodSet other = lonely("plain", new Images(plain, ours.toxiproxy()))) {
-            NodeContainer node = other.start(0, launch());
+            NodeContainer node = other.pod(0).start(launch());
             awaitAnswer(other);
             NodeProcess body = node.hostPid().isPresent()
-                    ? new HostKilledProcess(node)
-                    : new EngineKilledProcess(node, Lonely.rest(other));
+                    ? ContainerProcess.viaHost(node)
+                    : ContainerProcess.viaEngine(node, Optional.of(Lonely.rest(other)));
             body.kill();
             body.awaitDeath();
             assertEquals("status 137", body.end());
             assertFalse(node.running());
-            other.start(0, launch());
+            other.pod(0).start(launch());
             awaitAnswer(other);
         }
     }
@@ -250,9 +249,9 @@ class ContainerClusterIT extends ClusterContract {
     @Test
     void pausedByTheEngineItIsSilentUntilItIsContinued() {
         ClusterNode node = ((RealCluster) cluster()).nodes().get(2);
-        NodeContainer seen = pods().life(2);
-        NodeProcess blind = new EngineKilledProcess(NodeContainer.elsewhere(seen.client(), seen.id()),
-                node.rest());
+        NodeContainer seen = container(2);
+        NodeProcess blind = ContainerProcess.viaEngine(NodeContainer.elsewhere(seen.client(), seen.id()),
+                Optional.of(node.rest()));
         assertTrue(blind.pause());
         assertTrue(new NodeRest().status(node.rest(), Duration.ofMillis(500)).isEmpty());
         blind.resume();
@@ -270,12 +269,11 @@ class ContainerClusterIT extends ClusterContract {
                     line -> {})) {
                 first.await(first.now() + 30 * SECOND, view -> view.recognisedTerm() > 0);
                 first.apply(new Fault.CutOff(Target.LEADER));
-                gateway = ((ContainerClusterPlace) ((RealCluster) first).place()).pods().gatewayAddress(0);
+                gateway = Containers.pods(first).gatewayAddress(0);
             }
             try (Cluster second = Cluster.open(backend, World.load("single-zone"), options, new Streams(2),
                     line -> {})) {
-                assertEquals(gateway,
-                        ((ContainerClusterPlace) ((RealCluster) second).place()).pods().gatewayAddress(0));
+                assertEquals(gateway, Containers.pods(second).gatewayAddress(0));
                 assertTrue(second.await(second.now() + 30 * SECOND, view -> view.recognisedTerm() > 0));
                 assertTrue(second.view().recognisedTerm() < 4, "terms begin anew: " + second.view());
                 assertTrue(second.calibrate().pairs().stream().allMatch(pair -> pair.measured() > 0));

@@ -26,7 +26,7 @@ import org.testcontainers.images.builder.ImageFromDockerfile;
 class ContainerVolumesIT {
     @Test
     void itGoesWithItsNode() {
-        Containers.choice();
+        Containers.setup();
         Engine engine = Engine.find();
         Images ours = Images.of(engine, ImageNames.DEFAULTS);
         DockerClient client = DockerClientFactory.instance().client();
@@ -36,11 +36,11 @@ class ContainerVolumesIT {
         PodSet pods = new PodSet(engine, images, UUID.randomUUID().toString(), "volumes", Lonely.shape(images));
         try {
             pods.open();
-            String first = volume(client, pods.start(0, Lonely.launch(images)));
+            String first = volume(client, pods.pod(0).start(Lonely.launch(images)));
             assertTrue(volumes(client).contains(first));
             assertTrue(pods.removeNodes());
             assertFalse(volumes(client).contains(first), "with the nodes of a cluster");
-            String second = volume(client, pods.start(0, Lonely.launch(images)));
+            String second = volume(client, pods.pod(0).start(Lonely.launch(images)));
             assertTrue(volumes(client).contains(second));
             pods.close();
             assertFalse(volumes(client).contains(second), "with all of it");

@@ -1,10 +1,15 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.cluster.place.BackendChoice;
 import dev.longhaul.chaos.cluster.real.RealBackend;
+import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.PodSet;
+import dev.longhaul.chaos.runtime.ContainerProvider;
+import dev.longhaul.chaos.runtime.ContainerRuntime;
+import dev.longhaul.chaos.runtime.ContainerSetup;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
 import dev.longhaul.chaos.system.SystemDescriptor;
@@ -25,11 +30,21 @@ public final class Containers {
 
     /** A container backend; ends the test where there is none. */
     public static Backend open() {
-        return new RealBackend(choice());
+        return open(setup());
+    }
+
+    /** A container backend on this engine and these images. */
+    public static RealBackend open(ContainerSetup setup) {
+        return new RealBackend(new NodeRuntimes.Choice(new ContainerProvider(setup)));
+    }
+
+    /** The pods of a cluster in containers. */
+    public static PodSet pods(Cluster cluster) {
+        return ((ContainerRuntime) ((RealCluster) cluster).runtime()).pods();
     }
 
     /** The engine and its images; ends the test where there is none. */
-    public static synchronized BackendChoice choice() {
+    public static synchronized ContainerSetup setup() {
         String wanted = System.getProperty("containers", "if there is an engine");
         if (missing == null && wanted.equals("off")) {
             missing = "-Dcontainers=off";
@@ -37,7 +52,7 @@ public final class Containers {
         }
         if (missing == null) {
             try {
-                return BackendChoice.of("containers", ImageNames.DEFAULTS);
+                return ContainerSetup.find(new NodeRuntimes.Options(ImageNames.DEFAULTS));
             } catch (EngineException none) {
                 missing = none.getMessage();
                 System.out.println("left out: all tests with containers; " + missing);
@@ -56,7 +71,7 @@ public final class Containers {
 
     /** Another system, from an image that is there or can be built without a pull; ends the test where there is none. */
     public static DescribedSystem system(String name) {
-        BackendChoice.Containers here = choice().containers().orElseThrow();
+        ContainerSetup here = setup();
         SystemDescriptor descriptor = SystemFiles.load(name);
         List<String> images = new ArrayList<>();
         for (ProcessKind kind : descriptor.processes()) {

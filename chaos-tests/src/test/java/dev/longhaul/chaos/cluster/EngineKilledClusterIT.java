@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
-import dev.longhaul.chaos.cluster.place.BackendChoice;
 import dev.longhaul.chaos.cluster.place.ContainerClusterPlace;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.cluster.place.RunPlace;
@@ -20,6 +19,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.runtime.ContainerSetup;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RunEvent.Down;
 import dev.longhaul.results.record.RunLine;
@@ -28,7 +28,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -45,14 +44,12 @@ class EngineKilledClusterIT extends ClusterContract {
 
     @Override
     Backend backend() {
-        BackendChoice.Containers here = Containers.choice().containers().orElseThrow();
+        ContainerSetup here = Containers.setup();
         // an image that is not known to have a shell leaves the pods without a helper
         Images plain = new Images(new Images.Image(here.images().node().name(), here.images().node().id(), List.of()),
                 here.images().toxiproxy());
-        return new RealBackend(new BackendChoice(
-                Optional.of(new BackendChoice.Containers(here.engine().asIfElsewhere(), plain,
-                        here.between())),
-                "a test"));
+        return Containers.open(new ContainerSetup(here.engine().asIfElsewhere(), plain, here.productProxy(),
+                here.builtInProxy(), false));
     }
 
     @AfterAll
@@ -95,9 +92,8 @@ class EngineKilledClusterIT extends ClusterContract {
     void oneThatDoesNotAnswerYetDiesBetweenTwoWordsOfTheEngine() throws Exception {
         int leader = awaitLeader();
         Effect killed = cluster().apply(new Fault.Kill(Target.node(leader)));
-        Launch launch = Lonely.launch(Containers.choice().containers().orElseThrow().images());
-        ContainerClusterPlace place = (ContainerClusterPlace) ((RealCluster) cluster()).place();
-        NodeProcess starting = place.start(leader, launch);
+        Launch launch = Lonely.launch(Containers.setup().images());
+        NodeProcess starting = ((RealCluster) cluster()).runtime().start(leader, launch);
         long told = System.nanoTime();
         starting.kill();
         NodeProcess.Death death = starting.awaitDeath();
@@ -146,6 +142,7 @@ class EngineKilledClusterIT extends ClusterContract {
                 new Journal(ClusterView.allDown(3), line -> {}, backend::now, view -> {}), new Streams(1), place);
     }
 
+    @SuppressWarnings("deprecation")
     private static String gateway(DockerClient client, RealBackend backend, ContainerClusterPlace place) {
         return client.listContainersCmd().withLabelFilter(Map.of("dev.longhaul.run", backend.label())).exec().stream()
                 .filter(container -> Arrays.stream(container.getPorts())

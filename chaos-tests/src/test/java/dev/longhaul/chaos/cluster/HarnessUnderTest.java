@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.cluster.place.ProcessClusterPlace;
 import dev.longhaul.chaos.cluster.real.ClusterNode;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
@@ -32,8 +31,9 @@ final class HarnessUnderTest {
             System.out.println("pid " + node.life().orElseThrow().body().name().replaceAll(".*process (\\d+).*", "$1"));
             System.out.println("port " + node.rest().getPort());
         }
-        if (cluster.place() instanceof ProcessClusterPlace processes) {
-            processes.peerPorts().forEach(port -> System.out.println("port " + port));
+        if (backend.name().equals("processes")) {
+            cluster.nodes().forEach(node -> System.out
+                    .println("port " + cluster.runtime().address(node.id(), "peer").direct().orElseThrow().getPort()));
         } else {
             System.out.println("label " + backend.label());
         }

@@ -2,9 +2,7 @@ package dev.longhaul.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longhaul.chaos.cluster.place.BackendChoice;
-import dev.longhaul.chaos.cluster.real.RealBackend;
-import java.util.Optional;
+import dev.longhaul.chaos.runtime.ContainerSetup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,10 +12,9 @@ import org.junit.jupiter.api.Test;
 class HelperKilledClusterIT extends ClusterContract {
     @Override
     Backend backend() {
-        BackendChoice.Containers here = Containers.choice().containers().orElseThrow();
-        return new RealBackend(new BackendChoice(
-                Optional.of(new BackendChoice.Containers(here.engine().asIfElsewhere(), here.images(), here.between())),
-                "a test"));
+        ContainerSetup here = Containers.setup();
+        return Containers.open(new ContainerSetup(here.engine().asIfElsewhere(), here.images(), here.productProxy(),
+                here.builtInProxy(), false));
     }
 
     @AfterAll

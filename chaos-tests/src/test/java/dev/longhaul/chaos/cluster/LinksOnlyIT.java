@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.place.ChildProcess;
-import dev.longhaul.chaos.cluster.place.ProcessClusterPlace;
 import dev.longhaul.chaos.cluster.real.ClusterNode;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.fault.Effect;
@@ -19,6 +18,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,7 +70,9 @@ class LinksOnlyIT {
 
     /** Every connection to a node's peer listener is dialled by this process, in which the link server runs. */
     private static void assertOnlyTheLinkServerDialsNodes(RealCluster cluster) throws IOException {
-        Set<Integer> listeners = Set.copyOf(((ProcessClusterPlace) cluster.place()).peerPorts());
+        Set<Integer> listeners = cluster.nodes().stream()
+                .map(node -> cluster.runtime().address(node.id(), "peer").direct().orElseThrow().getPort())
+                .collect(Collectors.toSet());
         int found = 0;
         for (ClusterNode node : cluster.nodes()) {
             long pid = ((ChildProcess) node.life().orElseThrow().body()).pid();

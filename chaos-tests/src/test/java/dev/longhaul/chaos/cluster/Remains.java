@@ -7,12 +7,12 @@ import java.util.List;
 import org.testcontainers.DockerClientFactory;
 
 /** What of a run is in the container engine. */
-final class Remains {
+public final class Remains {
     private Remains() {
     }
 
     /** Containers and networks of one run; volumes carry no label, see {@link ContainerVolumesIT}. */
-    static List<String> inEngine(String label) {
+    public static List<String> inEngine(String label) {
         String filter = Engine.LABEL + "=" + label;
         DockerClient client = DockerClientFactory.instance().client();
         List<String> found = new ArrayList<>();

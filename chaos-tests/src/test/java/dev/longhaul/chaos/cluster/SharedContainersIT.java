@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.longhaul.chaos.cluster.place.ContainerClusterPlace;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
@@ -33,7 +32,7 @@ class SharedContainersIT {
             List<String> containers;
             OptionalLong process;
             try (RealCluster first = open(backend, "three-az")) {
-                assumeTrue(((ContainerClusterPlace) first.place()).pods().processesSeen(),
+                assumeTrue(Containers.pods(first).processesSeen(),
                         "the supervisor needs an engine on this kernel");
                 containers = containers(first);
                 assertEquals(200, ask(first, "PUT"));
@@ -63,12 +62,12 @@ class SharedContainersIT {
     }
 
     private static List<String> containers(RealCluster cluster) {
-        return IntStream.range(0, 3).mapToObj(node -> ((ContainerClusterPlace) cluster.place()).pods().life(node).id())
+        return IntStream.range(0, 3).mapToObj(node -> Containers.pods(cluster).pod(node).latest().orElseThrow().id())
                 .toList();
     }
 
     private static OptionalLong process(RealCluster cluster) {
-        return ((ContainerClusterPlace) cluster.place()).pods().life(0).hostPid();
+        return Containers.pods(cluster).pod(0).latest().orElseThrow().hostPid();
     }
 
     private static int ask(RealCluster cluster, String method) {

@@ -50,7 +50,7 @@ class StrangerIT {
     private final Map<Long, Long> truth = new ConcurrentHashMap<>();
 
     private DescribedSystem stranger() throws IOException {
-        String image = Containers.choice().containers().orElseThrow().images().node().name();
+        String image = Containers.setup().images().node().name();
         String text = Files.readString(Path.of("src", "test", "resources", "systems", "longhaul-stranger.yaml"));
         Path file = folder.resolve("stranger.yaml");
         Files.writeString(file, text.replace("[IMAGE]", "[\"" + image + "\"]"));

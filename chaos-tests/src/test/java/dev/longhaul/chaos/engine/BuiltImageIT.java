@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 class BuiltImageIT {
     @Test
     void aRunBuildsTheLinksImageAndThenNothingIsMissing() {
-        Engine engine = Containers.choice().containers().orElseThrow().engine();
+        Engine engine = Containers.setup().engine();
         ImageNames names = new ImageNames(Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.of(LinkServer.LONGHAUL));
         String links = Images.between(engine, names, Images.of(engine, names).toxiproxy()).name();
@@ -25,8 +25,8 @@ class BuiltImageIT {
     /** A pull of this name would fail, or bring a stranger's image. */
     @Test
     void testcontainersDoesNotPullAMissingImageOfTheProject() {
-        Engine engine = Containers.choice().containers().orElseThrow().engine();
-        assertEquals("longhaul/absent:1", PodSet.present("longhaul/absent:1").get());
+        Engine engine = Containers.setup().engine();
+        assertEquals("longhaul/absent:1", UnreapedContainer.present("longhaul/absent:1").get());
         assertEquals(Optional.empty(), Images.there(engine, List.of("longhaul/absent:1")));
     }
 }

@@ -1,96 +1,67 @@
 package dev.longhaul.chaos.cluster.place;
 
-import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.Engine;
-import dev.longhaul.chaos.engine.EngineException;
-import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
-import dev.longhaul.chaos.engine.LinkServer;
-import dev.longhaul.chaos.engine.Sweep;
-import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork.Gateway;
+import dev.longhaul.chaos.runtime.ContainerProvider;
+import dev.longhaul.chaos.runtime.ContainerSetup;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
+import dev.longhaul.chaos.runtime.ProcessProvider;
+import dev.longhaul.chaos.runtime.RuntimeProvider;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Which backend a name leads to, and why.
+ * A choice between containers and local processes.
  *
- * @param containers the engine and its images; empty for processes
+ * @param containers empty for local processes
+ * @deprecated use {@link NodeRuntimes#choose}
  */
+@Deprecated
 public record BackendChoice(Optional<Containers> containers, String reason) {
-    /**
-     * An engine that answers, and images that it has.
-     *
-     * @param between what stands between the nodes of systems other than Longhaul's own
-     * @param betweenOwn what stands between Longhaul's own
-     * @param direct whether both stand before clients alone, and nodes reach each other directly
-     */
+    /** @deprecated use {@link ContainerSetup} */
+    @Deprecated
     public record Containers(Engine engine, Images images, Images.Image between, Images.Image betweenOwn,
             boolean direct) {
-        /** With the real Toxiproxy between Longhaul's own nodes. */
+        /** With the real Toxiproxy between built-in nodes. */
         public Containers(Engine engine, Images images, Images.Image between) {
             this(engine, images, between, images.toxiproxy(), false);
         }
 
-        /** What runs between built-in nodes, or between the nodes of any other system. */
-        public Gateway gateway(boolean builtInNodes) {
-            Images.Image image = builtInNodes ? betweenOwn : between;
-            LinkServer proxy = image.equals(images.toxiproxy()) ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL;
-            return new Gateway(direct ? LinkServer.NONE : proxy, image, builtInNodes);
+        RuntimeProvider provider() {
+            return new ContainerProvider(new ContainerSetup(engine, images, between, betweenOwn, direct));
         }
     }
 
-    /**
-     * Looks what this machine has; may pull or build images, starts nothing.
-     *
-     * @throws IllegalArgumentException if there is no such backend
-     * @throws EngineException if containers were asked for, or there is nothing else, and they cannot be had
-     */
+    /** See {@link NodeRuntimes#choose}. */
     public static BackendChoice of(String name, ImageNames images) {
         return of(name, images, Engine::find);
     }
 
-    /** With an engine that is found in a way of one's own. */
+    /** See {@link NodeRuntimes#choose}. */
     public static BackendChoice of(String name, ImageNames images, Supplier<Engine> engine) {
-        if (Host.isWindows() && Backend.names().contains(name)) {
-            throw new EngineException(Host.NEEDS_WSL);
+        NodeRuntimes.Choice choice = NodeRuntimes.choose(name, new NodeRuntimes.Options(images, engine));
+        if (choice.provider() instanceof ContainerProvider provider) {
+            ContainerSetup setup = provider.setup();
+            return new BackendChoice(Optional.of(new Containers(setup.engine(), setup.images(), setup.productProxy(),
+                    setup.builtInProxy(), setup.direct())), choice.reason());
         }
-        if (name.equals("processes") && !Host.isLinux()) {
-            throw new EngineException("nodes can run as local processes only on Linux. Use the 'containers' or"
-                    + " 'simulated' backend.");
+        if (choice.provider() instanceof ProcessProvider) {
+            return new BackendChoice(Optional.empty(), choice.reason());
         }
-        return switch (name) {
-            case "auto" -> best(images, engine);
-            case "containers" -> new BackendChoice(Optional.of(containers(images, engine)), "as requested");
-            case "processes" -> new BackendChoice(Optional.empty(), "as requested");
-            default -> throw new IllegalArgumentException(
-                    "unknown backend '" + name + "' (valid backends: " + String.join(", ", Backend.names()) + ")");
-        };
+        throw new IllegalArgumentException("BackendChoice cannot represent '" + name + "'. Use Backend.open.");
     }
 
-    private static BackendChoice best(ImageNames images, Supplier<Engine> engine) {
-        try {
-            Containers containers = containers(images, engine);
-            return new BackendChoice(Optional.of(containers), containers.engine().name() + " is available");
-        } catch (EngineException missing) {
-            if (!Host.isLinux()) {
-                throw missing;
-            }
-            return new BackendChoice(Optional.empty(), "containers are unavailable: " + missing.getMessage());
-        }
+    /** The same choice with a new provider. See {@link ProcessProvider} for the parameters. */
+    public NodeRuntimes.Choice toRuntime(NodeClasses classes, boolean archiveClasses) {
+        return new NodeRuntimes.Choice(
+                containers.map(Containers::provider).orElseGet(() -> new ProcessProvider(classes, archiveClasses)),
+                reason);
     }
 
-    private static Containers containers(ImageNames names, Supplier<Engine> finding) {
-        Engine engine = finding.get();
-        Images images = Images.of(engine, names);
-        Images.Image between = Images.between(engine, names, images.toxiproxy());
-        return new Containers(engine, images, between, names.links().isPresent() ? between : images.toxiproxy(),
-                names.links().equals(Optional.of(LinkServer.NONE)));
-    }
-
-    /** What removes whatever carries the run's label when the harness is gone; empty where nothing but processes can be left. */
+    /** See {@link RuntimeProvider#cleanupCommand}. */
     public List<String> sweep(String label) {
-        return containers.isPresent() ? Sweep.command(label) : List.of();
+        return containers.map(present -> present.provider().cleanupCommand(label)).orElse(List.of());
     }
 }

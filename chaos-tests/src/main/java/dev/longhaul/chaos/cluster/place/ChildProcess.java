@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.cluster.place;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A child process of the harness. */
 public final class ChildProcess implements NodeProcess {
@@ -12,10 +14,14 @@ public final class ChildProcess implements NodeProcess {
     private final FollowedFile output;
     private volatile long killed;
 
-    /** @param output where it prints to */
-    ChildProcess(Process process, FollowedFile output) {
-        this.process = process;
+    private ChildProcess(FollowedFile output, Process process) {
         this.output = output;
+        this.process = process;
+    }
+
+    /** Starts a process that appends to {@code log}. Its lines are those that the file gains from now on. */
+    public static ChildProcess start(Path log, Supplier<Process> start) {
+        return new ChildProcess(new FollowedFile(log), start.get());
     }
 
     @Override

@@ -7,6 +7,9 @@ import dev.longhaul.chaos.engine.SpareStart;
 import dev.longhaul.chaos.network.Network;
 import dev.longhaul.chaos.network.Overheads;
 import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
+import dev.longhaul.chaos.runtime.ContainerRuntime;
+import dev.longhaul.chaos.runtime.NodeRuntime;
+import dev.longhaul.chaos.runtime.ProcessRuntime;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.Overhead;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
@@ -15,8 +18,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The place of one cluster: addresses of its nodes, the server of its links, and how a node starts there. Ports go by their names. */
-public sealed interface ClusterPlace extends AutoCloseable permits ProcessClusterPlace, ContainerClusterPlace {
+/** @deprecated use {@link NodeRuntime} */
+@Deprecated
+public sealed interface ClusterPlace extends AutoCloseable permits ClusterPlaceFacade {
+    /** Presents a runtime as the released class that corresponds to it. */
+    static ClusterPlace of(NodeRuntime runtime, Layout layout, Overheads overheads) {
+        if (runtime instanceof ContainerRuntime containers) {
+            return new ContainerClusterPlace(containers, layout, overheads);
+        }
+        return runtime instanceof ProcessRuntime
+                ? new ProcessClusterPlace(runtime, layout, overheads)
+                : new ClusterPlaceFacade(runtime, layout, overheads);
+    }
+
     /** Makes what must be there before links are opened and nodes started; all addresses are known from then on. */
     void prepare();
 

@@ -56,7 +56,7 @@ public final class Janitor implements AutoCloseable {
     }
 
     /** The harness has removed everything from the container engine itself. */
-    void swept() {
+    public void swept() {
         tell("swept yes");
     }
 

@@ -52,7 +52,7 @@ public final class Layout {
         return companions.get(process - world.nodes().size());
     }
 
-    List<Port> ports(int process) {
+    public List<Port> ports(int process) {
         return isNode(process) ? nodePorts : companion(process).ports();
     }
 

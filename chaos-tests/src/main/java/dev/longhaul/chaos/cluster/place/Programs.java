@@ -52,7 +52,7 @@ public final class Programs {
     }
 
     /** Stops a process with SIGSTOP; whether it is seen to be stopped. */
-    static boolean stop(long pid) {
+    public static boolean stop(long pid) {
         long begun = System.nanoTime();
         signal("STOP", pid);
         boolean stopped = false;

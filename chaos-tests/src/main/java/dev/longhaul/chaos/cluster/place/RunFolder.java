@@ -22,7 +22,7 @@ public record RunFolder(Path path) {
     }
 
     /** A folder inside it, made if it is not there. */
-    Path folder(String name) {
+    public Path folder(String name) {
         try {
             return Files.createDirectories(path.resolve(name));
         } catch (IOException e) {

@@ -5,13 +5,27 @@ import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.network.Overheads;
+import dev.longhaul.chaos.runtime.ContainerProvider;
+import dev.longhaul.chaos.runtime.ProcessProvider;
+import dev.longhaul.chaos.runtime.RuntimeProvider;
 import dev.longhaul.regions.Overhead;
 import dev.longhaul.regions.World;
 import java.util.List;
 import java.util.Map;
 
-/** Where the nodes of a run live: child processes of the harness, or containers of an engine. */
-public sealed interface RunPlace extends AutoCloseable permits ProcessRunPlace, ContainerRunPlace {
+/** @deprecated use {@link RuntimeProvider} */
+@Deprecated
+public sealed interface RunPlace extends AutoCloseable permits RunPlaceFacade {
+    /** Presents an open provider as the released class that corresponds to it. */
+    static RunPlace of(RuntimeProvider provider, Overheads overheads) {
+        if (provider instanceof ContainerProvider) {
+            return new ContainerRunPlace(provider, overheads);
+        }
+        return provider instanceof ProcessProvider
+                ? new ProcessRunPlace(provider, overheads)
+                : new RunPlaceFacade(provider, overheads);
+    }
+
     /** The name among {@link #facts()} of what links were measured to add. */
     String OVERHEAD = Overheads.FACT;
 

@@ -2,33 +2,34 @@ package dev.longhaul.chaos.cluster.place;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.engine.Launch;
 import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
+import java.util.ArrayList;
 
 /** Starts processes so that the janitor knows them: each carries the run's label and is announced at once. */
 public final class Spawner {
-    private final String label;
-    private final Janitor janitor;
+    final String label;
+    final Janitor janitor;
 
     public Spawner(String label, Janitor janitor) {
         this.label = label;
         this.janitor = janitor;
     }
 
-    /** @param output file that takes what it prints, appended */
-    Process start(List<String> command, Map<String, String> environment, Path output) {
-        return start(command, environment, output, ProcessBuilder.Redirect.from(new File("/dev/null")));
+    /** Starts a process without input, and appends its output to a file. */
+    public Process start(Launch launch, Path output) {
+        return start(launch, Redirect.from(new File("/dev/null")), Redirect.appendTo(output.toFile()));
     }
 
-    /** @param input what it reads */
-    Process start(List<String> command, Map<String, String> environment, Path output, ProcessBuilder.Redirect input) {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
-                .redirectInput(input)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
-        builder.environment().putAll(environment);
+    /** Starts the launch's program with its arguments. Standard error goes to {@code output} too. */
+    public Process start(Launch launch, Redirect input, Redirect output) {
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(launch.program())).redirectErrorStream(true)
+                .redirectInput(input).redirectOutput(output);
+        builder.command().addAll(launch.arguments());
+        builder.environment().putAll(launch.environment());
         builder.environment().put(Engine.RUN, label);
         builder.environment().remove("JAVA_TOOL_OPTIONS");
         builder.environment().remove("JDK_JAVA_OPTIONS");

@@ -1,6 +1,6 @@
 /**
- * Where the nodes of a real cluster are: child processes of the harness, or containers of an engine. Start at
- * {@link dev.longhaul.chaos.cluster.place.RunPlace}, which all clusters of a run share, and
- * {@link dev.longhaul.chaos.cluster.place.ClusterPlace}, which one has for itself.
+ * The parts that node runtimes share: a node's process, the layout of a cluster, ports, signals and cleanup. Start at
+ * {@link dev.longhaul.chaos.cluster.place.NodeProcess}. The runtimes are in {@code dev.longhaul.chaos.runtime}; the
+ * deprecated types in this package delegate to them.
  */
 package dev.longhaul.chaos.cluster.place;

@@ -1,10 +1,11 @@
 package dev.longhaul.chaos.cluster.real;
 
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Companion;
 import dev.longhaul.chaos.cluster.Ground;
-import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.runtime.NodeRuntime;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.NodeRole;
 import java.net.InetSocketAddress;
@@ -19,10 +20,10 @@ import java.util.Optional;
  * @param size how many nodes there are
  * @param layout where its processes stand; empty: nodes alone, nowhere
  */
-record ClusterGround(int size, Optional<Layout> layout, ClusterPlace place, EmulatedLinks links) implements Ground {
+record ClusterGround(int size, Optional<Layout> layout, NodeRuntime runtime, EmulatedLinks links) implements Ground {
     /** Of nodes alone. */
-    ClusterGround(int size, ClusterPlace place, EmulatedLinks links) {
-        this(size, Optional.empty(), place, links);
+    ClusterGround(int size, NodeRuntime runtime, EmulatedLinks links) {
+        this(size, Optional.empty(), runtime, links);
     }
 
     @Override
@@ -46,29 +47,29 @@ record ClusterGround(int size, Optional<Layout> layout, ClusterPlace place, Emul
     }
 
     @Override
-    public Ran run(int process, List<String> command, Duration within) {
-        return place.run(process, command, within);
+    public Ran run(int process, List<String> command, Duration within) throws InterruptedException {
+        return runtime.exec(process, command, within);
     }
 
     @Override
     public String listen(int node, String port) {
-        return place.listen(node, port);
+        return runtime.address(node, port).bind();
     }
 
     @Override
     public String dialled(int from, int to, String port) {
-        return from == to
-                ? place.self(to, port)
-                : links.address(LinkId.nodes(from, to), port).orElseGet(() -> place.self(to, port));
+        String own = runtime.address(to, port).advertised();
+        return from == to ? own : links.address(LinkId.nodes(from, to), port).orElse(own);
     }
 
     @Override
     public InetSocketAddress reached(int node, String port) {
-        return place.reached(node, port);
+        return runtime.address(node, port).direct().orElseThrow(
+                () -> new ClusterFailure("port '" + port + "' of node " + node + " is not open to clients"));
     }
 
     @Override
     public String data(int node) {
-        return place.data(node);
+        return runtime.dataDirectory(node);
     }
 }

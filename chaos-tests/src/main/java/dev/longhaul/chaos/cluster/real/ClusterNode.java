@@ -5,10 +5,8 @@ import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.Journal;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.Watch;
-import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.place.NodeInHarness;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
-import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.results.record.RunEvent.ClockOffset;
 import dev.longhaul.results.record.RunEvent.Down;
 import dev.longhaul.results.record.RunEvent.Up;
@@ -16,8 +14,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** One node of a cluster: its addresses and data, which stay, and its present life, if it has one. */
 public final class ClusterNode implements Life.Listener {
@@ -26,7 +22,7 @@ public final class ClusterNode implements Life.Listener {
     private final int id;
     private final String cluster;
     private final RealBackend backend;
-    private final ClusterPlace place;
+    private final WarmPool runtime;
     private final Journal journal;
     private final SystemUnderTest system;
     private final Deployment deployment;
@@ -38,12 +34,12 @@ public final class ClusterNode implements Life.Listener {
     private volatile boolean wasUp;
     private volatile String lastWords = "";
 
-    ClusterNode(int id, String cluster, RealBackend backend, ClusterPlace place, Journal journal,
+    ClusterNode(int id, String cluster, RealBackend backend, WarmPool runtime, Journal journal,
             SystemUnderTest system, Deployment deployment, NodeFaults faults) {
         this.id = id;
         this.cluster = cluster;
         this.backend = backend;
-        this.place = place;
+        this.runtime = runtime;
         this.journal = journal;
         this.system = system;
         this.deployment = deployment;
@@ -56,7 +52,7 @@ public final class ClusterNode implements Life.Listener {
 
     /** Where the harness reaches it as clients do, over no link; of Longhaul's own its REST API. */
     public InetSocketAddress rest() {
-        return place.reached(id, system.clientPort());
+        return runtime.address(id, system.clientPort()).direct().orElseThrow();
     }
 
     /** Whether it answers within that time, whatever it says. */
@@ -81,21 +77,22 @@ public final class ClusterNode implements Life.Listener {
 
     private void startNow() {
         try {
-            Supplier<Optional<Life>> takeOver = () -> Optional.ofNullable(born(launch -> place.takeOver(id, launch)));
-            boolean own = system.rest().isPresent();
-            // at the start of a run there is nobody to disturb, and somebody may sit before it
-            boolean atOnce = own && !wasUp && backend.hasOneCluster();
-            Optional<Life> spare = own && !atOnce
-                    ? backend.spares().await(cluster, place, id, takeOver)
-                    : takeOver.get();
-            if (spare.isPresent()) {
-                awaitAnswer(spare.get(), Optional.empty());
-            } else {
-                startInTurn(atOnce || system.startsTogether());
+            // The first cluster of a run can disturb no other, so its nodes start together without waiting for spares.
+            boolean atOnce = system.rest().isPresent() && !wasUp && backend.hasOneCluster();
+            boolean warm = atOnce ? runtime.reserve(id) : runtime.awaitSpare(id);
+            // Only a cold start loads the host enough to need a permit.
+            Optional<StartGate.Permit> permit = warm
+                    ? Optional.empty()
+                    : Optional.of(backend.gate().start(cluster, atOnce || system.startsTogether(), false));
+            try {
+                Life born = born();
+                if (born != null) {
+                    awaitAnswer(born, permit);
+                }
+            } finally {
+                permit.ifPresent(StartGate.Permit::close);
             }
-            if (own) {
-                backend.spares().prepare(place, id);
-            }
+            runtime.refill(id);
         } catch (ClusterFailure e) {
             journal.fail(e);
         } catch (RuntimeException e) {
@@ -105,19 +102,6 @@ public final class ClusterNode implements Life.Listener {
             Thread.currentThread().interrupt();
         } finally {
             notStarting();
-        }
-    }
-
-    /** A spare process may have become ready meanwhile. */
-    private void startInTurn(boolean together) throws InterruptedException {
-        StartGate.Permit permit = backend.gate().start(cluster, together, place.sparesAreForAll());
-        try {
-            Life born = born(launch -> place.takeOver(id, launch).or(() -> Optional.of(place.start(id, launch))));
-            if (born != null) {
-                awaitAnswer(born, Optional.of(permit));
-            }
-        } finally {
-            permit.close();
         }
     }
 
@@ -171,16 +155,14 @@ public final class ClusterNode implements Life.Listener {
         }
     }
 
-    /** Null if nothing can begin it, or nothing is to begin any more. */
-    private synchronized Life born(Function<Launch, Optional<NodeProcess>> start) {
-        Optional<NodeProcess> body = closing
-                ? Optional.empty()
-                : deployment.startInHarness(id).<NodeProcess>map(NodeInHarness::new)
-                        .or(() -> start.apply(deployment.launch(id)));
-        if (body.isEmpty()) {
+    /** Null if the cluster is closing. */
+    private synchronized Life born() {
+        if (closing) {
             return null;
         }
-        life = Life.begin(name(), body.get(), deployment.watch(id), this);
+        NodeProcess body = deployment.startInHarness(id).<NodeProcess>map(NodeInHarness::new)
+                .orElseGet(() -> runtime.start(id, deployment.launch(id)));
+        life = Life.begin(name(), body, deployment.watch(id), this);
         starting = false;
         return life;
     }
@@ -211,18 +193,27 @@ public final class ClusterNode implements Life.Listener {
         journal.publish(new Down(moment - backend.origin(), cluster, journal.trial(), id));
     }
 
+    /** Records the node as down, and hands over its process, which keeps running. */
+    Optional<NodeProcess> release() {
+        return life().map(last -> {
+            last.leave();
+            dead(last, System.nanoTime());
+            return last.body();
+        });
+    }
+
     /** The end of a failure's message. */
     private String output() {
         return deployment.explain(id).orElseGet(() -> ". Last output: " + printed());
     }
 
     String printed() {
-        return deployment.shown(place.printed(id));
+        return deployment.shown(runtime.logs(id));
     }
 
     /** The latest of the lines that it printed lately that has this in it; empty if there is none. */
     String printed(String part) {
-        String[] lines = place.printed(id).split(" \\| ");
+        String[] lines = runtime.logs(id).split(" \\| ");
         return Arrays.stream(lines).filter(line -> line.contains(part)).reduce("", (earlier, later) -> later);
     }
 

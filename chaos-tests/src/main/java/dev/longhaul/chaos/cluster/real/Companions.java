@@ -4,9 +4,9 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Companion;
 import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.Journal;
-import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.runtime.NodeRuntime;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -22,17 +22,17 @@ final class Companions {
 
     private final String cluster;
     private final Layout layout;
-    private final ClusterPlace place;
+    private final NodeRuntime runtime;
     private final Deployment deployment;
     private final Journal journal;
     private final Map<Integer, Process> running = new ConcurrentHashMap<>();
     private final Map<Integer, Process> lost = new ConcurrentHashMap<>();
     private volatile boolean closing;
 
-    Companions(String cluster, Layout layout, ClusterPlace place, Deployment deployment, Journal journal) {
+    Companions(String cluster, Layout layout, NodeRuntime runtime, Deployment deployment, Journal journal) {
         this.cluster = cluster;
         this.layout = layout;
-        this.place = place;
+        this.runtime = runtime;
         this.deployment = deployment;
         this.journal = journal;
     }
@@ -46,7 +46,7 @@ final class Companions {
 
         Process(int number) {
             this.number = number;
-            body = place.start(number, deployment.launch(number));
+            body = runtime.start(number, deployment.launch(number));
             Thread reader = new Thread(this::read, "longhaul-beside-" + cluster + "-" + number);
             reader.setDaemon(true);
             reader.start();
@@ -85,7 +85,7 @@ final class Companions {
     }
 
     private String output(int number) {
-        return deployment.explain(number).orElseGet(() -> ". Last output: " + deployment.shown(place.printed(number)));
+        return deployment.explain(number).orElseGet(() -> ". Last output: " + deployment.shown(runtime.logs(number)));
     }
 
     private String name(int number) {

@@ -5,10 +5,10 @@ import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.NodeRest.Echoes;
 import dev.longhaul.chaos.cluster.own.OwnSystem;
-import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.network.Impairment;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.runtime.NodeRuntime;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.Overhead;
@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /**
  * The first two nodes of a cluster before its time: they never stand for election, time echoes to each other over their links, and are gone,
@@ -40,16 +41,16 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
 
     private final String cluster;
     private final RealBackend backend;
-    private final ClusterPlace place;
+    private final NodeRuntime runtime;
     private final EmulatedLinks links;
     private final OwnSystem system;
     private final List<NodeProcess> bodies = new ArrayList<>();
 
-    private GaugeNodes(String cluster, RealBackend backend, OwnSystem system, ClusterPlace place,
+    private GaugeNodes(String cluster, RealBackend backend, OwnSystem system, NodeRuntime runtime,
             EmulatedLinks links) {
         this.cluster = cluster;
         this.backend = backend;
-        this.place = place;
+        this.runtime = runtime;
         this.links = links;
         this.system = system;
     }
@@ -61,9 +62,9 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
      *
      * @throws ClusterFailure if the two nodes cannot be had, or the links are not as they should be
      */
-    static Overhead measure(String cluster, RealBackend backend, OwnSystem system, ClusterPlace place,
+    static Overhead measure(String cluster, RealBackend backend, OwnSystem system, NodeRuntime runtime,
             EmulatedLinks links) {
-        try (GaugeNodes nodes = new GaugeNodes(cluster, backend, system, place, links)) {
+        try (GaugeNodes nodes = new GaugeNodes(cluster, backend, system, runtime, links)) {
             nodes.start();
             backend.gate().quiet(cluster, QUIET);
             return OverheadGauge.measure(nodes);
@@ -80,9 +81,9 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
     private void start() throws InterruptedException {
         StartGate.Permit permit = backend.gate().start(cluster);
         try {
-            Deployment deployment = system.deploy(new ClusterGround(COUNT, place, links), NEVER, new Streams(0));
+            Deployment deployment = system.deploy(new ClusterGround(COUNT, runtime, links), NEVER, new Streams(0));
             for (int node = 0; node < COUNT; node++) {
-                bodies.add(place.start(node, deployment.launch(node)));
+                bodies.add(runtime.start(node, deployment.launch(node)));
             }
             for (int node = 0; node < COUNT; node++) {
                 awaitRehearsed(node);
@@ -114,12 +115,12 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
 
     private ClusterFailure failed(int node, String how) {
         return new ClusterFailure(
-                "node " + node + " of cluster " + cluster + " " + how + ". Last output: " + place.printed(node));
+                "node " + node + " of cluster " + cluster + " " + how + ". Last output: " + runtime.logs(node));
     }
 
     @Override
     public void delay(long there, long back) {
-        place.network().impair(
+        runtime.network().impair(
                 Map.of(LinkId.nodes(0, 1), Impairment.delay(there), LinkId.nodes(1, 0), Impairment.delay(back)));
     }
 
@@ -129,7 +130,7 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
     }
 
     private InetSocketAddress rest(int node) {
-        return place.reached(node, system.clientPort());
+        return runtime.address(node, system.clientPort()).direct().orElseThrow();
     }
 
     @Override
@@ -149,7 +150,7 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
             throw new ClusterFailure("interrupted while waiting for the nodes of cluster " + cluster + " to exit",
                     interrupted);
         } finally {
-            place.clear();
+            IntStream.range(0, COUNT).forEach(runtime::wipe);
         }
     }
 }

@@ -4,9 +4,9 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.LateLinks;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.own.OwnSystem;
-import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.network.Network;
+import dev.longhaul.chaos.runtime.NodeRuntime;
 import dev.longhaul.regions.DelaySchedule;
 import dev.longhaul.regions.Overhead;
 import java.util.Optional;
@@ -42,19 +42,19 @@ final class LinkStart {
     }
 
     /** What the links add is measured once on each link server; without links between nodes there is nothing to measure. */
-    synchronized void begin(String cluster, int nodes, RealBackend backend, SystemUnderTest system, ClusterPlace place,
+    synchronized void begin(String cluster, int nodes, RealBackend backend, SystemUnderTest system, NodeRuntime runtime,
             EmulatedLinks links, LongConsumer pause) {
-        Network network = place.network();
+        Network network = runtime.network();
         Optional<OwnSystem> gauge = backend.own().onPortsOf(system);
         if (nodes < GaugeNodes.COUNT || gauge.isEmpty() || !network.supports().contains(Capability.DELAY)) {
             links.start(DelaySchedule.DEFAULT_OVERHEAD);
             return;
         }
-        Optional<Overhead> known = place.overheads().get(network);
-        Overhead added = begin(known, () -> GaugeNodes.measure(cluster, backend, gauge.get(), place, links),
+        Optional<Overhead> known = backend.overheads().get(network);
+        Overhead added = begin(known, () -> GaugeNodes.measure(cluster, backend, gauge.get(), runtime, links),
                 links::start, pause);
         if (!added.equals(DelaySchedule.DEFAULT_OVERHEAD)) {
-            place.overheads().put(network, added);
+            backend.overheads().put(network, added);
         }
     }
 

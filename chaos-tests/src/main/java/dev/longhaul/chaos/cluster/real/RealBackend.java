@@ -9,69 +9,59 @@ import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.own.NodeClocks;
 import dev.longhaul.chaos.cluster.own.OwnSystem;
 import dev.longhaul.chaos.cluster.place.BackendChoice;
-import dev.longhaul.chaos.cluster.place.ContainerRunPlace;
 import dev.longhaul.chaos.cluster.place.Janitor;
 import dev.longhaul.chaos.cluster.place.NodeClasses;
-import dev.longhaul.chaos.cluster.place.ProcessRunPlace;
 import dev.longhaul.chaos.cluster.place.Programs;
 import dev.longhaul.chaos.cluster.place.RunFolder;
 import dev.longhaul.chaos.cluster.place.RunPlace;
-import dev.longhaul.chaos.cluster.place.Spawner;
 import dev.longhaul.chaos.engine.Images;
-import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.network.Capability;
+import dev.longhaul.chaos.network.Overheads;
 import dev.longhaul.chaos.network.toxiproxy.LoopbackNetwork;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
+import dev.longhaul.chaos.runtime.RunContext;
+import dev.longhaul.chaos.runtime.RuntimeProvider;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.BackendDescription;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Where clusters in real time live: beside origin and names they share the gate through which processes start, a folder and the janitor. */
+/** Runs clusters of real nodes on one {@link RuntimeProvider}. They share a start gate, a folder and a janitor. */
 public final class RealBackend extends RealTimeBackend<RealCluster> {
+    private final RuntimeProvider provider;
     private final String reason;
-    /** The network between built-in nodes. */
-    private final LinkServer proxy;
     private final StartGate gate = new StartGate(System::nanoTime);
     private final LinkStart linkStart = new LinkStart();
     private final NodeRest rest = new NodeRest();
     private final NodeClocks clocks = new NodeClocks(Programs.bootId(), rest);
     private final RunFolder folder = RunFolder.create();
     private final Janitor janitor;
-    private final RunPlace place;
-    private final Spares spares = new Spares(gate);
+    private final Overheads overheads = new Overheads();
     private final String label = UUID.randomUUID().toString();
     private final AtomicInteger opened = new AtomicInteger();
+    private volatile Optional<SpareStarter> spares = Optional.empty();
     private boolean closed;
     private volatile boolean late;
 
-    public RealBackend(BackendChoice choice) {
-        this(choice, List.of());
-    }
-
-    /** @param before folders of classes that processes take before the node's own */
-    public RealBackend(BackendChoice choice, List<Path> before) {
-        this(choice, before, true);
-    }
-
-    /** @param own whether there will be nodes of Longhaul's own */
-    public RealBackend(BackendChoice choice, List<Path> before, boolean own) {
+    /** Opens the chosen provider, and closes it with the backend. */
+    public RealBackend(NodeRuntimes.Choice choice) {
+        provider = choice.provider();
         reason = choice.reason();
-        janitor = Janitor.start(label, folder.path(), choice.sweep(label));
-        proxy = choice.containers().map(containers -> containers.gateway(true).server()).orElse(LinkServer.LONGHAUL);
+        janitor = Janitor.start(label, folder.path(), provider.cleanupCommand(label));
         Thread warmUp = new Thread(LoopbackNetwork::warmUp, "longhaul-warm-up");
         warmUp.setDaemon(true);
         warmUp.start();
         try {
-            Spawner spawner = new Spawner(label, janitor);
-            place = choice.containers().isPresent()
-                    ? new ContainerRunPlace(choice.containers().get(), label, janitor)
-                    : new ProcessRunPlace(folder, spawner, rest, NodeClasses.ofHarness().behind(before), own);
+            provider.open(new RunContext(label, folder, janitor, rest));
             warmUp.join();
         } catch (RuntimeException e) {
             janitor.close();
@@ -83,9 +73,32 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
         }
     }
 
+    /** @deprecated use {@link #RealBackend(NodeRuntimes.Choice)} */
+    @Deprecated
+    public RealBackend(BackendChoice choice) {
+        this(choice, List.of());
+    }
+
+    /** @deprecated use {@link #RealBackend(NodeRuntimes.Choice)} */
+    @Deprecated
+    public RealBackend(BackendChoice choice, List<Path> before) {
+        this(choice, before, true);
+    }
+
+    /** @deprecated use {@link #RealBackend(NodeRuntimes.Choice)} */
+    @Deprecated
+    public RealBackend(BackendChoice choice, List<Path> before, boolean own) {
+        this(choice.toRuntime(NodeClasses.ofHarness().behind(before), own));
+    }
+
     @Override
     public String name() {
-        return place.name();
+        return provider.type().name();
+    }
+
+    @Override
+    public BackendDescription description() {
+        return provider.description();
     }
 
     @Override
@@ -95,7 +108,9 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
 
     @Override
     public Map<String, String> facts() {
-        return notes().with(place.facts());
+        Map<String, String> facts = new TreeMap<>(provider.facts());
+        overheads.text().ifPresent(text -> facts.put(Overheads.FACT, text));
+        return notes().with(facts);
     }
 
     @Override
@@ -114,23 +129,25 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
 
     @Override
     public void expectKills() {
-        spares.begin();
-        place.expectKills();
+        spares = spares.or(() -> Optional.of(new SpareStarter(gate)));
+        provider.expectKills();
     }
 
     @Override
     public String links(boolean own) {
-        return place.links(own);
+        return provider.networkDescription(own);
     }
 
     @Override
     public Images.Image image(List<String> names, String cure) {
-        return place.image(names, cure);
+        return provider.image(names, cure);
     }
 
     @Override
     public Set<FaultKind> supports() {
-        return Capability.faults(Capability.of(proxy));
+        Set<FaultKind> kinds = Capability.faults(provider.networkCapabilities());
+        kinds.retainAll(provider.type().faults());
+        return kinds;
     }
 
     @Override
@@ -140,7 +157,7 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
 
     /** Longhaul's own node, as it is started here. */
     public OwnSystem own() {
-        return new OwnSystem(place.ownNode(), rest, clocks);
+        return new OwnSystem(provider.builtInNode(), rest, clocks);
     }
 
     @Override
@@ -148,8 +165,18 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
         return RealCluster.open(this, world, system, options, random, sink);
     }
 
+    /** @deprecated use {@link #provider()} */
+    @Deprecated
     public RunPlace place() {
-        return place;
+        return RunPlace.of(provider, overheads);
+    }
+
+    public RuntimeProvider provider() {
+        return provider;
+    }
+
+    public Overheads overheads() {
+        return overheads;
     }
 
     LinkStart linkStart() {
@@ -162,10 +189,10 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
 
     /** Whether it keeps spare processes, and has opened its first cluster alone. */
     boolean hasOneCluster() {
-        return spares.areWanted() && opened.get() == 1;
+        return spares.isPresent() && opened.get() == 1;
     }
 
-    Spares spares() {
+    Optional<SpareStarter> spares() {
         return spares;
     }
 
@@ -206,8 +233,8 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
         }
         try {
             stillOpen().forEach(Cluster::close);
-            spares.close();
-            place.close();
+            spares.ifPresent(SpareStarter::close);
+            provider.close();
             RunFolder.remove(folder.path());
         } finally {
             janitor.close();

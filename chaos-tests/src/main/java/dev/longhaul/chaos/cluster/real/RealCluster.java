@@ -11,14 +11,17 @@ import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.aim.Roles;
 import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.place.Layout;
-import dev.longhaul.chaos.cluster.place.RunPlace.LinkSettings;
+import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.runtime.ClusterSpec;
+import dev.longhaul.chaos.runtime.NodeRuntime;
 import dev.longhaul.chaos.workload.LoadSite.ClientSite;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
+import dev.longhaul.links.embedded.Settings;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;
@@ -26,7 +29,6 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,10 +36,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * A cluster in real time: nodes with processes of their own somewhere, each link between them and to their clients a proxy of the cluster's own
- * link server. Where that is, its {@link ClusterPlace} knows.
- */
+/** A cluster of real nodes. A {@link NodeRuntime} runs the nodes, and its network carries their traffic. */
 public final class RealCluster extends RealTimeCluster {
     private static final long START_WITHIN = 120_000_000_000L;
     private static final long CALIBRATION_AT_MOST = 3_000_000_000L;
@@ -50,7 +49,8 @@ public final class RealCluster extends RealTimeCluster {
     private final SystemUnderTest system;
     private final NodeOptions options;
     private final EmulatedLinks links;
-    private final ClusterPlace place;
+    private final NodeRuntime runtime;
+    private final WarmPool pool;
     private final List<ClusterNode> nodes = new ArrayList<>();
     private final TrafficCount traffic;
     private final Calibrator calibrator;
@@ -73,9 +73,10 @@ public final class RealCluster extends RealTimeCluster {
         this.options = options;
         Journal journal = journal();
         layout = new Layout(world, system);
-        place = backend.place().clusterPlace(world, system, id,
-                new LinkSettings(streams.named("links").seed(), lateness(options),
-                        (due, length) -> late(backend, id, journal, due, length, "links")));
+        runtime = backend.provider().create(new ClusterSpec(id, layout, system,
+                Settings.defaults().withSeed(streams.named("links").seed()).withStallWatch(lateness(options),
+                        (due, length) -> late(backend, id, journal, due, length, "links"))));
+        pool = new WarmPool(runtime, id, backend.spares());
         links = new EmulatedLinks(layout, id, backend.origin(), journal, streams.named("delays").seed());
         traffic = new TrafficCount(world, system.rest());
         calibrator = new Calibrator(links, system.rest(), nodes);
@@ -110,22 +111,22 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     private void start() {
-        inTurn(place::prepare);
-        links.connect(place.network(), system.clientPort());
-        backend.linkStart().begin(id(), world().nodes().size(), backend, system, place, links,
+        inTurn(runtime::prepare);
+        links.connect(runtime.network(), system.clientPort());
+        backend.linkStart().begin(id(), world().nodes().size(), backend, system, pool, links,
                 nanos -> advanceTo(now() + nanos));
-        deployment = system.deploy(new ClusterGround(world().nodes().size(), Optional.of(layout), place, links),
+        deployment = system.deploy(new ClusterGround(world().nodes().size(), Optional.of(layout), runtime, links),
                 options, streams());
         deployment.keepLogs(backend.notes().directory(), id());
         if (deployment.asksByPrograms()) {
             inTurn(() -> deployment.begin(backend.notes()));
         }
-        companions = new Companions(id(), layout, place, deployment, journal());
+        companions = new Companions(id(), layout, runtime, deployment, journal());
         if (!layout.companions().isEmpty()) {
             inTurn(companions::start);
         }
         for (int node = 0; node < world().nodes().size(); node++) {
-            nodes.add(new ClusterNode(node, id(), backend, place, journal(), system, deployment, nodeFaults));
+            nodes.add(new ClusterNode(node, id(), backend, pool, journal(), system, deployment, nodeFaults));
         }
         List<ClusterNode> founders = nodes.stream().filter(node -> !deployment.joinsLater(node.id())).toList();
         boolean up = startAll(founders);
@@ -179,14 +180,21 @@ public final class RealCluster extends RealTimeCluster {
         return nodes;
     }
 
-    public ClusterPlace place() {
-        return place;
+    /** The runtime of the nodes, without the warm pool. */
+    public NodeRuntime runtime() {
+        return runtime;
     }
 
-    /** @deprecated use {@link ClusterPlace#network()} */
+    /** @deprecated use {@link #runtime()} */
+    @Deprecated
+    public ClusterPlace place() {
+        return ClusterPlace.of(runtime, layout, backend.overheads());
+    }
+
+    /** @deprecated use {@link NodeRuntime#network()} */
     @Deprecated
     public ClusterLinks links() {
-        return new ClusterLinks(links, place.network(), system.clientPort());
+        return new ClusterLinks(links, runtime.network(), system.clientPort());
     }
 
     @Override
@@ -330,7 +338,7 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     private AvailableFaults availableFaults() {
-        return new AvailableFaults(backend.name(), EnumSet.allOf(FaultKind.class), place.network(), system);
+        return new AvailableFaults(backend.name(), backend.provider().type().faults(), runtime.network(), system);
     }
 
     @Override
@@ -368,13 +376,19 @@ public final class RealCluster extends RealTimeCluster {
             companions.closing();
         }
         try {
-            if (!nodes.isEmpty() && place.keepsProcesses()) {
-                Retirement.of(nodes, journal().view());
-            }
+            pool.retire(this::releaseNodes);
             injector.killRest();
         } finally {
             links.close();
-            place.close();
+            runtime.close();
         }
+    }
+
+    /** Detaches all healthy nodes before any of them stops, so that their reactions are not recorded. */
+    private List<NodeProcess> releaseNodes() {
+        nodes.forEach(ClusterNode::closing);
+        ClusterView last = view();
+        return nodes.stream().filter(node -> last.node(node.id()).up() && !last.node(node.id()).paused())
+                .flatMap(node -> node.release().stream()).toList();
     }
 }

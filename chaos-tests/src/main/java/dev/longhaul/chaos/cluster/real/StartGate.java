@@ -67,7 +67,7 @@ public final class StartGate {
 
     /**
      * @param together whether it may start beside others of the same cluster: one that only answers when they do
-     * @param awaitsSpare whether the spare process that starts may be the one that is wanted; else that stands still meanwhile
+     * @param awaitsSpare whether to wait for a spare process that is warming up; otherwise that process is suspended
      */
     synchronized Permit start(String cluster, boolean together, boolean awaitsSpare) throws InterruptedException {
         Object ticket = enqueue();

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.network.toxiproxy;
 
+import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.LinkServer;
@@ -43,7 +44,7 @@ public final class GatewayNetwork extends ToxiproxyNetwork {
         }
 
         /** The engine copies every byte of a published port, so the container's own address is faster. */
-        private boolean avoidsPublishedPorts(PodSet pods) {
+        public boolean avoidsPublishedPorts(PodSet pods) {
             return builtInNodes && pods.networksAreHere();
         }
     }

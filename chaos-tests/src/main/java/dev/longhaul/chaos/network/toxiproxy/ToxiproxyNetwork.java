@@ -10,6 +10,7 @@ import dev.longhaul.links.LinkLoss;
 import dev.longhaul.links.Links;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.BackendDescription;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -49,6 +50,16 @@ public abstract class ToxiproxyNetwork implements Network {
      *        requests that a partition takes
      */
     public record Cluster(String name, World topology, boolean repliesOnSameConnection) {}
+
+    /** Extends a runtime's description by the proxy, whose name begins a sentence, and by its limitations. */
+    public static BackendDescription describe(BackendDescription runtime, String proxy) {
+        return runtime.withNetwork(proxy + " added the latency between regions to all traffic.", List.of(
+                "The proxy adds latency by delaying the bytes of each TCP stream, not individual packets. The proxy"
+                        + " does not emulate congestion, limited bandwidth or dropped packets.",
+                "Longhaul checks that the latency between nodes matches its target. The latency between clients and"
+                        + " nodes is not checked.",
+                "Bytes in flight are still delivered after their sender is killed."));
+    }
 
     /** Where a proxy listens and where it forwards to, each as {@code host:port} from the server's point of view. */
     public record Route(String listen, String upstream) {}

@@ -1,10 +1,11 @@
-package dev.longhaul.chaos.cluster.place;
+package dev.longhaul.chaos.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.cluster.place.NodeProcess.Death;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
@@ -38,7 +39,7 @@ class NodeContainersIT {
 
     @BeforeAll
     static void openPod() {
-        BackendChoice.Containers here = Containers.choice().containers().orElseThrow();
+        ContainerSetup here = Containers.setup();
         images = here.images();
         pods = new PodSet(here.engine(), images, UUID.randomUUID().toString(), "helper",
                 new PodShape(List.of(List.of(0)), 0, images.toxiproxy().name()));
@@ -58,8 +59,8 @@ class NodeContainersIT {
     }
 
     private static NodeProcess start(Launch launch) {
-        NodeContainer container = pods.start(0, launch);
-        return new HelperKilledProcess(container, pods.helper(0).orElseThrow());
+        NodeContainer container = pods.pod(0).start(launch);
+        return ContainerProcess.viaHelper(container, pods.pod(0).helper().orElseThrow());
     }
 
     private static Launch shell(String script, String user, String... capabilities) {
@@ -109,7 +110,7 @@ class NodeContainersIT {
         for (int start = 1; start <= 3; start++) {
             List<String> lines = new CopyOnWriteArrayList<>();
 
-            pods.start(0, shell("echo >>/data/starts; wc -l </data/starts", "")).lines(lines::add);
+            pods.pod(0).start(shell("echo >>/data/starts; wc -l </data/starts", "")).lines(lines::add);
 
             assertThat(lines).containsExactly(Integer.toString(start));
         }
@@ -119,18 +120,19 @@ class NodeContainersIT {
     void aNamedUserOwnsTheDataDirectoryAndAllItsProcessesAreKilled() throws InterruptedException {
         NodeProcess node = start(shell("(sleep 100 &); touch /data/x && stat -c 'owner %U' /data;"
                 + " grep CapBnd /proc/self/status; sleep 100", "nobody", "IPC_LOCK"));
-        String printed = await().atMost(PATIENCE).until(pods.life(0)::printed, text -> text.contains("CapBnd"));
+        String printed = await().atMost(PATIENCE).until(pods.pod(0).latest().orElseThrow()::printed,
+                text -> text.contains("CapBnd"));
 
         assertThat(printed).contains("owner nobody");
         long capabilities = Long.parseLong(printed.replaceFirst("(?s).*CapBnd:\\s*", "").strip(), 16);
         assertThat(capabilities >> 14 & 1).as("CAP_IPC_LOCK").isOne();
         node.kill();
         node.awaitDeath();
-        assertThat(pods.helper(0).orElseThrow().nodeAlive()).as("the orphan, or its zombie").isFalse();
+        assertThat(pods.pod(0).helper().orElseThrow().nodeAlive()).as("the orphan, or its zombie").isFalse();
     }
 
     @Test
     void anUnknownUserIsNamedInTheError() {
-        assertThatThrownBy(() -> pods.start(0, shell("true", "stranger"))).hasMessageContaining("stranger");
+        assertThatThrownBy(() -> pods.pod(0).start(shell("true", "stranger"))).hasMessageContaining("stranger");
     }
 }

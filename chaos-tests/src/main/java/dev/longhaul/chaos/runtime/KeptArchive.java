@@ -1,5 +1,6 @@
-package dev.longhaul.chaos.cluster.place;
+package dev.longhaul.chaos.runtime;
 
+import dev.longhaul.chaos.cluster.place.NodeClasses;
 import dev.longhaul.chaos.engine.NodeJar;
 import java.io.File;
 import java.io.IOException;
@@ -11,8 +12,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.zip.CRC32;
 
 /**
- * The class archive of one run, kept for the next ones beside the node's code. It fits one JVM and the very jars that it was made of, where they lay: these
- * are its name. There is one for each JVM.
+ * A class data archive that is kept next to the node's jar for later runs. An archive fits only one JVM and the exact
+ * jars that it was made from, so its name is a digest of both. Only the newest archive of each JVM is kept.
  */
 final class KeptArchive {
     private static final String NAME = "node-classes-";
@@ -25,7 +26,7 @@ final class KeptArchive {
         file = folder.resolve(this.jvm + digest(jars) + ".jsa");
     }
 
-    /** @param classes all of them in jars */
+    /** @param classes must all be in jars */
     static KeptArchive of(NodeClasses classes) throws IOException {
         return of(classes, NodeJar.code().getParent());
     }
@@ -46,7 +47,7 @@ final class KeptArchive {
         return Long.toHexString(digest.getValue());
     }
 
-    /** A copy for a run, which then needs this one no more; returns whether there was one. */
+    /** Copies the kept archive for one run, and returns whether there was one. */
     boolean copyTo(Path archive) throws IOException {
         if (!Files.exists(file)) {
             return false;
@@ -55,7 +56,7 @@ final class KeptArchive {
         return true;
     }
 
-    /** In the place of all others of this JVM; it gets its name when it is whole. */
+    /** Replaces this JVM's other archives. The file gets its final name only when it is complete. */
     void keep(Path archive) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + "." + ProcessHandle.current().pid());
         try {

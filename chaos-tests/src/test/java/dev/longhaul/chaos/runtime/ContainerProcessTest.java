@@ -1,22 +1,22 @@
-package dev.longhaul.chaos.cluster.place;
+package dev.longhaul.chaos.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.engine.LostEngine;
 import dev.longhaul.chaos.engine.NodeContainer;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-class EngineKilledProcessTest {
+class ContainerProcessTest {
     private final NodeContainer container = NodeContainer.elsewhere(LostEngine.client(), "0123456789abcdef");
-    private final NodeProcess body = new EngineKilledProcess(container,
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
+    private final NodeProcess body = ContainerProcess.viaEngine(container,
+            Optional.empty());
 
     @Test
     void whereTheEngineIsLostTheHarnessHasFailed() {

@@ -1,10 +1,11 @@
-package dev.longhaul.chaos.cluster.place;
+package dev.longhaul.chaos.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.cluster.place.NodeClasses;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.longhaul.chaos.cluster.place;
+package dev.longhaul.chaos.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,32 +23,44 @@ import org.testcontainers.DockerClientFactory;
 
 /** What is taken where there is an engine and where there is none, and how that is told. */
 @Timeout(180)
-class BackendChoiceIT {
+class NodeRuntimesIT {
     private static final ImageNames NO_SUCH = new ImageNames(Optional.empty(),
             Optional.of("localhost:1/no/such:1"), Optional.empty());
 
+    private static NodeRuntimes.Choice choose(String name, ImageNames images) {
+        return choose(name, images, Engine::find);
+    }
+
+    private static NodeRuntimes.Choice choose(String name, ImageNames images, Supplier<Engine> engine) {
+        return NodeRuntimes.choose(name, new NodeRuntimes.Options(images, engine));
+    }
+
+    private static boolean is(String name, NodeRuntimes.Choice choice) {
+        return choice.provider().type().name().equals(name);
+    }
+
     @Test
     void autoTakesContainersWhereAnEngineHasTheImages() {
-        Containers.choice();
-        BackendChoice choice = BackendChoice.of("auto", ImageNames.DEFAULTS);
-        assertTrue(choice.containers().isPresent() && choice.reason().endsWith("is available"), choice.reason());
+        Containers.setup();
+        NodeRuntimes.Choice choice = choose("auto", ImageNames.DEFAULTS);
+        assertTrue(is("containers", choice) && choice.reason().endsWith("is available"), choice.reason());
     }
 
     @Test
     @NeedsLinux
     void anImageThatCannotBeHadIsNamedWithBothCures() {
-        Containers.choice();
-        EngineException seen = assertThrows(EngineException.class, () -> BackendChoice.of("containers", NO_SUCH));
+        Containers.setup();
+        EngineException seen = assertThrows(EngineException.class, () -> choose("containers", NO_SUCH));
         for (String part : List.of("localhost:1/no/such:1", "chaos-tests/images/build", "-Dimage.toxiproxy=")) {
             assertTrue(seen.getMessage().contains(part), seen.getMessage());
         }
-        EngineException node = assertThrows(EngineException.class, () -> BackendChoice.of("containers",
+        EngineException node = assertThrows(EngineException.class, () -> choose("containers",
                 new ImageNames(Optional.of("localhost:1/no/node"), Optional.empty(), Optional.empty())));
         for (String part : List.of("localhost:1/no/node:latest", "remove -Dimage.node=", "-Dimage.node=")) {
             assertTrue(node.getMessage().contains(part), node.getMessage());
         }
-        BackendChoice auto = BackendChoice.of("auto", NO_SUCH);
-        assertTrue(auto.containers().isEmpty() && auto.reason().contains("localhost:1/no/such:1"), auto.reason());
+        NodeRuntimes.Choice auto = choose("auto", NO_SUCH);
+        assertTrue(is("processes", auto) && auto.reason().contains("localhost:1/no/such:1"), auto.reason());
     }
 
     @Test
@@ -61,25 +73,25 @@ class BackendChoiceIT {
         String cure = "no container engine was found (Could not find a valid Docker environment). Start Docker or set"
                 + " DOCKER_HOST";
         EngineException seen = assertThrows(EngineException.class,
-                () -> BackendChoice.of("containers", ImageNames.DEFAULTS, none));
+                () -> choose("containers", ImageNames.DEFAULTS, none));
         assertEquals(cure, seen.getMessage());
-        BackendChoice auto = BackendChoice.of("auto", ImageNames.DEFAULTS, none);
-        assertTrue(auto.containers().isEmpty());
+        NodeRuntimes.Choice auto = choose("auto", ImageNames.DEFAULTS, none);
+        assertTrue(is("processes", auto));
         assertEquals("containers are unavailable: " + cure, auto.reason());
     }
 
     @Test
     @NeedsLinux
     void anEngineThatIsLostWhileItsImagesAreLookedAtIsNoneForAuto() {
-        Containers.choice();
+        Containers.setup();
         DockerClient real = DockerClientFactory.instance().client();
         DockerClient lost = LostEngine.client();
         DockerClient half = (DockerClient) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[]{DockerClient.class}, (self, method, arguments) -> method.getName().equals("infoCmd")
                         ? real.infoCmd()
                         : lost.inspectImageCmd(""));
-        BackendChoice auto = BackendChoice.of("auto", ImageNames.DEFAULTS, () -> Engine.find(() -> half));
-        assertTrue(auto.containers().isEmpty() && auto.reason().startsWith("containers are unavailable: looking"
+        NodeRuntimes.Choice auto = choose("auto", ImageNames.DEFAULTS, () -> Engine.find(() -> half));
+        assertTrue(is("processes", auto) && auto.reason().startsWith("containers are unavailable: looking"
                 + " for image"),
                 auto.reason());
     }
@@ -111,9 +123,9 @@ class BackendChoiceIT {
 
         public static void main(String[] args) {
             try {
-                BackendChoice choice = BackendChoice.of(args[0], ImageNames.DEFAULTS);
+                NodeRuntimes.Choice choice = choose(args[0], ImageNames.DEFAULTS);
                 System.out
-                        .println((choice.containers().isPresent() ? "containers: " : "processes: ") + choice.reason());
+                        .println(choice.provider().type().name() + ": " + choice.reason());
             } catch (EngineException refused) {
                 System.out.println("refused: " + refused.getMessage());
             }

@@ -1,8 +1,10 @@
-package dev.longhaul.chaos.cluster.place;
+package dev.longhaul.chaos.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.cluster.place.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package dev.longhaul.chaos.cluster.place;
+package dev.longhaul.chaos.runtime;
 
 import dev.longhaul.chaos.cluster.place.NodeProcess.Death;
 import java.io.BufferedReader;
@@ -18,8 +18,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Finds the moment of a node's death from outside: asks it about every millisecond over one connection. It lived when it was last asked and still
- * answered; its kernel closed the connection when it was dead.
+ * Times a node's death from outside, by sending a request about every millisecond over one connection. The node was
+ * alive when its last answered request was sent, and dead when its kernel closed the connection.
  */
 final class DeathWatch {
     private static final long EVERY = 1_000_000;
@@ -35,9 +35,9 @@ final class DeathWatch {
     }
 
     /**
-     * Begins to ask a node that lives.
+     * Starts polling a running node.
      *
-     * @param patience milliseconds that it may take for an answer; silence for longer proves nothing, and the watch ends without a death
+     * @param patience the timeout of a request in milliseconds; silence is no proof of death, and ends the watch
      */
     static DeathWatch start(InetSocketAddress node, int patience) {
         DeathWatch watch = new DeathWatch(node, patience);
@@ -101,7 +101,7 @@ final class DeathWatch {
         return line;
     }
 
-    /** Waits until it has answered once, so that its life is proven before anything is done to end it; false if it does not in time, or at all. */
+    /** Waits for the first response, which proves that the node is alive. Returns false if none comes in time. */
     boolean awaitAnswer(long millis) {
         try {
             return answered.await(millis, TimeUnit.MILLISECONDS) && !death.isCancelled();
@@ -111,7 +111,7 @@ final class DeathWatch {
         }
     }
 
-    /** The death, once it is proven; empty if it is not in time, or the node fell silent without having ended. */
+    /** Waits for proof of the death; empty if none comes in time, or if the node only fell silent. */
     Optional<Death> await(long millis) throws InterruptedException {
         try {
             return Optional.of(death.get(millis, TimeUnit.MILLISECONDS));

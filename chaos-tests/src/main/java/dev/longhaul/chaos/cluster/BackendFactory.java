@@ -1,0 +1,41 @@
+package dev.longhaul.chaos.cluster;
+
+import dev.longhaul.chaos.cluster.real.RealBackend;
+import dev.longhaul.chaos.cluster.simulated.SimulatedBackend;
+import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.Host;
+import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
+import dev.longhaul.chaos.runtime.RuntimeProvider;
+import dev.longhaul.chaos.simulation.invariant.Invariants;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Opens the backend for a value of {@code -Dcluster}: the simulation, or real nodes on a registered runtime. */
+final class BackendFactory {
+    private BackendFactory() {
+    }
+
+    static List<String> names() {
+        return Stream.of(Stream.of(NodeRuntimes.AUTO), NodeRuntimes.ALL.stream().map(RuntimeProvider.Type::name),
+                Stream.of(SimulatedBackend.NAME)).flatMap(names -> names).toList();
+    }
+
+    static Backend open(String name, ImageNames images) {
+        if (name.equals(SimulatedBackend.NAME)) {
+            return Backend.simulated(Invariants::all);
+        }
+        NodeRuntimes.Choice choice;
+        try {
+            choice = NodeRuntimes.choose(name, new NodeRuntimes.Options(images));
+        } catch (EngineException missing) {
+            if (!name.equals(NodeRuntimes.AUTO) || Host.isWindows()) {
+                throw missing;
+            }
+            return new SimulatedBackend(Invariants::all, Map.of(), 0,
+                    "fallback, because real nodes need Linux or containers: " + missing.getMessage());
+        }
+        return new RealBackend(choice);
+    }
+}

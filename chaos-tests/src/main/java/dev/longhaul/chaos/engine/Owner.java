@@ -1,0 +1,25 @@
+package dev.longhaul.chaos.engine;
+
+import com.github.dockerjava.api.DockerClient;
+import java.util.Map;
+
+/**
+ * The run and the cluster that a container or network belongs to. {@link Sweep} finds both by their labels.
+ *
+ * @param run the run's label
+ * @param cluster a name that is unique within the engine
+ */
+record Owner(Engine engine, String run, String cluster) {
+    DockerClient client() {
+        return engine.client();
+    }
+
+    Map<String, String> labels() {
+        return Map.of(Engine.LABEL, run, Engine.CLUSTER_LABEL, cluster);
+    }
+
+    /** The environment entry by which the harness recognizes the run's processes on this kernel. */
+    String mark() {
+        return Engine.RUN + "=" + run;
+    }
+}

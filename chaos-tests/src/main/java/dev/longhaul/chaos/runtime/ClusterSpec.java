@@ -1,0 +1,24 @@
+package dev.longhaul.chaos.runtime;
+
+import dev.longhaul.chaos.cluster.SystemUnderTest;
+import dev.longhaul.chaos.cluster.place.Layout;
+import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
+import dev.longhaul.links.embedded.Settings;
+import org.apiguardian.api.API;
+
+/**
+ * The cluster for which a {@link NodeRuntime} is created.
+ *
+ * @param name unique within the run, such as {@code c1}
+ * @param proxySettings the seed and the stall watch for a proxy that runs inside the harness
+ */
+@API(status = API.Status.INTERNAL)
+public record ClusterSpec(String name, Layout layout, SystemUnderTest system, Settings proxySettings) {
+    boolean hasBuiltInNodes() {
+        return system.rest().isPresent();
+    }
+
+    ToxiproxyNetwork.Cluster links() {
+        return new ToxiproxyNetwork.Cluster(name, layout.whole(), system.answersRideBack());
+    }
+}

@@ -1,0 +1,179 @@
+package dev.longhaul.chaos.runtime;
+
+import dev.longhaul.chaos.cluster.place.Layout;
+import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.PodSet;
+import dev.longhaul.chaos.engine.PodShape;
+import dev.longhaul.chaos.engine.Sweep;
+import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.network.Capability;
+import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork.Gateway;
+import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
+import dev.longhaul.results.record.BackendDescription;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apiguardian.api.API;
+
+/** Runs nodes in containers. Pods take seconds to create, so a cluster leaves its pods to the next one that fits. */
+@API(status = API.Status.INTERNAL)
+public final class ContainerProvider implements RuntimeProvider {
+    static final Type TYPE = new Type("containers", Set.of(FaultKind.values()),
+            options -> new ContainerProvider(ContainerSetup.find(options)));
+    /** The client links of three nodes in three regions. With this many, the usual topologies can share pods. */
+    private static final int USUAL_CLIENT_LINKS = 9;
+
+    private final ContainerSetup setup;
+    private final List<PodSet> idle = new CopyOnWriteArrayList<>();
+    private final AtomicInteger creating = new AtomicInteger();
+    private final Set<String> killMethods = new ConcurrentSkipListSet<>();
+    private RunContext run;
+    private volatile boolean supervised;
+    private volatile boolean expectsKills;
+
+    public ContainerProvider(ContainerSetup setup) {
+        this.setup = setup;
+    }
+
+    public ContainerSetup setup() {
+        return setup;
+    }
+
+    @Override
+    public Type type() {
+        return TYPE;
+    }
+
+    @Override
+    public String platform() {
+        return setup.engine().name();
+    }
+
+    @Override
+    public List<String> cleanupCommand(String label) {
+        return Sweep.command(label);
+    }
+
+    @Override
+    public void open(RunContext context) {
+        run = context;
+    }
+
+    @Override
+    public BackendDescription description() {
+        return ToxiproxyNetwork.describe(new BackendDescription(BackendDescription.Kind.EMULATED, "containers",
+                "in containers", "Each node ran in its own container on one host.", List.of()),
+                usesToxiproxy() ? "Toxiproxy" : "Longhaul’s proxy");
+    }
+
+    private boolean usesToxiproxy() {
+        return setup.builtInProxy().equals(setup.images().toxiproxy());
+    }
+
+    @Override
+    public Map<String, String> facts() {
+        Map<String, String> facts = new TreeMap<>();
+        facts.put("engine", setup.engine().name());
+        facts.put("kernel", setup.engine().system());
+        facts.put("node_image", setup.images().node().text());
+        facts.put(usesToxiproxy() ? "toxiproxy_image" : "links_image", setup.builtInProxy().text());
+        facts.put("how_nodes_start", "one container per node, on a private network shared only with the proxy"
+                + (supervised ? ", with a supervisor shell that restarts the node in the same container" : ""));
+        if (!killMethods.isEmpty()) {
+            facts.put("how_nodes_are_killed", String.join("; ", killMethods));
+        }
+        return facts;
+    }
+
+    /** Records for {@link #facts()} how a node was started and how it can be killed. */
+    void started(ContainerProcess process) {
+        if (process.container.supervisor().isPresent()) {
+            supervised = true;
+        }
+        killMethods.add(process.killMethod(setup.engine()));
+    }
+
+    @Override
+    public String networkDescription(boolean builtInNodes) {
+        return setup.gateway(builtInNodes).description();
+    }
+
+    @Override
+    public Set<Capability> networkCapabilities() {
+        return Capability.of(setup.gateway(true).server());
+    }
+
+    @Override
+    public Launch builtInNode() {
+        return new Launch(setup.images().node().name(), List.of(), List.of(), Map.of(), Map.of());
+    }
+
+    @Override
+    public Images.Image image(List<String> names, String hint) {
+        return names.equals(List.of(ImageNames.NODE))
+                ? setup.images().node()
+                : Images.anyOf(setup.engine(), names, hint);
+    }
+
+    @Override
+    public void expectKills() {
+        expectsKills = true;
+    }
+
+    @Override
+    public NodeRuntime create(ClusterSpec cluster) {
+        Layout layout = cluster.layout();
+        Gateway gateway = setup.gateway(cluster.hasBuiltInNodes());
+        List<List<Integer>> published = IntStream.range(0, layout.size()).mapToObj(layout::ports)
+                .map(ports -> IntStream.range(0, ports.size()).filter(port -> ports.get(port).forClients()).boxed()
+                        .toList())
+                .toList();
+        int clientLinks = Math.max(layout.world().clientLinks().size(), expectsKills ? USUAL_CLIENT_LINKS : 0);
+        PodShape shape = new PodShape(published, clientLinks, gateway.image().name(), setup.direct());
+        return new ContainerRuntime(this, cluster, shape, gateway, expectsKills && cluster.hasBuiltInNodes());
+    }
+
+    /** Returns pods that an earlier cluster has left, or new ones. */
+    PodSet acquire(PodShape shape, String cluster) {
+        for (PodSet pods : idle) {
+            if (pods.fits(shape) && idle.remove(pods)) {
+                return pods;
+            }
+        }
+        creating.incrementAndGet();
+        try {
+            PodSet pods = new PodSet(setup.engine(), setup.images(), run.label(), cluster, shape);
+            pods.open();
+            return pods;
+        } finally {
+            creating.decrementAndGet();
+        }
+    }
+
+    /** Takes back pods in which no node runs, and whose gateway has no links. */
+    void release(PodSet pods) {
+        idle.add(pods);
+    }
+
+    /** The janitor sweeps again if something is left or may still appear. */
+    @Override
+    public void close() {
+        try {
+            if (Sweep.untilNothing(setup.engine(), run.label()) && creating.get() == 0) {
+                run.janitor().swept();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } catch (EngineException unresponsive) {
+            // The janitor tries again.
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.longhaul.chaos.runtime;
+
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.place.Layout;
+import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.network.Network;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * Runs the nodes of one cluster. Nodes are numbered as in the cluster's {@link Layout}, so companions such as a
+ * database count as nodes. Threads may start different nodes at once. A method that fails throws
+ * {@link ClusterFailure}.
+ */
+@API(status = API.Status.INTERNAL)
+public interface NodeRuntime extends AutoCloseable {
+    /**
+     * The addresses of one port of a node. They stay the same when the node restarts.
+     *
+     * @param bind the {@code host:port} on which the node must listen
+     * @param advertised the {@code host:port} at which the node reaches itself
+     * @param direct where the harness reaches the port without emulated latency; present at least for client ports
+     */
+    record Address(String bind, String advertised, Optional<InetSocketAddress> direct) {}
+
+    /** Allocates addresses and starts the network. Call it once, before all other methods except {@link #close()}. */
+    void prepare();
+
+    /** The network that carries the cluster's traffic. The runtime closes it. */
+    Network network();
+
+    /** The addresses of the node's port with the given name. */
+    Address address(int node, String port);
+
+    /** The directory in which the node must keep its data, as the node sees it. */
+    String dataDirectory(int node);
+
+    /** Starts a node that is not running. The node finds the data of its last start, unless it was wiped. */
+    NodeProcess start(int node, Launch launch);
+
+    /** Runs a command on the machine of a running node, and waits until the command exits or times out. */
+    Ran exec(int node, List<String> command, Duration timeout) throws InterruptedException;
+
+    /** The last lines of a node's output, joined by {@code " | "}; empty if the node has never started. */
+    String logs(int node);
+
+    /** Deletes the data of a node that is not running. The node keeps its addresses. */
+    void wipe(int node);
+
+    /** The source of pre-started processes for the warm pool; empty if nodes always start cold. */
+    default Optional<SpareSource> spares() {
+        return Optional.empty();
+    }
+
+    /** Kills the nodes that still run and deletes their data. The provider may keep resources for the next cluster. */
+    @Override
+    void close();
+}

@@ -1,0 +1,118 @@
+package dev.longhaul.chaos.runtime;
+
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.place.NodeClasses;
+import dev.longhaul.chaos.cluster.place.RunFolder;
+import dev.longhaul.chaos.cluster.place.Spawner;
+import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.Host;
+import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.network.Capability;
+import dev.longhaul.chaos.network.toxiproxy.LoopbackNetwork;
+import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
+import dev.longhaul.results.record.BackendDescription;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apiguardian.api.API;
+
+/** Runs nodes as child processes of the harness. Needs Linux. */
+@API(status = API.Status.INTERNAL)
+public final class ProcessProvider implements RuntimeProvider {
+    static final Type TYPE = new Type("processes", Set.of(FaultKind.values()),
+            options -> new ProcessProvider(NodeClasses.ofHarness(), true));
+
+    private final NodeClasses classes;
+    private final boolean archiveClasses;
+    private RunFolder folder;
+    private Spawner spawner;
+    private ClassArchive archive;
+    private SpareProcesses spares;
+
+    /** @param archiveClasses whether to spend seconds on a {@link ClassArchive}, which only built-in nodes use */
+    public ProcessProvider(NodeClasses classes, boolean archiveClasses) {
+        if (!Host.isLinux()) {
+            throw new EngineException(Host.isWindows()
+                    ? Host.NEEDS_WSL
+                    : "nodes can run as local processes only on Linux. Use the 'containers' or 'simulated' backend.");
+        }
+        this.classes = classes;
+        this.archiveClasses = archiveClasses;
+    }
+
+    @Override
+    public Type type() {
+        return TYPE;
+    }
+
+    @Override
+    public String platform() {
+        return "Linux";
+    }
+
+    @Override
+    public void open(RunContext run) {
+        folder = run.folder();
+        spawner = new Spawner(run.label(), run.janitor());
+        NodeCommand command = NodeCommand.create(classes, folder.path());
+        archive = archiveClasses
+                ? ClassArchive.make(command, spawner, run.rest())
+                : new ClassArchive(command.launch(), "started by the command that the test specifies");
+        spares = new SpareProcesses(archive.launch(), spawner, folder);
+    }
+
+    @Override
+    public BackendDescription description() {
+        return ToxiproxyNetwork.describe(new BackendDescription(BackendDescription.Kind.EMULATED, "local processes",
+                "on local processes", "The nodes ran on one host, each with its own data directory.", List.of()),
+                "A proxy on that host");
+    }
+
+    @Override
+    public Map<String, String> facts() {
+        return Map.of("how_nodes_start", "one process per node, " + archive.note(), "how_nodes_are_killed", "kill(2)");
+    }
+
+    @Override
+    public String networkDescription(boolean builtInNodes) {
+        return LoopbackNetwork.DESCRIPTION;
+    }
+
+    @Override
+    public Set<Capability> networkCapabilities() {
+        return Capability.of(LinkServer.LONGHAUL);
+    }
+
+    @Override
+    public Launch builtInNode() {
+        return archive.launch();
+    }
+
+    @Override
+    public Images.Image image(List<String> names, String hint) {
+        if (names.equals(List.of(ImageNames.NODE))) {
+            return new Images.Image("", "", List.of());
+        }
+        throw new ClusterFailure("only the built-in node can run as a local process. Use the 'containers' backend for"
+                + " other systems.");
+    }
+
+    @Override
+    public void expectKills() {
+        spares.fill();
+    }
+
+    @Override
+    public NodeRuntime create(ClusterSpec cluster) {
+        return new ProcessRuntime(cluster, folder.folder(cluster.name()), spawner, builtInNode(), spares);
+    }
+
+    @Override
+    public void close() {
+        spares.close();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.longhaul.chaos.runtime;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.network.Capability;
+import dev.longhaul.chaos.network.Network;
+import dev.longhaul.results.record.BackendDescription;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.apiguardian.api.API;
+
+/** Creates the {@link NodeRuntime} of each cluster of one run, and owns what those runtimes share. */
+@API(status = API.Status.INTERNAL)
+public interface RuntimeProvider extends AutoCloseable {
+    /**
+     * An entry of {@link NodeRuntimes}.
+     *
+     * @param name the value of {@code -Dcluster}
+     * @param faults what the runtime permits; the network and the system under test can restrict the faults further
+     * @param find returns a provider that has started nothing yet, or throws an {@link EngineException} that says what
+     *        the host lacks
+     */
+    record Type(String name, Set<FaultKind> faults, Function<NodeRuntimes.Options, RuntimeProvider> find) {}
+
+    /** This provider's entry in the registry. */
+    Type type();
+
+    /** What runs the nodes, such as {@code Docker 20.10.24}. */
+    String platform();
+
+    /** The command with which the janitor removes leftovers other than local processes and the run's folder. */
+    default List<String> cleanupCommand(String label) {
+        return List.of();
+    }
+
+    /** Sets up what all clusters share. Call it once, before the methods below. */
+    void open(RunContext run);
+
+    /** Describes this runtime and its network for {@code run.json}. */
+    BackendDescription description();
+
+    /** Versions, images, and how nodes were started and killed so far, for {@code run.json}. */
+    Map<String, String> facts();
+
+    /** The {@link Network#description()} of clusters of built-in nodes, or of other systems. */
+    String networkDescription(boolean builtInNodes);
+
+    /** What the network between built-in nodes supports. */
+    Set<Capability> networkCapabilities();
+
+    /** The launch of a built-in node, without the node's arguments. */
+    Launch builtInNode();
+
+    /** See {@link Backend#image}. */
+    Images.Image image(List<String> names, String hint);
+
+    /** Announces, before the first cluster, that the run will use the runtimes' {@link SpareSource}s. */
+    default void expectKills() {
+    }
+
+    /** Returns the runtime of a cluster. Nothing is started before {@link NodeRuntime#prepare()}. */
+    NodeRuntime create(ClusterSpec cluster);
+
+    /** Removes what the clusters shared. Close all runtimes first. */
+    @Override
+    void close();
+}

@@ -1,0 +1,227 @@
+package dev.longhaul.chaos.cluster.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.cluster.NodeRest;
+import dev.longhaul.chaos.cluster.Remains;
+import dev.longhaul.chaos.cluster.own.NodeClocks;
+import dev.longhaul.chaos.cluster.own.OwnSystem;
+import dev.longhaul.chaos.cluster.place.Janitor;
+import dev.longhaul.chaos.cluster.place.Layout;
+import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.cluster.place.Programs;
+import dev.longhaul.chaos.cluster.place.RunFolder;
+import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.engine.Host;
+import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.chaos.runtime.ClusterSpec;
+import dev.longhaul.chaos.runtime.NodeRuntime;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
+import dev.longhaul.chaos.runtime.RunContext;
+import dev.longhaul.chaos.runtime.RuntimeProvider;
+import dev.longhaul.links.embedded.Settings;
+import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.World;
+import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What every {@link NodeRuntime} must do. The cases come from the registry, so a new runtime is tested at once. */
+@Tag("long")
+@Timeout(180)
+class NodeRuntimeContractIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration BRIEFLY = Duration.ofMillis(300);
+
+    private final NodeRest rest = new NodeRest();
+    private final String label = UUID.randomUUID().toString();
+    private final AtomicInteger coldStarts = new AtomicInteger();
+    private Launch builtInNode;
+    private NodeRuntime runtime;
+
+    static Stream<Arguments> cases() {
+        return NodeRuntimes.ALL.stream()
+                .flatMap(type -> Stream.of(Arguments.of(type.name(), false), Arguments.of(type.name(), true)));
+    }
+
+    @Test
+    void everyBackendWithRealNodesIsCovered() {
+        assertThat(cases().map(arguments -> arguments.get()[0]).distinct()).containsExactlyElementsOf(
+                Backend.names().stream().filter(name -> !Set.of("auto", "simulated").contains(name)).toList());
+    }
+
+    @ParameterizedTest(name = "{0}, warm pool: {1}")
+    @MethodSource("cases")
+    void keepsTheContract(String name, boolean warm) throws Exception {
+        RuntimeProvider provider = find(name);
+        RunFolder folder = RunFolder.create();
+        try (Janitor janitor = Janitor.start(label, folder.path(), provider.cleanupCommand(label))) {
+            provider.open(new RunContext(label, folder, janitor, rest));
+            try (provider; SpareStarter starter = new SpareStarter(new StartGate(System::nanoTime))) {
+                runCluster(provider, Optional.of(starter).filter(present -> warm));
+            }
+            // Checked before the janitor runs, which would hide a leak.
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(processesOfTheRun()).isEmpty());
+            if (!provider.cleanupCommand(label).isEmpty()) {
+                assertThat(Remains.inEngine(label)).isEmpty();
+            }
+        }
+    }
+
+    /** Only these two reasons skip a runtime. Any other runtime that is unavailable fails the test. */
+    private static RuntimeProvider find(String name) {
+        Assumptions.assumeTrue(!name.equals("processes") || Host.isLinux(), "local processes need Linux");
+        if (name.equals("containers")) {
+            Containers.setup();
+        }
+        return NodeRuntimes.choose(name, new NodeRuntimes.Options(ImageNames.DEFAULTS)).provider();
+    }
+
+    private void runCluster(RuntimeProvider provider, Optional<SpareStarter> starter) throws Exception {
+        starter.ifPresent(present -> provider.expectKills());
+        builtInNode = provider.builtInNode();
+        OwnSystem system = new OwnSystem(builtInNode, rest, new NodeClocks(Programs.bootId(), rest));
+        NodeRuntime plain = provider.create(
+                new ClusterSpec("c1", new Layout(World.load("single-zone"), system), system, Settings.defaults()));
+        Optional<WarmPool> pool = starter.map(present -> new WarmPool(countingStarts(plain), "c1", starter));
+        runtime = pool.isPresent() ? pool.get() : plain;
+        List<NodeProcess> leftRunning;
+        try {
+            runtime.prepare();
+            assertThat(runtime.logs(0)).isEmpty();
+            NodeProcess bystander = start(1);
+            NodeProcess node = start(0);
+            checkAddresses();
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(runtime.logs(0)).containsIgnoringCase("node 0"));
+            checkExec();
+            checkPause(node);
+            assertThat(request(0, "PUT")).isEqualTo(200);
+            assertThat(request(1, "PUT")).isEqualTo(200);
+
+            kill(node);
+            node = restart(pool, plain);
+            assertThat(request(0, "GET")).as("the key after a restart").isEqualTo(200);
+
+            kill(node);
+            runtime.wipe(0);
+            leftRunning = List.of(bystander, restart(pool, plain));
+            assertThat(request(0, "GET")).as("the key after a wipe").isEqualTo(404);
+            assertThat(shell(1, "ls " + runtime.dataDirectory(1)).printed()).as("another node's data").isNotBlank();
+        } finally {
+            runtime.close();
+        }
+        await().atMost(PATIENCE).until(() -> leftRunning.stream().noneMatch(NodeProcess::alive));
+    }
+
+    private NodeRuntime countingStarts(NodeRuntime plain) {
+        return (NodeRuntime) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{NodeRuntime.class},
+                (self, method, arguments) -> {
+                    coldStarts.addAndGet(method.getName().equals("start") ? 1 : 0);
+                    return method.invoke(plain, arguments);
+                });
+    }
+
+    /** Starts the node as a cluster of one, so that it accepts writes without its peers. */
+    private NodeProcess start(int node) {
+        NodeRuntime.Address peer = runtime.address(node, "peer");
+        NodeProcess process = runtime.start(node, builtInNode.with(List.of("0", "--peers", "0=" + peer.advertised(),
+                "--listen", peer.bind(), "--rest", runtime.address(node, "rest").bind(), "--data-dir",
+                runtime.dataDirectory(node))));
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> responds(api(node)));
+        assertThat(process.alive()).isTrue();
+        return process;
+    }
+
+    /** Restarts node 0. The pool must use a spare process if the runtime can prepare one. */
+    private NodeProcess restart(Optional<WarmPool> pool, NodeRuntime plain) throws InterruptedException {
+        if (pool.isEmpty()) {
+            return start(0);
+        }
+        boolean hasSpares = plain.spares().filter(source -> source.canPrepare(0)).isPresent();
+        assertThat(pool.get().awaitSpare(0)).isEqualTo(hasSpares);
+        int before = coldStarts.get();
+        NodeProcess process = start(0);
+        assertThat(coldStarts.get() - before).as("cold starts").isEqualTo(hasSpares ? 0 : 1);
+        return process;
+    }
+
+    private void checkAddresses() {
+        assertThat(List.of(runtime.address(0, "peer"), runtime.address(0, "rest"), runtime.address(1, "rest")))
+                .extracting(NodeRuntime.Address::advertised).doesNotHaveDuplicates();
+        URI link = URI.create("tcp://" + runtime.network().connect(LinkId.client(0, 0), "rest"));
+        await().atMost(PATIENCE).until(() -> responds(new InetSocketAddress(link.getHost(), link.getPort())));
+    }
+
+    private void checkExec() throws InterruptedException {
+        Ran failed = shell(0, "echo out; echo err >&2; exit 3");
+        assertThat(failed.status()).hasValue(3);
+        assertThat(failed.printed()).contains("out", "err");
+        assertThat(shell(0, "test -d " + runtime.dataDirectory(0)).good()).as("sees the node's data").isTrue();
+        assertThat(shell(0, "yes | head -c 1000000").printed().length()).isBetween(1_000, 100_000);
+        assertThat(runtime.exec(0, List.of("no-such-program"), PATIENCE).good()).isFalse();
+        assertThat(runtime.exec(0, List.of("sleep", "1000"), BRIEFLY).status()).as("after the timeout").isEmpty();
+    }
+
+    private void checkPause(NodeProcess node) {
+        assertThat(node.pause()).isTrue();
+        assertThat(responds(api(0))).isFalse();
+        assertThat(node.alive()).isTrue();
+        node.resume();
+        await().atMost(PATIENCE).until(() -> responds(api(0)));
+    }
+
+    private void kill(NodeProcess node) throws InterruptedException {
+        InetSocketAddress before = api(0);
+        node.kill();
+        NodeProcess.Death death = node.awaitDeath();
+        assertThat(death.lastAlive()).isLessThanOrEqualTo(death.dead());
+        assertThat(node.alive()).isFalse();
+        assertThat(node.end()).isEqualTo("status 137");
+        assertThat(api(0)).isEqualTo(before);
+        assertThat(responds(before)).isFalse();
+    }
+
+    private Ran shell(int node, String script) throws InterruptedException {
+        return runtime.exec(node, List.of("sh", "-c", script), PATIENCE);
+    }
+
+    private InetSocketAddress api(int node) {
+        return runtime.address(node, "rest").direct().orElseThrow();
+    }
+
+    private boolean responds(InetSocketAddress address) {
+        return rest.status(address, BRIEFLY).isPresent();
+    }
+
+    /** Repeats a request for one key until the node leads, and returns the status. */
+    private int request(int node, String method) {
+        return await().atMost(PATIENCE).until(() -> rest.ask(api(node), method, "/kv/key",
+                method.equals("PUT") ? "value" : "", PATIENCE).map(HttpResponse::statusCode).orElse(503),
+                status -> status < 500);
+    }
+
+    private List<ProcessHandle> processesOfTheRun() {
+        return ProcessHandle.allProcesses().filter(process -> Host.readProc(process.pid() + "/environ").orElse("")
+                .contains(Engine.RUN + "=" + label)).toList();
+    }
+}
