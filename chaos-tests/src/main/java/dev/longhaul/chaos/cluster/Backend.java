@@ -25,6 +25,12 @@ import java.util.function.IntFunction;
 
 /** Where the clusters of a run live, and what they share: the run's origin of time and their names. Opened once a run. */
 public interface Backend extends AutoCloseable {
+    /** The value of {@code -Dcluster} that selects the best backend that this host can run. */
+    String AUTO = "auto";
+    String CONTAINERS = "containers";
+    String PROCESSES = "processes";
+    String SIMULATED = "simulated";
+
     /**
      * Opens a backend.
      *
@@ -176,7 +182,7 @@ public interface Backend extends AutoCloseable {
      */
     static Set<FaultKind> supports(String name) {
         EnumSet<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
-        if (name.equals("containers")) {
+        if (name.equals(CONTAINERS)) {
             // the real Toxiproxy can crash when a rate is changed and hang when it is taken away; while it dials a node that is gone it does not
             // answer a request to disable a proxy
             kinds.removeAll(EnumSet.of(FaultKind.BANDWIDTH, FaultKind.RESET, FaultKind.REFUSE));

@@ -18,19 +18,19 @@ final class BackendFactory {
     }
 
     static List<String> names() {
-        return Stream.of(Stream.of(NodeRuntimes.AUTO), NodeRuntimes.ALL.stream().map(RuntimeProvider.Type::name),
-                Stream.of(SimulatedBackend.NAME)).flatMap(names -> names).toList();
+        return Stream.of(Stream.of(Backend.AUTO), NodeRuntimes.ALL.stream().map(RuntimeProvider.Type::name),
+                Stream.of(Backend.SIMULATED)).flatMap(names -> names).toList();
     }
 
     static Backend open(String name, ImageNames images) {
-        if (name.equals(SimulatedBackend.NAME)) {
+        if (name.equals(Backend.SIMULATED)) {
             return Backend.simulated(Invariants::all);
         }
         NodeRuntimes.Choice choice;
         try {
             choice = NodeRuntimes.choose(name, new NodeRuntimes.Options(images));
         } catch (EngineException missing) {
-            if (!name.equals(NodeRuntimes.AUTO) || Host.isWindows()) {
+            if (!name.equals(Backend.AUTO) || Host.isWindows()) {
                 throw missing;
             }
             return new SimulatedBackend(Invariants::all, Map.of(), 0,

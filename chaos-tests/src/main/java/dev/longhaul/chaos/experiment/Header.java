@@ -140,7 +140,7 @@ final class Header {
     /** The reason matters only where Longhaul chose the backend. */
     private String backendLine() {
         String line = "Backend: " + backend.description().label();
-        if (!config.backend().equals("auto")) {
+        if (!config.backend().equals(Backend.AUTO)) {
             return line;
         }
         String withReason = line + " (" + backend.reason() + ")";

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.junit;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.junit.service.NodeObject;
 import dev.longhaul.chaos.junit.service.NodeProgram;
 import dev.longhaul.chaos.junit.service.NodeService;
@@ -57,11 +58,11 @@ final class Services {
      * @throws BadChoice if it cannot run there
      */
     static String backend(String asked) {
-        if (!List.of("auto", ClusterChoice.PROCESSES).contains(asked)) {
+        if (!List.of(Backend.AUTO, Backend.PROCESSES).contains(asked)) {
             throw new BadChoice("cluster", asked,
                     "a custom service runs only as local processes in real time. Set 'cluster' to 'processes', or"
                             + " remove it.");
         }
-        return ClusterChoice.PROCESSES;
+        return Backend.PROCESSES;
     }
 }

@@ -64,7 +64,7 @@ final class TestSession implements AutoCloseable {
      */
     static TestSession open(ClusterChoice choice, Path directory, String command) throws IOException {
         Backend backend = backend(choice);
-        if (choice.backend().equals("auto") && backend.description().simulated()) {
+        if (choice.backend().equals(Backend.AUTO) && backend.description().simulated()) {
             System.err.println("Longhaul: using the simulated backend (" + backend.reason() + ")");
         }
         TestSession session;

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.runtime;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ImageNames;
@@ -26,7 +27,7 @@ import org.apiguardian.api.API;
 /** Runs nodes in containers. Pods take seconds to create, so a cluster leaves its pods to the next one that fits. */
 @API(status = API.Status.INTERNAL)
 public final class ContainerProvider implements RuntimeProvider {
-    static final Type TYPE = new Type("containers", Set.of(FaultKind.values()),
+    static final Type TYPE = new Type(Backend.CONTAINERS, true, Set.of(FaultKind.values()),
             options -> new ContainerProvider(ContainerSetup.find(options)));
     /** The client links of three nodes in three regions. With this many, the usual topologies can share pods. */
     private static final int USUAL_CLIENT_LINKS = 9;

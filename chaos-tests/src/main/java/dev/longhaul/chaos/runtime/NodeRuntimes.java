@@ -14,9 +14,7 @@ import org.apiguardian.api.API;
 /** The registry of node runtimes. A new runtime needs one more entry in {@link #ALL}. */
 @API(status = API.Status.INTERNAL)
 public final class NodeRuntimes {
-    /** Selects the first runtime that the host can provide. */
-    public static final String AUTO = "auto";
-    /** All runtimes, in the order in which {@link #AUTO} tries them. */
+    /** All runtimes, in the order in which {@link Backend#AUTO} tries them. */
     public static final List<RuntimeProvider.Type> ALL = List.of(ContainerProvider.TYPE, ProcessProvider.TYPE);
 
     /**
@@ -46,15 +44,20 @@ public final class NodeRuntimes {
         return ALL.stream().filter(type -> type.name().equals(name)).findFirst();
     }
 
+    /** Whether this value of {@code -Dcluster} can run container images, such as those of products and proxies. */
+    public static boolean canRunImages(String name) {
+        return name.equals(Backend.AUTO) || named(name).filter(RuntimeProvider.Type::runsImages).isPresent();
+    }
+
     /**
-     * Finds the provider for a name or for {@link #AUTO}. This may pull or build images, but starts nothing.
+     * Finds the provider for a name or for {@link Backend#AUTO}. This may pull or build images, but starts nothing.
      *
      * @throws IllegalArgumentException if the name is unknown
      * @throws EngineException if the host cannot provide the runtime
      */
     public static Choice choose(String name, Options options) {
         Optional<RuntimeProvider.Type> type = named(name);
-        if (type.isEmpty() && !name.equals(AUTO)) {
+        if (type.isEmpty() && !name.equals(Backend.AUTO)) {
             throw new IllegalArgumentException(
                     "unknown backend '" + name + "' (valid backends: " + String.join(", ", Backend.names()) + ")");
         }

@@ -21,11 +21,13 @@ public interface RuntimeProvider extends AutoCloseable {
      * An entry of {@link NodeRuntimes}.
      *
      * @param name the value of {@code -Dcluster}
+     * @param runsImages whether nodes start from container images
      * @param faults what the runtime permits; the network and the system under test can restrict the faults further
      * @param find returns a provider that has started nothing yet, or throws an {@link EngineException} that says what
      *        the host lacks
      */
-    record Type(String name, Set<FaultKind> faults, Function<NodeRuntimes.Options, RuntimeProvider> find) {}
+    record Type(String name, boolean runsImages, Set<FaultKind> faults,
+            Function<NodeRuntimes.Options, RuntimeProvider> find) {}
 
     /** This provider's entry in the registry. */
     Type type();

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.chaos.system.Timing;
@@ -46,7 +47,7 @@ final class SystemChoices {
             values.ignore(Settings.TIMEOUTS);
         }
         Parsers.refuseDuplicates(PROPERTY, systems.stream().map(SystemChoice::name).toList());
-        return values.get(Settings.CLUSTER).equals("simulated") ? simulated(systems) : systems;
+        return values.get(Settings.CLUSTER).equals(Backend.SIMULATED) ? simulated(systems) : systems;
     }
 
     /** Two words may be the same timeouts for one system, and different timeouts for the next. */
@@ -85,7 +86,7 @@ final class SystemChoices {
     private static List<SystemChoice> simulated(List<SystemChoice> systems) {
         for (SystemChoice system : systems) {
             if (!system.isOwnNode() && !system.hasRaftTimer()) {
-                throw new BadChoice("cluster", "simulated", system.name() + " cannot be simulated. The simulation"
+                throw new BadChoice("cluster", Backend.SIMULATED, system.name() + " cannot be simulated. The simulation"
                         + " imitates only configurable Raft election timers, such as those of etcd, openbao and vault."
                         + " Use -Dcluster=containers.");
             }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.sweep;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.regions.NodeRole;
@@ -57,7 +58,7 @@ final class SweepProgress {
         double rate = 2.0 * (plan.world(cell).nodes().size() - 1) / timeouts.heartbeat();
         double losses = extent.kinds().size() * (START + 5.0 * timeouts.max());
         double disturbances = extent.disturbances().stream().mapToDouble(one -> one.schedule()
-                .schedule(plan.world(cell), timeouts, NO_DRAWS, "simulated").length()).sum();
+                .schedule(plan.world(cell), timeouts, NO_DRAWS, Backend.SIMULATED).length()).sum();
         double writes = extent.writes() * plan.world(cell).nodesWith(NodeRole.VOTER).size() * (TRIAL + rate * WINDOW);
         return writes + extent.quiet() * rate + extent.most() * (TRIAL * extent.faults().size()
                 + rate * (losses + disturbances));

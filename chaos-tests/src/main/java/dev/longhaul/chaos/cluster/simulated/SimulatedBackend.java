@@ -24,7 +24,7 @@ import java.util.function.IntFunction;
 
 /** Clusters in virtual time: one begins where the one before it ended, so that a run's lines are in order. Used by one thread. */
 public final class SimulatedBackend implements Backend {
-    public static final String NAME = "simulated";
+    public static final String NAME = SIMULATED;
     private static final BackendDescription DESCRIPTION = new BackendDescription(BackendDescription.Kind.SIMULATED,
             "simulation", "in simulation", "The node’s code ran in a simulation of time, network and disks. The same"
                     + " seed gives exactly the same figures.",
