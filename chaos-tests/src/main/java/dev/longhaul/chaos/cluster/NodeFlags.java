@@ -11,7 +11,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
-/** Adapts the released signatures that take the node's flags as a list of strings. Only those signatures use it. */
+/**
+ * Adapts the released signatures that take the node's flags as a list of strings.
+ *
+ * @deprecated use {@link NodeTuning}
+ */
+@Deprecated
 @API(status = API.Status.INTERNAL)
 public final class NodeFlags {
     private NodeFlags() {

@@ -19,12 +19,14 @@ public record NodeOptions(Timeouts timeouts, Protections protections, NodeTuning
         this(timeouts, Protections.parse(protection), NodeTuning.NONE);
     }
 
-    /** @param flags further command-line arguments for the built-in node */
+    /** @deprecated pass a {@link NodeTuning} in place of the built-in node's command-line arguments */
+    @Deprecated
     public NodeOptions(Timeouts timeouts, String protection, List<String> flags) {
         this(timeouts, Protections.parse(protection), NodeFlags.parse(flags));
     }
 
-    /** Returns the election timer that these command-line arguments select. */
+    /** @deprecated use {@link NodeTuning#timer()} */
+    @Deprecated
     public static ElectionTimer timer(List<String> flags) {
         return NodeFlags.parse(flags).timer();
     }
@@ -34,7 +36,8 @@ public record NodeOptions(Timeouts timeouts, Protections protections, NodeTuning
         return protections.text();
     }
 
-    /** Returns the optional settings as command-line arguments. */
+    /** @deprecated use {@link #tuning()} */
+    @Deprecated
     public List<String> flags() {
         return tuning.arguments();
     }

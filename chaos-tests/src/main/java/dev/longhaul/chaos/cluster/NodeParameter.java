@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cluster;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.raft.ReadKind;
 import dev.longhaul.results.record.Timeouts;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,12 +55,12 @@ public interface NodeParameter {
     /** Election timeouts by node ID. No node receives these arguments: {@link NodeOptions#of} resolves them first. */
     record NodeTimeouts(Map<Integer, Timeouts> byNode) implements NodeParameter {
         public NodeTimeouts {
-            byNode = Map.copyOf(byNode);
+            byNode = Collections.unmodifiableMap(new TreeMap<>(byNode));
         }
 
         @Override
         public List<String> arguments() {
-            return List.of(NodeOptions.NODE_TIMEOUTS, new TreeMap<>(byNode).entrySet().stream()
+            return List.of(NodeOptions.NODE_TIMEOUTS, byNode.entrySet().stream()
                     .map(node -> node.getKey() + ":" + node.getValue().label()).collect(Collectors.joining(",")));
         }
     }

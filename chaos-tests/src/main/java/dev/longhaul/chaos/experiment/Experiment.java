@@ -1,7 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.cluster.Backend;
-import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Host;
@@ -339,7 +338,7 @@ public final class Experiment {
         // whoever ends the process from here on leaves a run that nobody has judged
         stop.header(header.running());
         if (!Thread.currentThread().isInterrupted() && config.twin() > 0 && !fellBack(backend)) {
-            new Twins(plan, config.seed(), config.twin(), NodeOptions.timer(config.nodeFlags()), writer,
+            new Twins(plan, config.seed(), config.twin(), config.tuning().timer(), writer,
                     console).inHurry(late).run(backend.now());
         }
         return failed;

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
-import dev.longhaul.chaos.cluster.NodeFlags;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
@@ -14,6 +13,7 @@ import dev.longhaul.chaos.engine.Images.Image;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
@@ -57,8 +57,8 @@ public final class RunSystems {
     /** @throws BadChoice if there is no system that can be started */
     public RunSystems(RunConfig config, Backend backend) {
         this.backend = backend;
-        tuning = NodeFlags.parse(config.nodeFlags());
-        chosenProtections = Protections.parse(config.protection());
+        tuning = config.tuning();
+        chosenProtections = config.get(Settings.PROTECTION);
         if (config.installation().isPresent()) {
             installed(config.installation().get().described());
             return;

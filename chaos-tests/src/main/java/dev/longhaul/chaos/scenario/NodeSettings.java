@@ -1,142 +1,147 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.chaos.cluster.NodeOptions;
+import dev.longhaul.chaos.cluster.NodeParameter;
+import dev.longhaul.chaos.cluster.NodeParameter.NodeTimeouts;
+import dev.longhaul.chaos.cluster.NodeParameter.PreferredLeaders;
+import dev.longhaul.chaos.cluster.NodeParameter.Reads;
+import dev.longhaul.chaos.cluster.NodeParameter.SegmentBytes;
+import dev.longhaul.chaos.cluster.NodeParameter.Timer;
+import dev.longhaul.chaos.cluster.NodeTuning;
+import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.raft.ElectionTimer;
+import dev.longhaul.raft.ReadKind;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.text.WordList;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Settings of Longhaul's own nodes beside timeouts and protection: properties that go to all of them as flags of the same name. */
+/** Parses the properties of the built-in node, which {@link Settings} declares, and checks them against the run. */
 final class NodeSettings {
-    static final String READS = "node.reads";
-    static final String PREFERRED_LEADERS = "node.preferred-leaders";
-    static final String SEGMENT_BYTES = "node.segment-bytes";
-    static final String ELECTION_TIMER = "node.election-timer";
-    static final String TIMEOUTS = "node.timeouts";
-    static final List<String> NAMES = List.of(READS, PREFERRED_LEADERS, SEGMENT_BYTES, ELECTION_TIMER, TIMEOUTS);
-    /** Those that simulated nodes have not. */
-    static final List<String> REAL = List.of(READS, SEGMENT_BYTES);
-    /** Those that twins have not. */
-    static final List<String> WITHOUT_TWIN = List.of(READS, SEGMENT_BYTES, PREFERRED_LEADERS, TIMEOUTS);
-    static final List<String> KINDS_OF_READS = List.of("log", "index", "lease", "follower");
-    private static final Pattern IDS = Pattern.compile("\\d{1,2}(,\\d{1,2})*");
-    private static final Pattern OF_NODE = Pattern.compile("(\\d{1,2})\\s*:\\s*(.+)");
-    private static final Pattern BYTES = Pattern.compile("\\d{5,10}");
+    static final String PREFIX = "node.";
+    private static final Pattern NODE_AND_TIMEOUTS = Pattern.compile("(\\d{1,2})\\s*:\\s*(.+)");
+    private static final String NEEDS_FIXED_TIMEOUTS = "this setting needs fixed timeouts. Remove it, or remove"
+            + " 'adaptive' from -Dtimeouts.";
 
     private NodeSettings() {
     }
 
-    /**
-     * The flags.
-     *
-     * @throws BadChoice if a value is none that a node takes
-     */
-    static List<String> flags(Map<String, String> given) {
-        List<String> flags = new ArrayList<>();
-        for (String name : NAMES) {
-            if (given.containsKey(name)) {
-                flags.add(flag(name));
-                flags.add(value(name, given.get(name).strip()));
-            }
+    static Protections protections(String name, String text) {
+        if (text.matches("\\[\\s*]")) {
+            return Protections.NONE;
         }
-        return flags;
-    }
-
-    static String flag(String name) {
-        return name.equals(TIMEOUTS) ? NodeOptions.NODE_TIMEOUTS : "--" + name.substring(name.indexOf('.') + 1);
-    }
-
-    private static String value(String name, String value) {
-        switch (name) {
-            case READS :
-                return Choices.oneOf(name, value, KINDS_OF_READS);
-            case ELECTION_TIMER :
-                return Choices.oneOf(name, value, ElectionTimer.texts());
-            case TIMEOUTS :
-                return ofNodes(value).entrySet().stream().map(own -> own.getKey() + ":" + own.getValue().label())
-                        .collect(Collectors.joining(","));
-            case PREFERRED_LEADERS :
-                String ids = String.join(",", WordList.list(value));
-                require(name, ids, IDS, "invalid list. Use node IDs, which start at 0, for example 0,1.");
-                return ids;
-            default :
-                require(name, value, BYTES, "invalid size. Use a number of bytes, for example 1048576.");
-                return value;
+        List<String> valid = Stream.concat(Protections.NAMES.stream(), Stream.of("all", "none")).toList();
+        List<String> chosen = Parsers.words(name, text).stream().map(word -> Choices.oneOf(name, word, valid)).toList();
+        if (chosen.size() > 1 && !Protections.NAMES.containsAll(chosen)) {
+            throw new BadChoice(name, text, "'all' and 'none' cannot be combined with other values.");
         }
+        return Protections.parse(String.join(",", chosen));
     }
 
-    private static Map<Integer, Timeouts> ofNodes(String value) {
-        Map<Integer, Timeouts> own = new TreeMap<>();
-        for (String word : WordList.list(value)) {
-            Matcher of = OF_NODE.matcher(word);
-            if (!of.matches()) {
-                throw new BadChoice(TIMEOUTS, value,
-                        "invalid format. Use NODE:MIN-MAX or NODE:MIN-MAX/HEARTBEAT in ms,"
-                                + " for example 2:5000-10000/500. Node IDs start at 0.");
+    static Reads reads(String name, String text) {
+        List<String> kinds = Stream.of(ReadKind.values()).map(ReadKind::text).toList();
+        return new Reads(ReadKind.values()[kinds.indexOf(Choices.oneOf(name, text, kinds))]);
+    }
+
+    static PreferredLeaders preferredLeaders(String name, String text) {
+        List<String> ids = WordList.list(text);
+        if (!ids.stream().allMatch(id -> id.matches("\\d{1,2}"))) {
+            throw new BadChoice(name, text, "invalid list. Use node IDs, which start at 0, for example 0,1.");
+        }
+        return new PreferredLeaders(ids.stream().map(Integer::valueOf).toList());
+    }
+
+    static SegmentBytes segmentBytes(String name, String text) {
+        if (!text.matches("\\d{5,10}")) {
+            throw new BadChoice(name, text, "invalid size. Use a number of bytes, for example 1048576.");
+        }
+        return new SegmentBytes(Long.parseLong(text));
+    }
+
+    static Timer timer(String name, String text) {
+        return new Timer(ElectionTimer.named(Choices.oneOf(name, text, ElectionTimer.texts())));
+    }
+
+    static NodeTimeouts timeouts(String name, String text) {
+        Map<Integer, Timeouts> byNode = new HashMap<>();
+        for (String word : WordList.list(text)) {
+            Matcher entry = NODE_AND_TIMEOUTS.matcher(word);
+            if (!entry.matches()) {
+                throw new BadChoice(name, text, "invalid format. Use NODE:MIN-MAX or NODE:MIN-MAX/HEARTBEAT in ms,"
+                        + " for example 2:5000-10000/500. Node IDs start at 0.");
             }
             Timeouts timeouts;
             try {
-                timeouts = TimeoutText.parse(of.group(2));
+                timeouts = TimeoutText.parse(entry.group(2));
             } catch (IllegalArgumentException wrong) {
-                throw new BadChoice(TIMEOUTS, value, "node " + of.group(1) + ": " + wrong.getMessage());
+                throw new BadChoice(name, text, "node " + entry.group(1) + ": " + wrong.getMessage());
             }
             if (timeouts.adaptive()) {
-                throw new BadChoice(TIMEOUTS, value,
-                        "'adaptive' cannot be set for a single node. Use -Dtimeouts=adaptive.");
+                throw new BadChoice(name, text, "'adaptive' cannot be set for a single node. Use -Dtimeouts=adaptive.");
             }
-            if (own.put(Integer.valueOf(of.group(1)), timeouts) != null) {
-                throw new BadChoice(TIMEOUTS, value, "node " + of.group(1) + " is listed twice. Remove one entry.");
+            if (byNode.put(Integer.valueOf(entry.group(1)), timeouts) != null) {
+                throw new BadChoice(name, text, "node " + entry.group(1) + " is listed twice. Remove one entry.");
             }
         }
-        return own;
+        return new NodeTimeouts(byNode);
     }
 
-    /** @throws BadChoice if a preferred leader is a non-voter or a witness */
-    static void checkPreferredLeaders(String value, List<World> worlds) {
-        for (World world : worlds) {
-            for (String id : WordList.list(value)) {
-                int node = Integer.parseInt(id);
-                if (node < world.nodes().size() && world.roles().get(node) != NodeRole.VOTER) {
-                    throw new BadChoice(PREFERRED_LEADERS, value, "node " + node + " of topology " + world.name()
-                            + " is a " + world.roles().get(node).text() + ". List only voters.");
-                }
-            }
-        }
+    /** Returns the settings whose value is a {@link NodeParameter}, in the order of their declaration. */
+    static Stream<Setting<?>> all() {
+        return Settings.all().stream().filter(setting -> setting.name().startsWith(PREFIX));
     }
 
     /**
-     * Holds timeouts of single nodes against what the others have.
+     * Collects the parameters that the user gave.
      *
-     * @throws BadChoice if a world has no such node, or the node would be the slowest: a run waits by the timeouts of the others
+     * @throws BadChoice if a parameter does not fit the run's topologies or timeouts
      */
-    static void checkNodes(String value, List<World> worlds, List<Timeouts> others) {
-        ofNodes(value).forEach((node, own) -> {
-            worlds.stream().filter(world -> node >= world.nodes().size()).findFirst().ifPresent(world -> {
-                throw new BadChoice(TIMEOUTS, value, "there is no node " + node + ". Topology " + world.name()
-                        + " has nodes 0 to " + (world.nodes().size() - 1) + ".");
-            });
-            others.stream().filter(usual -> usual.adaptive() || own.max() > usual.max()).findFirst()
-                    .ifPresent(usual -> {
-                        throw new BadChoice(TIMEOUTS, value, usual.adaptive()
-                                ? "this setting needs fixed timeouts. Remove it, or remove 'adaptive' from -Dtimeouts."
-                                : "node " + node + " would have a longer timeout than -Dtimeouts=" + usual.label()
-                                        + ", which sets how long Longhaul waits for a leader. Put the"
-                                        + " longest timeouts in -Dtimeouts and the shorter ones here.");
-                    });
-        });
+    static NodeTuning tuning(SettingValues values, List<World> topologies, List<SystemChoice> systems) {
+        NodeTuning tuning = new NodeTuning(
+                all().flatMap(setting -> values.find(setting).stream()).map(NodeParameter.class::cast).toList());
+        topologies.forEach(topology -> checkNodeIds(values, tuning, topology));
+        systems.stream().filter(SystemChoice::own).flatMap(system -> system.timeouts().stream())
+                .forEach(timeouts -> checkTimeouts(values, tuning, timeouts));
+        return tuning;
     }
 
-    private static void require(String name, String value, Pattern right, String otherwise) {
-        if (!right.matcher(value).matches()) {
-            throw new BadChoice(name, value, otherwise);
+    private static void checkNodeIds(SettingValues values, NodeTuning tuning, World topology) {
+        int size = topology.nodes().size();
+        for (int node : tuning.preferredLeaders()) {
+            if (node < size && topology.roles().get(node) != NodeRole.VOTER) {
+                throw values.error(Settings.NODE_PREFERRED_LEADERS, "node " + node + " of topology " + topology.name()
+                        + " is a " + topology.roles().get(node).text() + ". List only voters.");
+            }
         }
+        for (int node : tuning.nodeTimeouts().keySet()) {
+            if (node >= size) {
+                throw values.error(Settings.NODE_TIMEOUTS, "there is no node " + node + ". Topology " + topology.name()
+                        + " has nodes 0 to " + (size - 1) + ".");
+            }
+        }
+    }
+
+    private static void checkTimeouts(SettingValues values, NodeTuning tuning, Timeouts cluster) {
+        if (cluster.adaptive()) {
+            values.refuse(Settings.NODE_TIMEOUTS, NEEDS_FIXED_TIMEOUTS);
+            if (tuning.timer() != ElectionTimer.RESET) {
+                throw values.error(Settings.NODE_ELECTION_TIMER, NEEDS_FIXED_TIMEOUTS);
+            }
+            if (tuning.parameters().contains(new Reads(ReadKind.LEASE))) {
+                throw values.error(Settings.NODE_READS, NEEDS_FIXED_TIMEOUTS);
+            }
+        }
+        tuning.nodeTimeouts().forEach((node, own) -> {
+            if (own.max() > cluster.max()) {
+                throw values.error(Settings.NODE_TIMEOUTS, "node " + node + " would have a longer timeout than"
+                        + " -Dtimeouts=" + cluster.label() + ", which sets how long Longhaul waits for a leader. Put"
+                        + " the longest timeouts in -Dtimeouts and the shorter ones here.");
+            }
+        });
     }
 }

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.scenario;
 
-import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.TrialType.Configuration;
 import dev.longhaul.chaos.scenario.TrialType.Need;
@@ -182,7 +181,7 @@ public record Plan(List<WorldPlan> worlds) {
     private static List<WorldPlan> placed(RunConfig config, World world) {
         Map<World, List<CellPlan>> places = new LinkedHashMap<>();
         for (SystemChoice chosen : config.systems()) {
-            SystemChoice system = chosen.own() ? chosen.timedBy(NodeOptions.timer(config.nodeFlags())) : chosen;
+            SystemChoice system = chosen.own() ? chosen.timedBy(config.tuning().timer()) : chosen;
             World place = system.place(world);
             List<CellPlan> cells = places.computeIfAbsent(place, first -> new ArrayList<>());
             for (Timeouts setting : system.timeouts()) {

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
@@ -21,7 +22,7 @@ import org.apiguardian.api.API;
  *
  * @param worlds the topologies, in the order given
  * @param systems the systems under test with their timeouts, in the order given
- * @param nodeFlags further flags for the built-in node
+ * @param tuning the optional settings of the built-in node
  * @param faults the kinds of fault trials that may run
  * @param schedules the fault schedules, which run whichever suites are chosen
  * @param rounds how often each schedule runs in each configuration, or {@link Rounds#ENDLESS}
@@ -31,7 +32,7 @@ import org.apiguardian.api.API;
  * @param command the command line that repeats the run
  */
 @API(status = API.Status.INTERNAL)
-public record RunConfig(SettingValues values, List<World> worlds, List<SystemChoice> systems, List<String> nodeFlags,
+public record RunConfig(SettingValues values, List<World> worlds, List<SystemChoice> systems, NodeTuning tuning,
         ImageNames images, Set<TrialKind> faults, List<ScheduleChoice> schedules, int rounds, Workload workload,
         Map<String, Long> objectives, Map<String, String> settings, String command) {
     /** The {@link #budget()} of a run without a time limit. */
@@ -69,8 +70,9 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
         return get(Settings.CLUSTER);
     }
 
+    /** The protections as result files spell them. */
     public String protection() {
-        return get(Settings.PROTECTION);
+        return get(Settings.PROTECTION).text();
     }
 
     /** Whether clients send requests during a leader failure. */
@@ -113,8 +115,8 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
 
     /** The first setting or system that the simulation lacks; empty if the whole run can be simulated. */
     public Optional<String> notSimulated() {
-        return NodeSettings.REAL.stream().filter(name -> nodeFlags.contains(NodeSettings.flag(name)))
-                .map(name -> "-D" + name).findFirst()
+        return NodeSettings.all().filter(setting -> !setting.isUsedIn(Mode.SIMULATED) && find(setting).isPresent())
+                .map(setting -> "-D" + setting.name()).findFirst()
                 .or(() -> systems.stream().filter(system -> !system.isSimulated()).map(SystemChoice::name).findFirst());
     }
 }

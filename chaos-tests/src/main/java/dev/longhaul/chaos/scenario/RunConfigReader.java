@@ -1,13 +1,13 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.cluster.NodeParameter;
+import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
 import dev.longhaul.chaos.system.InstalledSystem;
-import dev.longhaul.raft.ElectionTimer;
-import dev.longhaul.raft.ReadKind;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
@@ -37,7 +37,7 @@ final class RunConfigReader {
     private final String commandWithoutSeed;
     private List<World> worlds;
     private List<SystemChoice> systems;
-    private List<String> nodeFlags = List.of();
+    private NodeTuning tuning = NodeTuning.NONE;
     private Set<TrialKind> faults = Set.of();
     private List<ScheduleChoice> schedules = List.of();
     private Optional<LinkServer> proxy = Optional.empty();
@@ -218,31 +218,11 @@ final class RunConfigReader {
 
     private void readNetworkAndNodes() {
         proxy = ProxyChoice.of(values, backend(), systems, worlds, schedules);
-        nodeFlags = nodeFlags();
-        boolean simulates = values.get(Settings.TWIN) > 0;
-        if (simulates && (backend().equals(SIMULATED) || NodeSettings.WITHOUT_TWIN.stream()
-                .anyMatch(name -> values.has(Settings.named(name).orElseThrow())))) {
+        tuning = NodeSettings.tuning(values, worlds, systems);
+        // The simulations after a real run support only one node setting, the election timer.
+        boolean supported = tuning.parameters().stream().allMatch(NodeParameter.Timer.class::isInstance);
+        if (values.get(Settings.TWIN) > 0 && (backend().equals(SIMULATED) || !supported)) {
             values.set(Settings.TWIN, "off");
-        }
-    }
-
-    private List<String> nodeFlags() {
-        List<String> flags = NodeSettings.flags(values.effective());
-        values.find(Settings.NODE_PREFERRED_LEADERS).ifPresent(ids -> NodeSettings.checkPreferredLeaders(ids, worlds));
-        List<Timeouts> timeouts = systems.stream().filter(SystemChoice::own)
-                .flatMap(system -> system.timeouts().stream()).toList();
-        values.find(Settings.NODE_TIMEOUTS).ifPresent(text -> NodeSettings.checkNodes(text, worlds, timeouts));
-        if (timeouts.stream().anyMatch(Timeouts::adaptive)) {
-            refuseBesideAdaptive(NodeSettings.ELECTION_TIMER, ElectionTimer.LAST_CONTACT.text(), flags);
-            refuseBesideAdaptive(NodeSettings.READS, ReadKind.LEASE.text(), flags);
-        }
-        return flags;
-    }
-
-    private static void refuseBesideAdaptive(String name, String value, List<String> flags) {
-        if (flags.contains(value)) {
-            throw new BadChoice(name, value,
-                    "this setting needs fixed timeouts. Remove it, or remove 'adaptive' from -Dtimeouts.");
         }
     }
 
@@ -264,7 +244,7 @@ final class RunConfigReader {
         }
         ImageNames images = new ImageNames(values.find(Settings.IMAGE_NODE), values.find(Settings.IMAGE_TOXIPROXY),
                 values.find(Settings.IMAGE_JRE), proxy);
-        return new RunConfig(values, worlds, systems, nodeFlags, images, faults, schedules, rounds,
+        return new RunConfig(values, worlds, systems, tuning, images, faults, schedules, rounds,
                 ClientChoices.of(values, systems), objectives, values.effective(),
                 commandWithoutSeed + " -Dseed=" + values.get(Settings.SEED));
     }

@@ -1,5 +1,9 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.cluster.NodeFlags;
+import dev.longhaul.chaos.cluster.NodeParameter;
+import dev.longhaul.chaos.cluster.NodeTuning;
+import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
@@ -89,7 +93,7 @@ public record Selection(List<World> worlds, List<SystemChoice> systems, String p
     /** Returns the released view of a configuration. */
     @API(status = API.Status.INTERNAL)
     public static Selection of(RunConfig config) {
-        return new Selection(config.worlds(), config.systems(), config.protection(), config.nodeFlags(),
+        return new Selection(config.worlds(), config.systems(), config.protection(), config.tuning().arguments(),
                 config.backend(), config.images(), config.trials(), config.faults(), config.schedules(),
                 config.rounds(), config.suites(), config.seed(), config.budget(), config.underLoad(), config.workload(),
                 config.twin(), config.objectives(), config.find(Settings.DOCUMENTED).orElse(List.of()),
@@ -98,11 +102,15 @@ public record Selection(List<World> worlds, List<SystemChoice> systems, String p
 
     /** Returns the configuration of this view. A setting that has no component here is read from the command. */
     @API(status = API.Status.INTERNAL)
+    @SuppressWarnings("deprecation")
     public RunConfig config() {
         SettingValues values = new SettingValues(Stream.of(command.split(" -D")).skip(1).map(pair -> pair.split("=", 2))
                 .filter(pair -> pair.length == 2)
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (a, b) -> b)));
-        values.override(Settings.PROTECTION, Optional.of(protection));
+        NodeTuning tuning = NodeFlags.parse(nodeFlags);
+        values.override(Settings.NODE_READS, tuning.find(NodeParameter.Reads.class));
+        values.override(Settings.NODE_SEGMENT_BYTES, tuning.find(NodeParameter.SegmentBytes.class));
+        values.override(Settings.PROTECTION, Optional.of(Protections.parse(protection)));
         values.override(Settings.CLUSTER, Optional.of(backend));
         values.override(Settings.TRIALS, trials.stream().asLongStream().boxed().findFirst());
         values.override(Settings.SUITES, Optional.of(suites));
@@ -113,7 +121,7 @@ public record Selection(List<World> worlds, List<SystemChoice> systems, String p
         values.override(Settings.DOCUMENTED, Optional.of(documented).filter(rows -> !rows.isEmpty()));
         values.override(Settings.ADD, added);
         values.override(Settings.INSTALLATION, installation);
-        return new RunConfig(values, worlds, systems, nodeFlags, images, faults, schedules, rounds, workload,
+        return new RunConfig(values, worlds, systems, tuning, images, faults, schedules, rounds, workload,
                 objectives, Map.of(), command);
     }
 }

@@ -8,6 +8,8 @@ import static dev.longhaul.chaos.scenario.Mode.NO_PROXY;
 import static dev.longhaul.chaos.scenario.Mode.SCENARIO;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.NodeParameter;
+import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
@@ -182,28 +184,33 @@ public final class Settings {
             add(objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L).shownDefault("off")
                     .help("With `on`, a missed RTO, RPO or revocation objective fails the run.")));
 
-    public static final Setting<String> PROTECTION = add(Setting.of(NODE, "protection", "NAMES", Protection::parse)
+    public static final Setting<Protections> PROTECTION = add(Setting
+            .of(NODE, "protection", "NAMES", NodeSettings::protections)
             .byDefault("all").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("Raft extensions against spurious elections and stale leaders: `all`, `none`, or a list of"
                     + " `prevote`, `checkquorum` and `stickiness`."));
-    public static final Setting<String> NODE_READS = add(node("reads", "MODE", (name, text) -> text)
+    // run.json lists the node settings in this order in the title of the built-in node. Add new ones at the end.
+    public static final Setting<NodeParameter.Reads> NODE_READS = add(node("reads", "MODE", NodeSettings::reads)
             .shownDefault("log").refusedIn(Mode.SIMULATED, NOT_SIMULATED)
             .help("How [nodes](node.md) serve reads: `log`, `index`, `lease` or `follower`. Not available for"
                     + " simulated nodes."));
-    public static final Setting<String> NODE_ELECTION_TIMER = add(node("election-timer", "MODE", (name, text) -> text)
-            .shownDefault("reset")
-            .help("With `reset`, each heartbeat restarts a follower's election timer. With `last-contact`, as in"
-                    + " OpenBao, Vault and Consul, a follower checks for a recent heartbeat only when its timer"
-                    + " expires, and a leader without a quorum steps down after half the minimum timeout."));
-    public static final Setting<String> NODE_TIMEOUTS = add(node("timeouts", "LIST", (name, text) -> text)
-            .help("Election timeouts of individual nodes, as `ID:MIN-MAX/HEARTBEAT` in ms, such as `0:1000-2000/100`."
-                    + " Node IDs start at 0. No MAX may exceed the MAX in `-Dtimeouts`."));
-    public static final Setting<String> NODE_PREFERRED_LEADERS = add(
-            node("preferred-leaders", "IDS", (name, text) -> text)
+    public static final Setting<NodeParameter.PreferredLeaders> NODE_PREFERRED_LEADERS = add(
+            node("preferred-leaders", "IDS", NodeSettings::preferredLeaders)
                     .help("IDs of the nodes that should be leader, such as `0,1`."));
-    public static final Setting<String> NODE_SEGMENT_BYTES = add(node("segment-bytes", "N", (name, text) -> text)
-            .shownDefault("16777216").refusedIn(Mode.SIMULATED, NOT_SIMULATED)
-            .help("Size of a log segment in bytes. Not available for simulated nodes."));
+    public static final Setting<NodeParameter.SegmentBytes> NODE_SEGMENT_BYTES = add(
+            node("segment-bytes", "N", NodeSettings::segmentBytes).shownDefault("16777216")
+                    .refusedIn(Mode.SIMULATED, NOT_SIMULATED)
+                    .help("Size of a log segment in bytes. Not available for simulated nodes."));
+    public static final Setting<NodeParameter.Timer> NODE_ELECTION_TIMER = add(
+            node("election-timer", "MODE", NodeSettings::timer).shownDefault("reset")
+                    .help("With `reset`, each heartbeat restarts a follower's election timer. With `last-contact`, as"
+                            + " in OpenBao, Vault and Consul, a follower checks for a recent heartbeat only when its"
+                            + " timer expires, and a leader without a quorum steps down after half the minimum"
+                            + " timeout."));
+    public static final Setting<NodeParameter.NodeTimeouts> NODE_TIMEOUTS = add(
+            node("timeouts", "LIST", NodeSettings::timeouts)
+                    .help("Election timeouts of individual nodes, as `ID:MIN-MAX/HEARTBEAT` in ms, such as"
+                            + " `0:1000-2000/100`. Node IDs start at 0. No MAX may exceed the MAX in `-Dtimeouts`."));
 
     public static final Setting<String> CLUSTER = add(Setting
             .of(BACKEND, "cluster", "NAME", Parsers.oneOf(Backend::names)).byDefault("auto")
@@ -237,7 +244,7 @@ public final class Settings {
     /** Lets schedule files and scenario files accept the same timeouts and protection as the properties. */
     public static final ScheduleReader.Settings IN_FILES = new ScheduleReader.Settings(
             Parsers.inFile(TIMEOUTS.name(), SystemChoices::timeouts),
-            Parsers.inFile(PROTECTION.name(), PROTECTION.parser()));
+            Parsers.inFile(PROTECTION.name(), PROTECTION.parser()).andThen(Protections::text));
 
     private Settings() {
     }
@@ -273,8 +280,9 @@ public final class Settings {
         return Setting.of("Objectives", OBJECTIVE_PREFIX + name, label, parser);
     }
 
-    private static <T> Setting.Builder<T> node(String name, String label, Setting.Parser<T> parser) {
-        return Setting.of(NODE, "node." + name, label, parser).refusedIn(Mode.ONLY_PRODUCTS, BUILT_IN_ONLY)
+    private static <T extends NodeParameter> Setting.Builder<T> node(String name, String label,
+            Setting.Parser<T> parser) {
+        return Setting.of(NODE, NodeSettings.PREFIX + name, label, parser).refusedIn(Mode.ONLY_PRODUCTS, BUILT_IN_ONLY)
                 .ignoredIn(EXISTING_CLUSTER);
     }
 

@@ -109,7 +109,8 @@ class ScheduleRunTest {
         RunConfig mixed = properties().scenario(
                 file("election_timer: last-contact\nnode_timeouts: 0:300-400\n" + SCENARIO),
                 5);
-        assertEquals(List.of("--election-timer", "last-contact", "--node-timeouts", "0:300-400"), mixed.nodeFlags());
+        assertEquals(List.of("--election-timer", "last-contact", "--node-timeouts", "0:300-400"),
+                mixed.tuning().arguments());
         Path slower = file("node_timeouts: 0:1000-2000\n" + SCENARIO);
         String message = assertThrows(ProfileException.class, () -> properties().scenario(slower, 5)).getMessage();
         assertTrue(message.contains("mine.yaml:1:") && message.contains("Put the longest timeouts in"), message);

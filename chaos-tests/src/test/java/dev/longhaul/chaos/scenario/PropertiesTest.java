@@ -48,9 +48,17 @@ class PropertiesTest {
     @Test
     void settingsOfNodesGoToRealOnesAsFlags() {
         RunConfig selection = selection(Map.of("node.reads", "Lease", "node.preferred-leaders", "0, 2"));
-        assertEquals(List.of("--reads", "lease", "--preferred-leaders", "0,2"), selection.nodeFlags());
+        assertEquals(List.of("--reads", "lease", "--preferred-leaders", "0,2"), selection.tuning().arguments());
         assertEquals(0, selection.twin());
-        assertEquals(List.of(), selection(Map.of()).nodeFlags());
+        assertEquals(List.of(), selection(Map.of()).tuning().arguments());
+        assertEquals(Optional.of("-Dnode.reads"), selection.notSimulated());
+        assertEquals(Optional.empty(), selection(Map.of("node.preferred-leaders", "0")).notSimulated());
+        assertEquals("--reads log --preferred-leaders 1 --segment-bytes 65536 --election-timer reset"
+                + " --node-timeouts 2:40-80",
+                String.join(" ", selection(Map.of("node.timeouts", "2:40-80",
+                        "node.election-timer", "reset", "node.segment-bytes", "65536", "node.preferred-leaders", "1",
+                        "node.reads", "log")).tuning().arguments()),
+                "the order of the title in run.json");
         assertTold("node.reads", "leese", "did you mean 'lease'?");
         assertTold("node.preferred-leaders", "us-east-1", "for example 0,1");
         assertTold("node.segment-bytes", "1MB", "for example 1048576");
@@ -62,10 +70,10 @@ class PropertiesTest {
     @Test
     void simulatedNodesAndTwinsHaveTheElectionTimerToo() {
         Map<String, String> real = Map.of("node.election-timer", "last-contact");
-        assertEquals(List.of("--election-timer", "last-contact"), selection(real).nodeFlags());
+        assertEquals(List.of("--election-timer", "last-contact"), selection(real).tuning().arguments());
         assertEquals(selection(Map.of()).twin(), selection(real).twin());
         assertEquals(List.of("--election-timer", "last-contact"),
-                selection(Map.of("node.election-timer", "last-contact", "cluster", "simulated")).nodeFlags());
+                selection(Map.of("node.election-timer", "last-contact", "cluster", "simulated")).tuning().arguments());
         assertTold("node.election-timer", "last-contract", "did you mean 'last-contact'?");
     }
 
@@ -73,7 +81,7 @@ class PropertiesTest {
     void singleNodesMayHaveOtherTimeoutsThanTheSlowestOnes() {
         Map<String, String> mixed = Map.of("timeouts", "5000-10000/500", "cluster", "simulated", "node.timeouts",
                 "0: 1s-2000/100, 2:1000-2000");
-        assertEquals(List.of("--node-timeouts", "0:1000-2000/100,2:1000-2000"), selection(mixed).nodeFlags());
+        assertEquals(List.of("--node-timeouts", "0:1000-2000/100,2:1000-2000"), selection(mixed).tuning().arguments());
         Map<String, String> refused = Map.of("0=1000-2000", "Use NODE:MIN-MAX", "3:1000-2000",
                 "there is no node 3. Topology single-zone has nodes 0 to 2", "1:2000-1000", "node 1: ", "1:adaptive",
                 "'adaptive' cannot be set for a single node", "1:1000-2000,1:1000-2000", "node 1 is listed twice",
@@ -117,7 +125,7 @@ class PropertiesTest {
         }
         assertTold("objective.enforce", "always", "Valid values: on, off");
         assertEquals(List.of("--preferred-leaders", "0,1"),
-                selection(Map.of("node.preferred-leaders", "[0, 1]")).nodeFlags());
+                selection(Map.of("node.preferred-leaders", "[0, 1]")).tuning().arguments());
         assertEquals(new Timeouts(1000 * MS, 1200 * MS, 500 * MS),
                 selection(Map.of("timeouts", "1s-1200")).timeouts().get(0));
     }

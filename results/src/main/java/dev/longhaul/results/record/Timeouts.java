@@ -62,7 +62,9 @@ public record Timeouts(long min, long max, long heartbeat, boolean adaptive) {
      * The setting that has a label.
      *
      * @throws IllegalArgumentException if none has it
+     * @deprecated use {@code chaos.scenario.TimeoutText.parse}, which reads every label and also accepts units
      */
+    @Deprecated
     public static Timeouts of(String label) {
         if (label.equals(ADAPTIVE_TEXT)) {
             return ADAPTIVE;
