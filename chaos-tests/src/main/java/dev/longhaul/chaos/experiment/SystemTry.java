@@ -18,7 +18,6 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import dev.longhaul.results.record.Timeouts;
-import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -80,7 +79,7 @@ public final class SystemTry {
             told.accept(
                     world.nodes().size() + " nodes started, completed setup, and served a write and a read in "
                             + Numbers.duration(backend.now() - begun));
-            return lose(cluster, new Trials(timeouts, world, true).cap(TrialKind.KILL));
+            return lose(cluster, new Trials(timeouts, world, true).leaderWait());
         }
     }
 

@@ -117,7 +117,7 @@ final class TestSession implements AutoCloseable {
     }
 
     private void begin(long opened) {
-        long cap = new Trials(choice.timeouts(), choice.world(), true).cap(TrialKind.COLD_START);
+        long cap = new Trials(choice.timeouts(), choice.world(), true).leaderWait();
         boolean led = !cluster.view().isLeaderless()
                 && cluster.await(recording.lastUp() + cap, view -> view.recognisedLeader().isPresent());
         Calibration calibration = cluster.calibrate();

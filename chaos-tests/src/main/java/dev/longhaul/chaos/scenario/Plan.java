@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The table of a run: for each world its cells in order, and how often each kind of trial is to run in each.
@@ -25,7 +26,8 @@ import java.util.stream.Collectors;
  * @param worlds one entry per world, run side by side; the cells of a world run one after another
  */
 public record Plan(List<WorldPlan> worlds) {
-    /** The leader failures that a run can plan. They take turns, so that a short run has some trials of each. */
+    /** @deprecated use {@link TrialTypes#in} with {@link Stage#FAILOVER} */
+    @Deprecated
     public static final List<TrialKind> LOSSES = TrialTypes.in(Stage.FAILOVER).stream()
             .filter(type -> !type.suites().isEmpty()).map(TrialType::kind).toList();
 
@@ -55,13 +57,8 @@ public record Plan(List<WorldPlan> worlds) {
             return trials.getOrDefault(kind, 0);
         }
 
-        /** Returns the number of planned trials in a stage. */
-        public int count(Stage stage) {
-            return types(stage).stream().mapToInt(type -> count(type.kind())).sum();
-        }
-
         /** Returns the types of a stage that have planned trials. */
-        public List<TrialType> types(Stage stage) {
+        private List<TrialType> types(Stage stage) {
             return TrialTypes.in(stage).stream().filter(type -> count(type.kind()) > 0).toList();
         }
 
@@ -78,26 +75,19 @@ public record Plan(List<WorldPlan> worlds) {
         /** Nanoseconds of what no deadline leaves out: the start, some quiet time and the first trials with a fault. */
         public long least(World world) {
             Trials lengths = in(world);
-            return lengths.opening() + oneOfEach(Stage.START, lengths) + oneOfEach(Stage.FAILOVER, lengths)
-                    + Math.min(1, count(Stage.STEADY_STATE)) * Trials.LEAST_QUIET;
+            return lengths.opening() + types(Stage.STEADY_STATE).size() * Trials.LEAST_QUIET
+                    + Stream.of(Stage.START, Stage.FAILOVER).flatMap(stage -> types(stage).stream())
+                            .mapToLong(type -> type.estimate(lengths)).sum();
         }
 
-        private long oneOfEach(Stage stage, Trials lengths) {
-            return types(stage).stream().mapToLong(type -> type.estimate(lengths)).sum();
-        }
-
-        /**
-         * Nanoseconds of what Longhaul's own nodes do only where all cells have the time for their lost leaders: quiet beyond the least, and more than one
-         * window of writes where it does not matter who leads.
-         */
+        /** @deprecated the scheduler no longer sets time aside for extra steady state and write latency trials */
+        @Deprecated
         public long extras(World world) {
             Trials lengths = in(world);
-            if (!cell.own() || count(Stage.FAILOVER) == 0) {
-                return 0;
-            }
-            int windows = lengths.nodesAreNear() ? Math.max(0, count(Stage.WRITE_LATENCY) - 1) : 0;
-            return count(Stage.STEADY_STATE) * (oneOfEach(Stage.STEADY_STATE, lengths) - Trials.LEAST_QUIET)
-                    + windows * oneOfEach(Stage.WRITE_LATENCY, lengths);
+            int windows = lengths.nodesAreNear() ? Math.max(0, count(TrialKind.WRITES) - 1) : 0;
+            long extras = count(TrialKind.QUIET) * (QuietTrial.TYPE.estimate(lengths) - Trials.LEAST_QUIET)
+                    + windows * WritesTrial.TYPE.estimate(lengths);
+            return cell.own() && !types(Stage.FAILOVER).isEmpty() ? extras : 0;
         }
 
         /** Nanoseconds of all that is planned. */

@@ -29,7 +29,7 @@ class PropertiesTest {
         assertEquals(List.of("50-100", "150-300", "800-1200"),
                 selection.timeouts().stream().map(Timeouts::label).toList());
         assertEquals("all", selection.protection());
-        assertEquals(EnumSet.complementOf(EnumSet.of(Suite.REGION_LOSS, Suite.REVOCATION)), selection.suites());
+        assertEquals(EnumSet.range(Suite.ELECTION_FREQUENCY, Suite.SAFETY), selection.suites());
         assertEquals(OptionalInt.empty(), selection.trials());
         assertEquals(290_000 * MS, selection.budget());
         assertEquals(7, selection.seed());
