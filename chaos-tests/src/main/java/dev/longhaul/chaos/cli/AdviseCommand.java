@@ -4,7 +4,6 @@ import dev.longhaul.chaos.advice.Advice;
 import dev.longhaul.chaos.experiment.OutputDirectory;
 import dev.longhaul.chaos.experiment.TopologyText;
 import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.regions.World;
@@ -17,12 +16,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code longhaul advise}: which failures a topology survives, what to change, and which timeouts to set. */
@@ -41,8 +40,8 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
             .withZone(ZoneOffset.UTC);
 
-    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
-    private final Map<String, String> properties = new LinkedHashMap<>();
+    @Mixin
+    private PropertyOptions properties;
 
     @Option(names = "--runs", paramLabel = "DIR", description = "Parent of the new result directory. Default: " + RUNS)
     private Optional<Path> runs = Optional.empty();
@@ -54,16 +53,12 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
 
     @Override
     public Integer call() throws IOException {
-        refuseOthers("advise", properties, " Use 'longhaul run' for other properties.");
-        Map<String, String> chosen = new LinkedHashMap<>(properties);
-        chosen.put(Settings.CLUSTER.name(), "simulated");
-        RunProperties run = new RunProperties(chosen);
-        if (run.help().isPresent()) {
-            System.out.println(run.help().get());
+        refuseOthers("advise", properties.given, " Use 'longhaul run' for other properties.");
+        if (properties.printHelp()) {
             return 0;
         }
-        boolean aggressive = AGGRESSIVE.read(properties);
-        RunConfig config = run.run(SEED.read(properties));
+        boolean aggressive = AGGRESSIVE.read(properties.given);
+        RunConfig config = properties.run(Map.of(), Map.of("cluster", "simulated"), SEED.read(properties.given));
         runs.ifPresent(directory -> Writable.directory("--runs", directory));
         boolean first = true;
         for (World world : config.worlds()) {

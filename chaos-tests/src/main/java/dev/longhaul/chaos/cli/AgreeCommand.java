@@ -7,7 +7,6 @@ import dev.longhaul.chaos.experiment.Experiment;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.Suite;
@@ -24,10 +23,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -43,14 +42,15 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final String BACKEND = "cluster";
     private static final String SIMULATED = "simulated";
     private static final String CONTAINERS = "containers";
+    /** Defaults that every proxy, and a run without one, can serve. */
     private static final Map<String, String> DIRECT = Map.of("regions", "single-zone", "suites", "TimeToLeader",
             "faults", "kill", "twin", "off");
     private static final String TRIALS = "trials";
     /** Lost leaders for each of another backend. */
     private static final int MORE_SIMULATED = 10;
 
-    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
-    private final Map<String, String> properties = new LinkedHashMap<>();
+    @Mixin
+    private PropertyOptions properties;
 
     @Option(names = "--backends", paramLabel = "NAME,...", defaultValue = "processes,containers", description = "Backends to compare: two or more of simulated, processes and"
             + " containers. The simulation runs once per real backend, with the"
@@ -75,14 +75,12 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
 
     @Override
     public Integer call() throws Exception {
-        if (properties.containsKey(BACKEND)) {
-            throw new BadChoice(BACKEND, properties.get(BACKEND),
+        if (properties.given.containsKey(BACKEND)) {
+            throw new BadChoice(BACKEND, properties.given.get(BACKEND),
                     "'longhaul agree' runs several backends. List them with --backends.");
         }
-        new RunProperties(properties).warnings().forEach(remark -> System.err.println("longhaul: " + remark));
-        Optional<String> help = new RunProperties(properties).help();
-        if (help.isPresent()) {
-            System.out.println(help.get());
+        properties.printWarnings();
+        if (properties.printHelp()) {
             return 0;
         }
         Writable.directory("--runs", runs);
@@ -141,7 +139,7 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private Display display() {
-        return Printable.display(new RunProperties(properties).verbose());
+        return Printable.display(properties.parsed().verbose());
     }
 
     private static List<String> words(List<String> lists) {
@@ -149,15 +147,12 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private RunConfig selection(String backend, long seed) {
-        Map<String, String> chosen = new LinkedHashMap<>(properties);
-        chosen.put(BACKEND, backend);
-        RunConfig selection = new RunProperties(chosen).run(seed);
+        RunConfig selection = properties.run(Map.of(), Map.of(BACKEND, backend), seed);
         boolean quiet = selection.suites().equals(Set.of(Suite.ELECTION_FREQUENCY));
         if (backend.equals(SIMULATED) && selection.trials().isPresent() && !quiet) {
             // they take next to no time, and chance among them would count against the others
             int more = Math.min(Settings.MAX_TRIALS, MORE_SIMULATED * selection.trials().getAsInt());
-            chosen.put(TRIALS, Integer.toString(more));
-            return new RunProperties(chosen).run(seed);
+            return properties.run(Map.of(), Map.of(BACKEND, backend, TRIALS, Integer.toString(more)), seed);
         }
         return selection;
     }
@@ -186,11 +181,8 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
         long seed = System.nanoTime();
         Map<String, Experiment> experiments = new LinkedHashMap<>();
         for (String name : chosen) {
-            Map<String, String> all = RunProperties.withReleasedNames(properties);
-            // what all of them can have
-            DIRECT.forEach(all::putIfAbsent);
-            all.putAll(Map.of(BACKEND, CONTAINERS, "links", name));
-            experiments.put(name, new Experiment(new RunProperties(all).run(seed), System.out).showing(display()));
+            RunConfig config = properties.run(DIRECT, Map.of(BACKEND, CONTAINERS, "links", name), seed);
+            experiments.put(name, new Experiment(config, System.out).showing(display()));
         }
         experiments.values().forEach(Experiment::rehearse);
         Map<String, Finished> all = new LinkedHashMap<>();

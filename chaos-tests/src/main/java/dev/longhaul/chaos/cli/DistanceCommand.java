@@ -19,13 +19,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -47,8 +47,8 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
             + "earlier. Given a directory, Longhaul rebuilds the HTML page in it and runs no trials.")
     private Path earlier;
 
-    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
-    private final Map<String, String> properties = new LinkedHashMap<>();
+    @Mixin
+    private PropertyOptions options;
 
     @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/distance", description = "Parent of the new result directory. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/distance");
@@ -61,34 +61,30 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (earlier != null) {
-            if (!properties.isEmpty()) {
-                String name = properties.keySet().iterator().next();
-                throw new BadChoice(name, properties.get(name),
-                        "properties cannot change the earlier results in " + earlier
-                                + ". Omit the directory to start a new measurement.");
-            }
+            options.given.forEach((name, value) -> {
+                throw new BadChoice(name, value, "properties cannot change the earlier results in " + earlier
+                        + ". Omit the directory to start a new measurement.");
+            });
             Writable.input(earlier);
             return told(RoundTripPage.write(earlier));
         }
-        Map<String, String> released = RunProperties.withReleasedNames(properties);
-        properties.clear();
-        properties.putAll(released);
+        Map<String, String> properties = RunProperties.withReleasedNames(options.given);
         Optional<String> help = DistancePlan.help(properties);
         if (help.isPresent()) {
             System.out.println(help.get());
             return 0;
         }
         DistancePlan.refuseUnknown(properties);
-        Display display = Printable.display(new RunProperties(properties).verbose());
+        Display display = Printable.display(options.parsed().verbose());
         properties.remove(Settings.VERBOSE.name());
-        fallBackToSimulation();
+        fallBackToSimulation(properties);
         DistancePlan plan = DistancePlan.of(properties);
         Writable.directory("--runs", runs);
         Path directory = runs.resolve(NAME.format(Instant.now()));
         String version = Optional.ofNullable(DistanceCommand.class.getPackage().getImplementationVersion())
                 .orElse("unpacked");
         System.out.println(plan.text());
-        new SimulatedDistances(plan, Effort.USUAL, System.out).run(directory, version, command());
+        new SimulatedDistances(plan, Effort.USUAL, System.out).run(directory, version, command(properties));
         told(RoundTripPage.write(directory));
         boolean safe = SweepDirectory.read(directory).cells().stream().allMatch(cell -> cell.violations().isEmpty());
         int real = 0;
@@ -100,7 +96,7 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
     }
 
     /** Only Linux has real nodes without a container engine. */
-    private void fallBackToSimulation() {
+    private static void fallBackToSimulation(Map<String, String> properties) {
         if (Host.isLinux() || Host.isWindows() || properties.containsKey(DistancePlan.MEASURED)
                 || !properties.getOrDefault("cluster", "auto").equals("auto")) {
             return;
@@ -119,7 +115,7 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
         return 0;
     }
 
-    private String command() {
+    private static String command(Map<String, String> properties) {
         return "longhaul distance" + properties.entrySet().stream()
                 .map(property -> " -D" + property.getKey() + "=" + property.getValue()).collect(Collectors.joining());
     }

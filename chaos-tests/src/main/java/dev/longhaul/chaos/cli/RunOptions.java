@@ -12,36 +12,31 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What every command that makes a run takes: the properties of the Maven profiles, and where run directories are kept. */
 final class RunOptions {
-    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
-    private final Map<String, String> properties = new LinkedHashMap<>();
+    @Mixin
+    private PropertyOptions properties;
 
     @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/runs", description = "Parent of the new run directory. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/runs");
 
     /** Prints the help that a property asks for, or runs what {@code command} makes of the properties; the exit code. */
     int run(Function<RunProperties, RunConfig> command) throws Exception {
-        RunProperties chosen = new RunProperties(properties);
-        chosen.warnings().forEach(remark -> System.err.println("longhaul: " + remark));
-        Optional<String> help = chosen.help();
-        if (help.isPresent()) {
-            System.out.println(help.get());
+        properties.printWarnings();
+        if (properties.printHelp()) {
             return 0;
         }
-        RunConfig run = command.apply(chosen);
+        RunConfig run = command.apply(properties.parsed());
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
         Plan.tooShort(run).ifPresent(remark -> System.err.println("longhaul: " + remark));
         try {
             return new Experiment(run, System.out, operator(run)).aloneInTheJvm()
-                    .showing(Printable.display(chosen.verbose())).run(runs).exit().code();
+                    .showing(Printable.display(properties.parsed().verbose())).run(runs).exit().code();
         } catch (IOException full) {
             throw FileFailure.at(runs, full);
         }

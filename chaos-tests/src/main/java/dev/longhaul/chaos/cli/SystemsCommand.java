@@ -7,7 +7,6 @@ import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.experiment.Machine;
 import dev.longhaul.chaos.experiment.SystemTry;
 import dev.longhaul.chaos.scenario.RunConfig;
-import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.SystemChoice;
@@ -19,13 +18,13 @@ import dev.longhaul.regions.ProfileException;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,8 +46,8 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
             + " leader. Prints one line per step, and takes a minute or two.")
     private boolean tries;
 
-    @Option(names = "-D", paramLabel = "NAME=VALUE", mapFallbackValue = "", hidden = true)
-    private final Map<String, String> properties = new LinkedHashMap<>();
+    @Mixin
+    private PropertyOptions properties;
 
     private Optional<Engine> engine = Optional.empty();
     private String noEngine = "";
@@ -59,18 +58,16 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     @Override
     public List<Setting<?>> properties() {
         return List.of(
-                Settings.REGIONS.withDefault("single-zone").withHelp("NAME",
+                Settings.REGIONS.byDefault("single-zone").help(
                         "The topology for --try. A system that spans regions uses three-az unless you set this."),
-                Settings.LINKS.withDefault("longhaul"), Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY,
+                Settings.LINKS.byDefault("longhaul"), Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY,
                 Settings.IMAGE_JRE);
     }
 
     @Override
     public Integer call() {
-        refuseOthers("systems", properties, "");
-        Optional<String> help = new RunProperties(properties).help();
-        if (help.isPresent()) {
-            System.out.println(help.get());
+        refuseOthers("systems", properties.given, "");
+        if (properties.printHelp()) {
             return 0;
         }
         // etcd stands for any product: the choice of images is the same for all of them.
@@ -114,10 +111,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private RunConfig selection(String system, String world) {
-        Map<String, String> chosen = RunProperties.withReleasedNames(properties);
-        chosen.putIfAbsent("regions", world);
-        chosen.putAll(Map.of("systems", system, "cluster", "containers"));
-        return new RunProperties(chosen).run(1);
+        return properties.run(Map.of("regions", world), Map.of("systems", system, "cluster", "containers"), 1);
     }
 
     /** Why the images cannot be had, which says nothing about the descriptor; empty once they are there. */

@@ -43,9 +43,9 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
             .of("Distances", MEASURED, "LIST",
                     (name, text) -> text.equals("none") ? List.<Long>of() : trips(name, text))
             .byDefault("1,18,150").help("RTTs in ms to test on real nodes in addition to the simulation, or `none`.");
-    private static final Setting<?> SYSTEMS = Settings.SYSTEMS.withDefault("etcd,openbao");
-    private static final Setting<?> TIMEOUTS = Settings.TIMEOUTS.withDefault("default");
-    private static final Setting<?> SEED = Settings.SEED.withDefault("1");
+    private static final Setting<?> SYSTEMS = Settings.SYSTEMS.byDefault("etcd,openbao");
+    private static final Setting<?> TIMEOUTS = Settings.TIMEOUTS.byDefault("default");
+    private static final Setting<?> SEED = Settings.SEED.byDefault("1");
     /** The properties of {@code longhaul distance}, with its defaults. */
     @API(status = API.Status.INTERNAL)
     public static final List<Setting<?>> SETTINGS = List.of(SIMULATED_RTTS, MEASURED_RTTS, SYSTEMS, TIMEOUTS,

@@ -8,7 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The properties of a run. */
+/**
+ * The properties of a run.
+ *
+ * @deprecated use {@link RunProperties}
+ */
+@Deprecated
 public final class Properties {
     /** The limit on the trials of one kind in one configuration. */
     public static final int MOST_TRIALS = Settings.MAX_TRIALS;

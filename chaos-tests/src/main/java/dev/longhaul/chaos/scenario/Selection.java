@@ -47,7 +47,9 @@ import org.apiguardian.api.API;
  * @param added directory of an earlier run whose trials this one is to have as well
  * @param installation the system that already runs, where the run starts none
  * @param command the line that repeats the run
+ * @deprecated use {@link RunConfig}. This record is a view of it, and gains no more components.
  */
+@Deprecated
 public record Selection(List<World> worlds, List<SystemChoice> systems, String protection,
         List<String> nodeFlags, String backend,
         ImageNames images, OptionalInt trials,
@@ -102,7 +104,6 @@ public record Selection(List<World> worlds, List<SystemChoice> systems, String p
 
     /** Returns the configuration of this view. A setting that has no component here is read from the command. */
     @API(status = API.Status.INTERNAL)
-    @SuppressWarnings("deprecation")
     public RunConfig config() {
         SettingValues values = new SettingValues(Stream.of(command.split(" -D")).skip(1).map(pair -> pair.split("=", 2))
                 .filter(pair -> pair.length == 2)

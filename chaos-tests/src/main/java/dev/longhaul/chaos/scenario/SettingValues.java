@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.scenario.Setting.Rule;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -44,7 +45,7 @@ public final class SettingValues {
     @SuppressWarnings("unchecked") // Only the setting's parser and override() store under its name.
     <T> Optional<T> find(Setting<T> setting) {
         return (Optional<T>) parsed.computeIfAbsent(setting.name(),
-                name -> isSet(setting) ? Optional.of(setting.parse(text(setting))) : Optional.empty());
+                name -> isSet(setting) ? Optional.of(setting.parser().parse(name, text(setting))) : Optional.empty());
     }
 
     private boolean isSet(Setting<?> setting) {
@@ -58,23 +59,25 @@ public final class SettingValues {
      */
     void enter(Mode mode) {
         for (Setting<?> setting : Settings.all()) {
-            Optional.ofNullable(setting.rules().refusals().get(mode)).ifPresent(why -> refuse(setting, why));
-            Optional.ofNullable(setting.rules().defaults().get(mode)).ifPresent(text -> defaultTo(setting, text));
-            if (!setting.isUsedIn(mode)) {
-                ignore(setting);
+            for (Rule rule : setting.rules()) {
+                if (rule instanceof Rule.Refused refused && refused.mode() == mode) {
+                    refuse(setting, refused.why());
+                } else if (rule instanceof Rule.Ignored ignored && ignored.modes().contains(mode)) {
+                    ignore(setting);
+                } else if (rule instanceof Rule.Default other && other.mode() == mode) {
+                    defaultTo(setting, other.text());
+                }
             }
         }
     }
 
     /** @throws BadChoice if two given settings conflict */
     void refuseConflicts() {
-        for (Setting<?> setting : Settings.all()) {
-            setting.rules().conflicts().forEach((other, why) -> {
-                if (given.containsKey(other)) {
-                    refuse(setting, why);
-                }
-            });
-        }
+        Settings.all().forEach(setting -> setting.rules().forEach(rule -> {
+            if (rule instanceof Rule.Conflict conflict && has(conflict.other())) {
+                refuse(setting, conflict.why());
+            }
+        }));
     }
 
     /** Supplies a default, unless an earlier call or mode did. */
@@ -102,22 +105,23 @@ public final class SettingValues {
         parsed.remove(setting.name());
     }
 
-    /** @throws BadChoice if the user gave the setting */
+    /**
+     * Marks a setting as without effect in this run.
+     *
+     * @throws BadChoice if the user gave the setting
+     */
     void refuse(Setting<?> setting, String why) {
         if (has(setting)) {
             throw error(setting, why);
         }
+        ignore(setting);
     }
 
     BadChoice error(Setting<?> setting, String why) {
         return new BadChoice(setting.name(), text(setting), why);
     }
 
-    /**
-     * Parses every given value, so that an error is reported before the run starts.
-     *
-     * @throws BadChoice if a value is invalid
-     */
+    /** Parses every given value, so that an invalid one is reported before the run starts. */
     void validate() {
         Settings.all().stream().filter(this::has).forEach(this::find);
     }

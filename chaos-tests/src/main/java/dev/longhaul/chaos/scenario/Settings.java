@@ -70,7 +70,7 @@ public final class Settings {
     private static final Map<String, Long> SIMULATED_DAYS = Map.of("month", 30L, "off", 0L, "on", 4L);
 
     public static final Setting<List<World>> REGIONS = add(Setting
-            .of(SUBJECT, "regions", "NAMES", TopologyChoices::topologies).aliases("topology", "topologies")
+            .of(SUBJECT, "regions", "NAMES", TopologyChoices::topologies).spelled("regions", "topology", "topologies")
             .byDefault("single-zone,three-az,us-eu-ap").defaultIn(DECISION, "us-eu-ap")
             .defaultIn(NO_PROXY, "single-zone").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER).listing(World::names)
             .help("Topologies to test: names from `longhaul topologies`, or"
@@ -90,13 +90,13 @@ public final class Settings {
                     + " built-in node. Products need containers. A simulated run imitates only their election"
                     + " timers."));
     public static final Setting<List<String>> OPTIONS = add(Setting.of(SUBJECT, "options", "NAMES", Parsers::words)
-            .shownAs("deployments").aliases("deployment").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
+            .spelled("deployments", "options", "deployment").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .listing(OptionChoices::names)
             .help("[Deployments](../guides/compare-systems.md#compare-deployments) to compare: names, YAML files or"
                     + " `all`. A deployment is a system with specific settings and node placement. Deployments replace"
                     + " the built-in node unless you list it in `-Dsystems`."));
     public static final Setting<InstalledSystem> INSTALLATION = add(Setting
-            .of(SUBJECT, "installation", "FILE", Settings::existingCluster).shownAs("existing-cluster")
+            .of(SUBJECT, "installation", "FILE", Settings::existingCluster).spelled("existing-cluster", "installation")
             .refusedIn(CHAOS, "chaos mode" + OWN_NODES).refusedIn(SCENARIO, "a scenario" + OWN_NODES)
             .help("A YAML file that describes [a running cluster](../guides/existing-cluster.md) to test. Replaces"
                     + " `-Dsystems` and `-Dregions`."));
@@ -139,7 +139,7 @@ public final class Settings {
             .help("Seed for every random choice. On real nodes, the same faults can have different outcomes."));
     /** The value is the length of the simulated steady state; 0 turns the simulations off. */
     public static final Setting<Long> TWIN = add(Setting.of(TRIAL, "twin", "MODE", Settings::simulatedTime)
-            .shownAs("simulation").byDefault("on").defaultIn(DECISION, "off").defaultIn(CHAOS, "off")
+            .spelled("simulation", "twin").byDefault("on").defaultIn(DECISION, "off").defaultIn(CHAOS, "off")
             .defaultIn(SCENARIO, "off").defaultIn(EXISTING_CLUSTER, "off").ignoredIn(EXISTING_CLUSTER)
             .help("Whether to [simulate each configuration](../guides/simulate.md#add-simulations-to-a-real-run) after"
                     + " the real trials: `on` (4 days without faults), `month` (30 days) or `off`."));
@@ -165,7 +165,8 @@ public final class Settings {
 
     /** The objectives that the user sets go to {@code run.json}. The results module applies the defaults. */
     static final List<Setting<Long>> OBJECTIVES = List.of(
-            add(objective("timeToLeader", "TIME", Parsers::duration).aliases("objective.failover")
+            add(objective("timeToLeader", "TIME", Parsers::duration)
+                    .spelled("objective.timeToLeader", "objective.failover")
                     .help("Maximum median time to leader, such as `2s`.")),
             add(objective("timeToFirstWrite", "TIME", Parsers::duration)
                     .help("Maximum p99 time to first write after a leader failure. With fewer than 299 trials, the"
@@ -218,7 +219,7 @@ public final class Settings {
             .help("Where nodes run: `containers`, `processes` or `simulated`. `auto` takes the first of these that"
                     + " the [operating system](#operating-systems) supports."));
     public static final Setting<String> LINKS = add(Setting
-            .of(BACKEND, "links", "NAME", Parsers.oneOf(LinkServer::names)).shownAs("proxy").aliases("proxies")
+            .of(BACKEND, "links", "NAME", Parsers.oneOf(LinkServer::names)).spelled("proxy", "links", "proxies")
             .shownDefault("toxiproxy").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("The [proxy](proxy.md) between containers: `toxiproxy`, `longhaul` (the embedded proxy) or `none`"
                     + " (no added latency and no network faults). Runs with a product or a packet loss rate default"
@@ -276,17 +277,16 @@ public final class Settings {
         return setting;
     }
 
-    private static Setting.Builder<Long> objective(String name, String label, Setting.Parser<Long> parser) {
+    private static Setting<Long> objective(String name, String label, Setting.Parser<Long> parser) {
         return Setting.of("Objectives", OBJECTIVE_PREFIX + name, label, parser);
     }
 
-    private static <T extends NodeParameter> Setting.Builder<T> node(String name, String label,
-            Setting.Parser<T> parser) {
+    private static <T extends NodeParameter> Setting<T> node(String name, String label, Setting.Parser<T> parser) {
         return Setting.of(NODE, NodeSettings.PREFIX + name, label, parser).refusedIn(Mode.ONLY_PRODUCTS, BUILT_IN_ONLY)
                 .ignoredIn(EXISTING_CLUSTER);
     }
 
-    private static Setting.Builder<String> image(String role, String usual) {
+    private static Setting<String> image(String role, String usual) {
         return Setting.of(BACKEND, "image." + role, "IMAGE", (name, text) -> {
             if (!text.matches("[a-z0-9][a-zA-Z0-9._:/@-]*")) {
                 throw new BadChoice(name, text, "invalid image name. Use a name such as " + usual + ".");

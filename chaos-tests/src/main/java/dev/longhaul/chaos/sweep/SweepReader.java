@@ -141,7 +141,7 @@ final class SweepReader {
             throw fields.error("title", "the sweep measures nothing. Add 'failovers', 'quiet' or 'writes'.");
         }
         Clients clients = fields.has("clients")
-                ? Clients.valueOf(word(fields, "clients", fields.value("clients"),
+                ? Clients.valueOf(fields.word("clients", fields.value("clients"),
                         List.of("none", "resting", "working")).toUpperCase(Locale.ROOT))
                 : Clients.NONE;
         SweptFaults faults = SweptFaults.read(file, fields, worlds, clients);
@@ -155,7 +155,7 @@ final class SweepReader {
             least = failovers.has("least") ? (int) failovers.whole("least", 1, most) : Math.min(100, most);
             precision = failovers.has("precision") ? failovers.share("precision", 0.001, 1) : 0;
             boolean tail = failovers.has("of")
-                    && word(failovers, "of", failovers.value("of"), List.of("median", "p99")).equals("p99");
+                    && failovers.word("of", failovers.value("of"), List.of("median", "p99")).equals("p99");
             if (tail && most < Sample.MIN_FOR_P99) {
                 throw failovers.error("of",
                         "a p99 needs at least " + Sample.MIN_FOR_P99 + " trials, but 'most' is " + most
@@ -181,9 +181,5 @@ final class SweepReader {
         return fields.has("election-timer")
                 ? ElectionTimer.named(fields.word("election-timer", ElectionTimer.texts()))
                 : ElectionTimer.RESET;
-    }
-
-    static String word(Fields of, String key, Yaml item, List<String> right) {
-        return of.word(key, item, right);
     }
 }

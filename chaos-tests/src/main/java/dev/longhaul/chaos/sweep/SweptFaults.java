@@ -65,7 +65,7 @@ record SweptFaults(List<TrialKind> kinds, List<NamedSchedule> disturbances) {
         for (Yaml item : Lists.items(fields, KEY)) {
             TrialKind loss = item instanceof Yaml.Mapping
                     ? null
-                    : LOSSES.get(SweepReader.word(fields, KEY, item, words()));
+                    : LOSSES.get(fields.word(KEY, item, words()));
             if (loss != null) {
                 Lists.add(fields, KEY, item, kinds, loss);
             } else {
@@ -88,7 +88,7 @@ record SweptFaults(List<TrialKind> kinds, List<NamedSchedule> disturbances) {
             }
             return all;
         }
-        String word = SweepReader.word(fields, KEY, item, words());
+        String word = fields.word(KEY, item, words());
         ScheduleChoice usual = new ScheduleChoice.Named(word.replace('-', '_'));
         usual.refusal(worlds, BACKEND).ifPresent(why -> {
             throw fields.error(KEY, item.place(), why);

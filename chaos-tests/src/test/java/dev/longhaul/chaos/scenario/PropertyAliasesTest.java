@@ -44,7 +44,7 @@ class PropertyAliasesTest {
     @Test
     void theDefaultsThatHelpShowsCanBeTypedAndChangeNothing() {
         Map<String, String> typed = new HashMap<>();
-        Settings.all().stream().filter(setting -> !setting.defaultText().isEmpty() && setting.isUsedIn(Mode.RUN))
+        Settings.in(Mode.RUN).stream().filter(setting -> !setting.defaultText().isEmpty())
                 .forEach(setting -> typed.put(setting.spellings().get(0), setting.shownDefault()));
 
         assertThat(meaning(selection(typed))).isEqualTo(meaning(selection(Map.of())));

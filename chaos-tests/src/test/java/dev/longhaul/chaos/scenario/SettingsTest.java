@@ -12,11 +12,9 @@ class SettingsTest {
     @Test
     void everyNameIsUniqueAndEveryDefaultParses() {
         assertThat(Settings.all()).flatExtracting(Setting::spellings).doesNotHaveDuplicates();
-        for (Setting<?> setting : Settings.all()) {
-            if (!setting.defaultText().equals(Setting.UNSET)) {
-                assertThat(setting.parse(setting.defaultText())).isNotNull();
-            }
-            setting.rules().defaults().values().forEach(text -> assertThat(setting.parse(text)).isNotNull());
+        for (Mode mode : Mode.values()) {
+            assertThat(Settings.in(mode)).filteredOn(setting -> !setting.defaultText().equals(Setting.UNSET))
+                    .allSatisfy(setting -> assertThat(setting.read(Map.of())).isNotNull());
         }
     }
 
