@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   changes.remove(key);
 invariant: snapshot-equals-log
-seed: 6000000000004
-events: 2044
+seed: 10000000000035
+events: 13806

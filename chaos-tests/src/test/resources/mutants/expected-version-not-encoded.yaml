@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   ANY
 invariant: linearizable
-seed: 6000000000003
-events: 29202
+seed: 10000000000007
+events: 3569

@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   results.get(results.size() - 1)
 invariant: linearizable
-seed: 6000000000000
-events: 3143
+seed: 10000000000000
+events: 2017

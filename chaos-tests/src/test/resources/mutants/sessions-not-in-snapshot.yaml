@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   sessions.restore(List.of());
 invariant: snapshot-equals-log
-seed: 6000000000000
-events: 1377
+seed: 10000000000001
+events: 592

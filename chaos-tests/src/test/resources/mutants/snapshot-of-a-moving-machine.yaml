@@ -5,5 +5,5 @@ snippet: |-
 replacement: |-
   frozen = false;
 invariant: snapshot-equals-log
-seed: 6000000000004
-events: 943
+seed: 10000000000001
+events: 592

@@ -6,5 +6,5 @@ snippet: |-
 replacement: |-
   for (
 invariant: snapshot-equals-log
-seed: 6000000000003
-events: 2307
+seed: 10000000000070
+events: 6207

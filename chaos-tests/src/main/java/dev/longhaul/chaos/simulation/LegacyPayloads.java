@@ -20,7 +20,8 @@ import java.util.Objects;
  * machine gets the node's encoding from a table.
  */
 final class LegacyPayloads extends Payloads {
-    private final Map<Bytes, Bytes> encodings = new HashMap<>();
+    /** Keyed by text, because a string caches its hash code. */
+    private final Map<String, Bytes> encodings = new HashMap<>();
 
     @Override
     Bytes of(KeyOperation operation) {
@@ -53,7 +54,7 @@ final class LegacyPayloads extends Payloads {
 
     @Override
     Bytes unwrap(Bytes payload) {
-        return Objects.requireNonNull(encodings.get(payload), "no node wrote this payload");
+        return Objects.requireNonNull(encodings.get(payload.utf8()), "no node wrote this payload");
     }
 
     @Override
@@ -65,7 +66,7 @@ final class LegacyPayloads extends Payloads {
 
     private Bytes placeholder(String text, Bytes encoding) {
         Bytes placeholder = Bytes.ofUtf8(text);
-        encodings.put(placeholder, encoding);
+        encodings.put(placeholder.utf8(), encoding);
         return placeholder;
     }
 

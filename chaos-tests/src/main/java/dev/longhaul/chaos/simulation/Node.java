@@ -41,6 +41,8 @@ public final class Node extends Host {
     private RaftServer core;
     private SimulatedRest requests;
     private KeyValueMachine machine = new KeyValueMachine(MAX_SESSIONS);
+    /** Applies the log without ever using a snapshot, as the reference for checks. Null before the first check. */
+    private KeyValueMachine replay;
     private boolean takingSnapshot;
 
     /** What may leave when the write of this sequence is durable. */
@@ -162,6 +164,7 @@ public final class Node extends Host {
     void forget() {
         afterWrite.clear();
         core = null;
+        replay = null;
         takingSnapshot = false;
     }
 
@@ -252,7 +255,7 @@ public final class Node extends Host {
         }
         leave(out.send());
         if (!out.apply().isEmpty()) {
-            machine.apply(simulation.payloads().unwrap(out.apply()));
+            machine.apply(unwrap(out.apply()));
             if (simulation.setup().behaviour().snapshots()) {
                 simulation.applied(out.apply());
                 takeSnapshotIfDue();
@@ -346,10 +349,13 @@ public final class Node extends Host {
         return replayed(disk.snapshot().lastIncludedIndex()).equals(restored(disk.snapshot(), disk.content()).copy());
     }
 
+    /** Returns the state that the log yields up to an index. Successive checks continue the same replay. */
     private KeyValueMachine.Frozen replayed(long index) {
-        KeyValueMachine replayed = new KeyValueMachine(MAX_SESSIONS);
-        replayed.apply(simulation.payloads().unwrap(disk.log().subList(0, (int) index)));
-        return replayed.copy();
+        if (replay == null || replay.lastApplied() > index) {
+            replay = new KeyValueMachine(MAX_SESSIONS);
+        }
+        replay.apply(unwrap(disk.log().subList((int) replay.lastApplied(), (int) index)));
+        return replay.copy();
     }
 
     /** Returns entries as the state machine gets them, with commands in the node's encoding. */

@@ -13,7 +13,7 @@ import org.apiguardian.api.API;
 /** Plays cases and shrinks those that end badly. */
 public final class Fuzzer {
     /** The first whose case may draw all that nodes can do. Those below it are of an earlier version, and do what they always did. */
-    public static final long FIRST_SEED = 6_000_000_000_000L;
+    public static final long FIRST_SEED = 10_000_000_000_000L;
     /** From this one on the nodes run Paxos. */
     public static final long FIRST_PAXOS_SEED = 1_000_000_000_000_000L;
     /** The first Paxos seed whose messages have the sizes of the node's encoding. */

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PaxosPlayTest {
-    private static final long FIRST = Fuzzer.DEFAULT_PAXOS_SEED;
+    private static final long FIRST = Fuzzer.FIRST_PAXOS_SEED;
     private static final int SEEDS = 150;
 
     @Tag("long")
     @Test
     void noSeedBreaksAnInvariant() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        for (long seed = Fuzzer.DEFAULT_PAXOS_SEED; seed < Fuzzer.DEFAULT_PAXOS_SEED + SEEDS; seed++) {
             Finding found = Fuzzer.play(seed);
             assertTrue(found.clean(), () -> found.reproduce() + ": " + found.text());
         }
