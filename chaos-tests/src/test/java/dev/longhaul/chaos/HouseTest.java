@@ -13,6 +13,9 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.links.LinkCounts;
+import dev.longhaul.links.LinkLoss;
+import dev.longhaul.links.Links;
 
 /** The directions in which the modules and packages may look. */
 @AnalyzeClasses(packages = "dev.longhaul", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -28,6 +31,7 @@ class HouseTest {
     private static final String JUNIT = "dev.longhaul.chaos.junit..";
     private static final String ENGINE = "dev.longhaul.chaos.engine..";
     private static final String RUNTIME = "dev.longhaul.chaos.runtime..";
+    private static final String ADAPTER = "dev.longhaul.chaos.network.toxiproxy";
     private static final String PROTOCOLS = "dev.longhaul.chaos.system.*..";
 
     @ArchTest
@@ -96,6 +100,23 @@ class HouseTest {
     static final ArchRule onlyTheEngineSpeaksToContainers = noClasses().that().resideInAPackage(CHAOS).and()
             .resideOutsideOfPackage(ENGINE).should().dependOnClassesThat()
             .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava..");
+
+    /** The package {@code links} is the adapter's client layer, and a released method of ClusterPlace returns the client. */
+    @ArchTest
+    static final ArchRule onlyTheAdapterKnowsToxiproxysClient = noClasses().that()
+            .resideOutsideOfPackages(ADAPTER, "dev.longhaul.links").and()
+            .doNotHaveFullyQualifiedName("dev.longhaul.chaos.cluster.place.ClusterPlace").should().dependOnClassesThat()
+            .resideInAPackage("eu.rekawek.toxiproxy..");
+
+    @ArchTest
+    static final ArchRule onlyTheAdapterDrivesProxies = noClasses().that().resideInAPackage(CHAOS).and()
+            .resideOutsideOfPackage(ADAPTER).should().dependOnClassesThat()
+            .belongToAnyOf(Links.class, LinkLoss.class, LinkCounts.class);
+
+    @ArchTest
+    static final ArchRule theNetworkInterfaceKnowsNoProxy = noClasses().that()
+            .resideInAPackage("dev.longhaul.chaos.network").or().haveSimpleName("EmulatedLinks").should()
+            .dependOnClassesThat().resideInAnyPackage(ADAPTER, "dev.longhaul.links.embedded");
 
     @ArchTest
     static final ArchRule onePackageKnowsSpark = noClasses().that()

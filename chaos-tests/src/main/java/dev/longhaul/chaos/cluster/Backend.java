@@ -176,18 +176,14 @@ public interface Backend extends AutoCloseable {
     Set<FaultKind> supports();
 
     /**
-     * The faults of a backend that need not be there.
+     * The faults that a backend's runtime permits, without opening the backend. The network and the system under test
+     * can restrict them further.
      *
-     * @param name one of {@link #names()}; {@code auto}: what any real one supports
+     * @param name one of {@link #names()}
      */
     static Set<FaultKind> supports(String name) {
-        EnumSet<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
-        if (name.equals(CONTAINERS)) {
-            // the real Toxiproxy can crash when a rate is changed and hang when it is taken away; while it dials a node that is gone it does not
-            // answer a request to disable a proxy
-            kinds.removeAll(EnumSet.of(FaultKind.BANDWIDTH, FaultKind.RESET, FaultKind.REFUSE));
-        }
-        return Collections.unmodifiableSet(kinds);
+        return Collections.unmodifiableSet(
+                NodeRuntimes.named(name).map(type -> type.faults()).orElse(EnumSet.allOf(FaultKind.class)));
     }
 
     /** See {@link Cluster#open}: one of Longhaul's own nodes. */

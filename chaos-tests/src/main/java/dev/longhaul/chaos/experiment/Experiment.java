@@ -287,9 +287,9 @@ public final class Experiment {
                 for (Schedule.Step step : schedule.steps()) {
                     if (!backend.supports().contains(step.fault().kind())) {
                         throw new BadChoice("cluster", config.backend(),
-                                "the " + backend.name() + " backend does not support the fault "
-                                        + step.fault().kind().text() + " in schedule " + schedule.name()
-                                        + ". Select another backend with -Dcluster.");
+                                "the " + backend.name() + " backend with the network " + backend.links(true)
+                                        + " does not support the fault " + step.fault().kind().text() + " in schedule "
+                                        + schedule.name() + ". Use -Dproxy=longhaul, or select another backend.");
                     }
                 }
             }

@@ -4,7 +4,6 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
-import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.SchedulePlayer;
@@ -114,11 +113,8 @@ public final class Faults {
     }
 
     private String refusal(Effect effect) {
-        FaultKind kind = effect.fault().kind();
-        return "the fault '" + kind.text() + "' on " + effect.fault().target().text() + " did not take effect: "
-                + effect.proof() + (cluster.supports().contains(kind)
-                        ? ""
-                        : ". See docs/reference/faults.md for the backends that support it.");
+        return "the fault '" + effect.fault().kind().text() + "' on " + effect.fault().target().text()
+                + " did not take effect: " + effect.proof();
     }
 
     /**

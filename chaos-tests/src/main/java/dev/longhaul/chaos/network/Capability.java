@@ -34,27 +34,29 @@ public enum Capability {
         };
     }
 
-    /** What a fault needs from the network. Empty for a fault that affects no link. */
-    public static Optional<Capability> neededBy(Fault fault) {
-        return fault instanceof Fault.OnLinks on && on.trouble() instanceof Trouble.PacketLoss
-                ? Optional.of(PACKET_LOSS)
-                : neededBy(fault.kind());
-    }
-
-    /** What every fault of this kind needs. Packet loss without a percentage consists of short partitions. */
-    public static Optional<Capability> neededBy(FaultKind kind) {
-        return switch (kind) {
-            case SLOW, GROWING, JITTER, ROUTE_FLAP -> Optional.of(DELAY);
-            case BANDWIDTH -> Optional.of(BANDWIDTH);
-            case RESET, REFUSE -> Optional.of(REFUSAL);
-            default -> kind.nature().onLinks() ? Optional.of(PARTITION) : Optional.empty();
-        };
+    /** Names the fault for an error message, if it needs more than these capabilities. */
+    public static Optional<String> lacking(Set<Capability> capabilities, Fault fault) {
+        String name = "the fault '" + fault.kind().text() + "'";
+        if (fault instanceof Fault.OnLinks on && on.trouble() instanceof Trouble.PacketLoss) {
+            return capabilities.contains(PACKET_LOSS) ? Optional.empty() : Optional.of(name + " with a percentage");
+        }
+        return permit(capabilities, fault.kind()) ? Optional.empty() : Optional.of(name);
     }
 
     /** The kinds of faults that a network with these capabilities permits, including all that affect no link. */
     public static Set<FaultKind> faults(Set<Capability> capabilities) {
         Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
-        kinds.removeIf(kind -> !neededBy(kind).map(capabilities::contains).orElse(true));
+        kinds.removeIf(kind -> !permit(capabilities, kind));
         return kinds;
+    }
+
+    /** Packet loss without a percentage consists of short partitions. */
+    private static boolean permit(Set<Capability> capabilities, FaultKind kind) {
+        return switch (kind) {
+            case SLOW, GROWING, JITTER, ROUTE_FLAP -> capabilities.contains(DELAY);
+            case BANDWIDTH -> capabilities.contains(BANDWIDTH);
+            case RESET, REFUSE -> capabilities.contains(REFUSAL);
+            default -> !kind.nature().onLinks() || capabilities.contains(PARTITION);
+        };
     }
 }

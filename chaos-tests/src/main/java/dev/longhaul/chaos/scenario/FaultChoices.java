@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
 import dev.longhaul.regions.ProfileException;
@@ -42,26 +43,27 @@ final class FaultChoices {
         return kinds;
     }
 
-    /** What else these words are. */
+    /** The schedules among these words. The word {@code each} stands for the faults in {@code each}. */
     static List<ScheduleChoice> schedules(List<String> words, List<World> worlds, String backend,
-            ScheduleReader.Settings settings) {
+            Set<FaultKind> each) {
         return words.stream().filter(word -> UserPaths.isPath(word) || !KINDS.containsKey(right(word)))
-                .flatMap(word -> choices(word, words(), worlds, backend, settings)).toList();
+                .flatMap(word -> choices(word, words(), worlds, backend, each)).toList();
     }
 
     /** All of these words as schedules; {@code kill} is then the schedule of that name. */
     static List<ScheduleChoice> schedulesOnly(List<String> words, List<World> worlds, String backend,
-            ScheduleReader.Settings settings) {
+            Set<FaultKind> each) {
         List<String> right = new ArrayList<>(List.of(EACH, ScheduleChoice.RANDOM));
         right.addAll(ScheduleChoice.words());
-        return words.stream().flatMap(word -> choices(word, right, worlds, backend, settings)).toList();
+        return words.stream().flatMap(word -> choices(word, right, worlds, backend, each)).toList();
     }
 
     private static Stream<ScheduleChoice> choices(String word, List<String> words, List<World> worlds, String backend,
-            ScheduleReader.Settings settings) {
+            Set<FaultKind> each) {
         if (UserPaths.isPath(word)) {
             return Stream.of(new ScheduleChoice.Given(
-                    ScheduleReader.read(ProfileException.told(() -> UserPaths.find(word)), backend, worlds, settings)
+                    ScheduleReader
+                            .read(ProfileException.told(() -> UserPaths.find(word)), backend, worlds, Settings.IN_FILES)
                             .schedule()));
         }
         String right = Choices.oneOf(PROPERTY, word, words);
@@ -69,8 +71,9 @@ final class FaultChoices {
             return Stream.of(new ScheduleChoice.Drawn(true));
         }
         if (right.equals(EACH)) {
-            return ScheduleChoice.words().stream().<ScheduleChoice>map(ScheduleChoice.Named::new)
-                    .filter(named -> named.refusal(worlds, backend).isEmpty());
+            return ScheduleChoice.words().stream().map(ScheduleChoice.Named::new)
+                    .filter(named -> each.contains(named.kind()) && named.refusal(worlds, backend).isEmpty())
+                    .map(ScheduleChoice.class::cast);
         }
         ScheduleChoice named = new ScheduleChoice.Named(right);
         named.refusal(worlds, backend).ifPresent(why -> {

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
@@ -94,7 +95,7 @@ final class RunConfigReader {
             values.ignore(Settings.PROTECTION);
         }
         List<String> words = values.get(Settings.FAULTS);
-        schedules = new ArrayList<>(withWorkload(FaultChoices.schedules(words, worlds, backend(), Settings.IN_FILES)));
+        schedules = new ArrayList<>(withWorkload(FaultChoices.schedules(words, worlds, backend(), eachFault())));
         faults = FaultChoices.kinds(words);
         boolean named = suites.contains(Suite.REGION_LOSS);
         // A leaderless system has no leader's region to lose, so all systems also lose each region in turn.
@@ -103,10 +104,10 @@ final class RunConfigReader {
             suites.add(Suite.REGION_LOSS);
             schedules.add(new ScheduleChoice.EachRegion(named));
         }
-        readNetworkAndNodes();
         if (DirectLinks.chosen(values)) {
             DirectLinks.check(worlds, faults, schedules, suites);
         }
+        readNetworkAndNodes();
         if (!schedules.isEmpty()) {
             suites.add(Suite.SAFETY);
         }
@@ -123,7 +124,7 @@ final class RunConfigReader {
         worlds = TopologyChoices.of(values);
         useSystems(List.of(SystemChoice.own(SystemChoices.of(values).get(0).timeouts())));
         useOnlySchedules(withWorkload(
-                FaultChoices.schedulesOnly(values.get(Settings.FAULTS), worlds, backend(), Settings.IN_FILES)));
+                FaultChoices.schedulesOnly(values.get(Settings.FAULTS), worlds, backend(), eachFault())));
         values.override(Settings.BUDGET, values.find(Settings.FOR));
         return config(freshSeed, Rounds.ENDLESS);
     }
@@ -214,6 +215,10 @@ final class RunConfigReader {
         return chosen.stream().map(choice -> choice instanceof ScheduleChoice.Drawn
                 ? new ScheduleChoice.Drawn(!values.has(Settings.WORKLOAD))
                 : choice).toList();
+    }
+
+    private Set<FaultKind> eachFault() {
+        return ProxyChoice.eachFault(values, backend(), systems);
     }
 
     private void readNetworkAndNodes() {

@@ -1,11 +1,15 @@
 package dev.longhaul.chaos.schedule;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What a person asked for in place of a schedule: a file's, a fault's name, or one of chance. */
 public sealed interface ScheduleChoice {
@@ -15,6 +19,17 @@ public sealed interface ScheduleChoice {
     /** The names of faults that stand for a schedule. */
     static List<String> words() {
         return List.copyOf(FaultForm.ALL.keySet());
+    }
+
+    /**
+     * The faults of a backend with its default network. Random schedules draw from these whichever network runs, so
+     * that a seed always gives the same schedule.
+     */
+    static Set<FaultKind> defaultFaults(String backend) {
+        Set<FaultKind> kinds = Capability
+                .faults(Capability.of(backend.equals(Backend.CONTAINERS) ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL));
+        kinds.retainAll(Backend.supports(backend));
+        return kinds;
     }
 
     /**
@@ -50,6 +65,11 @@ public sealed interface ScheduleChoice {
 
     /** One fault on the leader, by measures that matter to the timeouts. */
     record Named(String word) implements ScheduleChoice {
+        /** The kind of fault that the word names. */
+        public FaultKind kind() {
+            return FaultForm.ALL.get(word).kind();
+        }
+
         @Override
         public Schedule schedule(World world, Timeouts timeouts, Streams random, String backend) {
             return Usual.of(word, timeouts, world.nodes().size());
@@ -57,11 +77,10 @@ public sealed interface ScheduleChoice {
 
         @Override
         public Optional<String> refusal(List<World> worlds, String backend) {
-            FaultForm form = FaultForm.ALL.get(word);
-            if (!Backend.supports(backend).contains(form.kind())) {
+            if (!Backend.supports(backend).contains(kind())) {
                 return Optional.of("the '" + backend + "' backend does not support the fault '" + word + "'");
             }
-            int least = form.kind().leastNodes();
+            int least = kind().leastNodes();
             return worlds.stream().filter(world -> world.votingNodes().size() < least).findFirst()
                     .map(world -> "the fault '" + word + "' needs at least " + least
                             + (world.hasRoles() ? " voting" : "") + " nodes, but topology " + world.name() + " has "
@@ -110,7 +129,7 @@ public sealed interface ScheduleChoice {
         public Schedule schedule(World world, Timeouts timeouts, Streams random, String backend) {
             Streams own = random.named(RANDOM + " " + world.name() + " " + timeouts.label());
             return DrawnSchedule.draw(RANDOM + "-" + Long.toHexString(own.seed()), own.generator(), world, timeouts,
-                    Backend.supports(backend), workload);
+                    defaultFaults(backend), workload);
         }
     }
 }

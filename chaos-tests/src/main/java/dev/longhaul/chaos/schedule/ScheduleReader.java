@@ -196,7 +196,7 @@ public final class ScheduleReader {
         FaultForm form = FaultForm.ALL.get(step.word("fault", List.copyOf(FaultForm.ALL.keySet())));
         if (!Backend.supports(backend).contains(form.kind())) {
             throw step.error("fault", "the '" + backend + "' backend does not support the fault '" + form.word()
-                    + "' (backends that support it: " + String.join(", ", having(form)) + ")");
+                    + "'. Select another backend with -Dcluster.");
         }
         for (String key : step.keys()) {
             if (!List.of("at", "fault", "for").contains(key) && !form.keys().contains(key)
@@ -225,11 +225,6 @@ public final class ScheduleReader {
     private static boolean lastsToTheEnd(Fields step) {
         return step.has("for") && step.value("for") instanceof Yaml.Scalar value
                 && value.text().strip().equalsIgnoreCase(END);
-    }
-
-    private static List<String> having(FaultForm form) {
-        return Backend.names().stream()
-                .filter(name -> !name.equals("auto") && Backend.supports(name).contains(form.kind())).toList();
     }
 
     private static Map<Parameter, Number> values(Fields step, FaultForm form) {

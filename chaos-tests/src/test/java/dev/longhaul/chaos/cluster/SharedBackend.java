@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.engine.LinkServer;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * One backend of a kind for the clusters of all tests: what starts nodes is made there once, and what links add is measured once. It ends with
  * this JVM, as that of any harness that is gone: its janitor removes it.
  */
 public final class SharedBackend {
+    private static final Map<LinkServer, Backend> BY_PROXY = new EnumMap<>(LinkServer.class);
     private static Backend processes;
     private static Backend containers;
 
@@ -32,5 +37,12 @@ public final class SharedBackend {
             containers = Containers.open();
         }
         return containers;
+    }
+
+    /** Containers with this proxy between the nodes of every system; ends the test where there is no engine. */
+    public static synchronized Backend ofContainers(LinkServer proxy) {
+        Containers.setup();
+        return BY_PROXY.computeIfAbsent(proxy, first -> Backend.open("containers",
+                new ImageNames(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy))));
     }
 }

@@ -143,7 +143,9 @@ class ScheduleRunTest {
         String few = assertThrows(BadChoice.class, () -> properties("faults", "ring").run(1)).getMessage();
         assertTrue(few.contains("-Dfaults=ring: the fault 'ring' needs at least 5 nodes"), few);
         String real = assertThrows(BadChoice.class,
-                () -> properties("faults", "bandwidth", "cluster", "containers").run(1)).getMessage();
-        assertTrue(real.contains("containers") && real.contains("does not support the fault 'bandwidth'"), real);
+                () -> properties("faults", "bandwidth", "cluster", "containers", "proxy", "toxiproxy").run(1))
+                .getMessage();
+        assertTrue(real.contains("Use -Dproxy=longhaul") && real.contains("does not support the fault 'bandwidth'"),
+                real);
     }
 }

@@ -202,15 +202,6 @@ class ScheduleReaderTest {
     }
 
     @Test
-    void aFaultThatTheBackendCannotHaveIsRefused() {
-        String text = "schedule:\n  - {at: 1s, fault: bandwidth, target: leader, rate: 20, for: 1s}\n";
-        String message = assertThrows(ProfileException.class, () -> read(text, "containers")).getMessage();
-        assertTrue(message.contains("the 'containers' backend does not support the fault 'bandwidth' (backends that"
-                + " support it: processes, simulated)"),
-                message);
-    }
-
-    @Test
     void anEmptyFileAndAMissingOneAreRefused() {
         assertTrue(assertThrows(ProfileException.class, () -> read("# nothing\n")).getMessage()
                 .contains("the file is empty"));

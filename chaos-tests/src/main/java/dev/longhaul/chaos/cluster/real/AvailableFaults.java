@@ -7,6 +7,7 @@ import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.network.Network;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The faults of a real cluster: those that its system, its runtime and its network all support.
@@ -25,14 +26,14 @@ record AvailableFaults(String runtime, Set<FaultKind> runtimeFaults, Network net
     Optional<String> refusal(Fault fault) {
         String lacks = " does not support the fault '" + fault.kind().text() + "'";
         if (!system.supports().contains(fault.kind())) {
-            return Optional.of(system.name() + lacks + ". Choose a fault that docs/reference/faults.md lists for it.");
+            return Optional.of(system.name() + lacks + ". Choose another fault: " + system.supports().stream()
+                    .sorted().map(FaultKind::text).collect(Collectors.joining(", ")) + ".");
         }
         if (!runtimeFaults.contains(fault.kind())) {
             return Optional.of("the '" + runtime + "' backend" + lacks + ". Select another backend with -Dcluster.");
         }
-        return Capability.neededBy(fault).filter(needed -> !network.supports().contains(needed))
-                .map(needed -> "the network, " + network.description() + "," + lacks
-                        + (needed == Capability.PACKET_LOSS ? " with a percentage" : "")
-                        + ". Use -Dproxy=longhaul (in a JUnit test, -Dlonghaul.proxy=longhaul).");
+        return Capability.lacking(network.supports(), fault).map(lacking -> "the network, " + network.description()
+                + ", does not support " + lacking
+                + ". Use -Dproxy=longhaul (in a JUnit test, -Dlonghaul.proxy=longhaul).");
     }
 }

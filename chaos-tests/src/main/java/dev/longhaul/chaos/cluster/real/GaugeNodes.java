@@ -18,14 +18,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * The first two nodes of a cluster before its time: they never stand for election, time echoes to each other over their links, and are gone,
- * with their data, before the cluster's own nodes start. Nothing of them is recorded.
+ * Two built-in nodes that measure a network's overhead by timing echoes to each other. They never start an election,
+ * nothing of them is recorded, and they are gone with their data before the cluster's own nodes start.
  */
-final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
+final class GaugeNodes implements OverheadGauge.Bench {
     /** Fewer nodes have no link between them. */
     static final int COUNT = 2;
     private static final long HOUR = 3_600_000_000_000L;
@@ -46,7 +47,8 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
     private final OwnSystem system;
     private final List<NodeProcess> bodies = new ArrayList<>();
 
-    private GaugeNodes(String cluster, RealBackend backend, OwnSystem system, NodeRuntime runtime,
+    /** @param system the built-in node, on the ports to which the links lead */
+    GaugeNodes(String cluster, RealBackend backend, OwnSystem system, NodeRuntime runtime,
             EmulatedLinks links) {
         this.cluster = cluster;
         this.backend = backend;
@@ -56,18 +58,19 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
     }
 
     /**
-     * Measures the overhead of links that are open and have no delays.
+     * Measures links that are connected and have no delay yet.
      *
-     * @param system Longhaul's own node, on ports that these links lead to
-     *
-     * @throws ClusterFailure if the two nodes cannot be had, or the links are not as they should be
+     * @throws ClusterFailure if the nodes do not start, or the links do not apply their delays
      */
-    static Overhead measure(String cluster, RealBackend backend, OwnSystem system, NodeRuntime runtime,
-            EmulatedLinks links) {
-        try (GaugeNodes nodes = new GaugeNodes(cluster, backend, system, runtime, links)) {
-            nodes.start();
-            backend.gate().quiet(cluster, QUIET);
-            return OverheadGauge.measure(nodes);
+    Overhead measure() {
+        try {
+            try {
+                start();
+                backend.gate().quiet(cluster, QUIET);
+                return OverheadGauge.measure(this);
+            } finally {
+                stop();
+            }
         } catch (LinkException e) {
             throw new ClusterFailure("cannot set the link delays of cluster " + cluster + ": " + e.getMessage(), e);
         } catch (InterruptedException interrupted) {
@@ -94,7 +97,7 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
     }
 
     /** One that goes on rehearsing all that time has answered at least. */
-    private void awaitRehearsed(int node) {
+    private void awaitRehearsed(int node) throws InterruptedException {
         long begun = System.nanoTime();
         while (!backend.rest().rehearsed(rest(node))) {
             if (!bodies.get(node).alive()) {
@@ -106,10 +109,7 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
                 }
                 throw failed(node, "did not respond within 30 s");
             }
-            LockSupport.parkNanos(LOOK);
-            if (Thread.currentThread().isInterrupted()) {
-                throw new ClusterFailure("interrupted while waiting for node " + node + " of cluster " + cluster);
-            }
+            TimeUnit.NANOSECONDS.sleep(LOOK);
         }
     }
 
@@ -138,17 +138,12 @@ final class GaugeNodes implements OverheadGauge.Bench, AutoCloseable {
         LockSupport.parkNanos(PAUSE);
     }
 
-    @Override
-    public void close() {
+    private void stop() throws InterruptedException {
         try {
             bodies.stream().filter(NodeProcess::alive).forEach(NodeProcess::kill);
             for (NodeProcess body : bodies) {
                 body.awaitDeath();
             }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while waiting for the nodes of cluster " + cluster + " to exit",
-                    interrupted);
         } finally {
             IntStream.range(0, COUNT).forEach(runtime::wipe);
         }

@@ -51,7 +51,7 @@ final class LinkStart {
             return;
         }
         Optional<Overhead> known = backend.overheads().get(network);
-        Overhead added = begin(known, () -> GaugeNodes.measure(cluster, backend, gauge.get(), runtime, links),
+        Overhead added = begin(known, () -> new GaugeNodes(cluster, backend, gauge.get(), runtime, links).measure(),
                 links::start, pause);
         if (!added.equals(DelaySchedule.DEFAULT_OVERHEAD)) {
             backend.overheads().put(network, added);

@@ -1,0 +1,67 @@
+package dev.longhaul.chaos.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.chaos.schedule.ScheduleChoice;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which proxy a run in containers gets for its faults, and which faults it gets for its proxy. */
+class ProxyChoiceTest {
+    private static RunConfig run(String properties) {
+        Map<String, String> given = new HashMap<>(Map.of("regions", "three-az", "cluster", "containers"));
+        for (String property : properties.split(" ")) {
+            given.put(property.split("=")[0], property.split("=")[1]);
+        }
+        return new RunProperties(given).run(7);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"faults=slow,", "faults=random,", "faults=each,", "faults=bandwidth, LONGHAUL",
+            "faults=reset, LONGHAUL",
+            "faults=refuse systems=etcd, LONGHAUL", "faults=random cluster=auto, LONGHAUL",
+            "faults=each proxy=toxiproxy, TOXIPROXY"})
+    void onlyARunThatNeedsTheEmbeddedProxyGetsIt(String properties, LinkServer expected) {
+        assertThat(run(properties).images().links().orElse(null)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"faults=each, false", "faults=each proxy=longhaul, true", "faults=each systems=etcd, true",
+            "faults=each cluster=auto proxy=toxiproxy, false", "faults=each cluster=simulated, true"})
+    void eachStandsForTheFaultsOfTheProxy(String properties, boolean withBandwidth) {
+        List<ScheduleChoice> schedules = run(properties).schedules();
+        assertThat(schedules).contains(new ScheduleChoice.Named("slow"));
+        assertThat(schedules.contains(new ScheduleChoice.Named("bandwidth"))).isEqualTo(withBandwidth);
+    }
+
+    @Test
+    void aScheduleFileCanUseWhatToxiproxyLacks(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("refuse.yaml"),
+                "schedule:\n  - {at: 1s, fault: refuse, target: leader, for: 1s}\n");
+
+        assertThat(run("faults=" + file).images().links()).contains(LinkServer.LONGHAUL);
+        assertThatThrownBy(() -> run("proxy=toxiproxy faults=" + file)).isInstanceOf(BadChoice.class)
+                .hasMessageContaining(
+                        "=toxiproxy: this network does not support the fault 'refuse'. Use -Dproxy=longhaul");
+    }
+
+    @Test
+    void randomSchedulesInContainersStayWithinToxiproxysFaultsOnEveryProxy() {
+        Rounds rounds = Plan.of(run("faults=random proxy=longhaul")).cells().get(0).rounds();
+        for (int round = 0; round < 100; round++) {
+            assertThat(rounds.round(round).get(0).steps()).map(Schedule.Step::fault).map(fault -> fault.kind().text())
+                    .doesNotContain("bandwidth", "reset", "refuse");
+        }
+    }
+}
