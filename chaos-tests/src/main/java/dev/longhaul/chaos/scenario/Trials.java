@@ -107,22 +107,20 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return new ScheduleTrial(this, schedule, name);
     }
 
-    /**
-     * A trial that withdraws what every region uses.
-     *
-     * @param meanwhile what happens to the regions
-     * @param length nanoseconds for which it goes on at most
-     */
+    /** @deprecated use {@link TrialType#create} */
+    @Deprecated
     public Trial withdrawal(String name, Meanwhile meanwhile, long length) {
         return new WithdrawalTrial(this, name, meanwhile, length);
     }
 
-    /** A trial that watches. */
+    /** @deprecated use {@link TrialType#create} */
+    @Deprecated
     public Trial quiet() {
         return quietUntil(0, Long.MAX_VALUE);
     }
 
-    /** A trial that watches: for the usual time, or for less where {@code deadline} is near, but for long enough to decide something. */
+    /** @deprecated use {@link TrialType#create} */
+    @Deprecated
     public Trial quietUntil(long now, long deadline) {
         return QuietTrial.within(this, deadline - now);
     }
@@ -137,12 +135,14 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return new WritesTrial(this, name, leader, Long.MAX_VALUE);
     }
 
-    /** The same; {@code until} that, ns since the run's origin, it may be tried to make the node leader. */
+    /** @deprecated use {@link TrialType#create} */
+    @Deprecated
     public Trial writes(int leader, String name, long until) {
         return new WritesTrial(this, name, leader, until);
     }
 
-    /** The start of the cluster itself; {@code begun} is when its first node was started, {@code lastUp} when its last one answered. */
+    /** @deprecated use {@link TrialType#create} */
+    @Deprecated
     public Trial coldStart(long begun, long lastUp) {
         return new ColdStartTrial(this, begun, lastUp);
     }
@@ -167,12 +167,13 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return cap(kind) > 0 && election() >= cap(kind) ? Math.min(1, planned) : planned;
     }
 
-    /** What a trial of this kind takes when all goes well, in nanoseconds; a guess to plan by, never a measure. */
+    /** @deprecated use {@link TrialType#estimate} */
+    @Deprecated
     public long estimate(TrialKind kind) {
         return TrialTypes.of(kind).estimate(this);
     }
 
-    /** What it takes until a new cluster can be used, in nanoseconds; a guess, as {@link #estimate}. */
+    /** What it takes until a new cluster can be used, in nanoseconds; a guess to plan by. */
     public long opening() {
         return OPENING + (traits.isSetUp() ? 2 * timeouts.max() : 0);
     }

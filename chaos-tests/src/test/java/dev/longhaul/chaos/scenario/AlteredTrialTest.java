@@ -114,7 +114,8 @@ class AlteredTrialTest {
 
     private static TrialResult writes(Altered altered, long until) {
         return with(altered,
-                (cluster, leader) -> TRIALS.writes((leader + 1) % 3, "t1", until).run(cluster, new Streams(9)));
+                (cluster, leader) -> new WritesTrial(TRIALS, "t1", (leader + 1) % 3, until).run(cluster,
+                        new Streams(9)));
     }
 
     @Test

@@ -8,7 +8,6 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.random.Streams;
-
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
@@ -36,7 +35,7 @@ class QuietTrialTest {
                             }
                         })) {
             begun = cluster.now();
-            return new Trials(timeouts, WORLD, true).quiet().run(cluster, new Streams(9));
+            return QuietTrial.within(new Trials(timeouts, WORLD, true), Long.MAX_VALUE).run(cluster, new Streams(9));
         }
     }
 

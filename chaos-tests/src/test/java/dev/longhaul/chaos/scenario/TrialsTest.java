@@ -9,7 +9,9 @@ import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialType.Request;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.decision.Withdrawn.Meanwhile;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.Timeouts;
@@ -17,6 +19,7 @@ import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -46,8 +49,8 @@ class TrialsTest {
         Timeouts timeouts = new Timeouts(150_000_000, 300_000_000, 75_000_000);
         Trials far = new Trials(timeouts, World.load("us-eu-ap"), true);
         Trials near = new Trials(timeouts, World.load("three-az"), true);
-        assertTrue(far.estimate(TrialKind.KILL) > far.cap(TrialKind.KILL));
-        assertTrue(near.estimate(TrialKind.KILL) < near.cap(TrialKind.KILL) / 2);
+        assertTrue(LeaderFault.KILL.estimate(far) > far.cap(TrialKind.KILL));
+        assertTrue(LeaderFault.KILL.estimate(near) < near.cap(TrialKind.KILL) / 2);
     }
 
     @Test
@@ -71,6 +74,19 @@ class TrialsTest {
                 assertEquals(Set.of(), waiting, "trial " + trial);
             }
         }
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void theDeprecatedFactoriesAgreeWithTheTypes() {
+        Request request = new Request(LED, "t1", 1, 0, 9 * Trials.SECOND, 2, 3, Trials.SECOND, Optional.empty());
+
+        assertEquals(ColdStartTrial.TYPE.create(request), LED.coldStart(2, 3));
+        assertEquals(QuietTrial.TYPE.create(request), LED.quietUntil(0, 9 * Trials.SECOND));
+        assertEquals(WithdrawalTrial.TYPE.create(request), LED.withdrawal("t1", Meanwhile.CUT_OFF, 3 * Trials.SECOND));
+        assertEquals(WritesTrial.TYPE.create(request),
+                LED.writes(1, "t1", request.deadline() - LED.estimate(TrialKind.WRITES)));
+        assertEquals(List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS), Plan.LOSSES);
     }
 
     @Test
