@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.experiment.Agreement;
 import dev.longhaul.chaos.experiment.Display;
 import dev.longhaul.chaos.experiment.ExitCode;
@@ -18,7 +19,6 @@ import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.WordList;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,8 +40,6 @@ import picocli.CommandLine.Option;
                 "  longhaul agree --systems etcd --proxy none,longhaul --trials 50"})
 final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final String BACKEND = "cluster";
-    private static final String SIMULATED = "simulated";
-    private static final String CONTAINERS = "containers";
     /** Defaults that every proxy, and a run without one, can serve. */
     private static final Map<String, String> DIRECT = Map.of("regions", "single-zone", "suites", "TimeToLeader",
             "faults", "kill", "twin", "off");
@@ -93,46 +91,57 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
         if (chosen.size() < 2) {
             throw new BadOption("--backends", String.join(",", backends), "list at least two backends to compare.");
         }
-        List<Finished> all = new ArrayList<>();
+        Map<String, Finished> finished = new LinkedHashMap<>();
         for (Path directory : words(done).stream().map(UserPaths::of).toList()) {
             Analysis analysis = Analysis.of(RunReader.read(directory));
             String backend = analysis.run().header().backend();
-            if (backend.equals(SIMULATED) || !chosen.remove(backend)) {
+            if (analysis.run().header().backendDescription().simulated() || !chosen.remove(backend)) {
                 throw new BadOption("--done", directory.toString(),
                         "this run used the " + backend
                                 + " backend. Pass at most one run for each real backend in --backends "
                                 + String.join(",", backends) + ".");
             }
-            all.add(new Finished(directory, directory, analysis, ExitCode.AS_WANTED));
+            finished.put(backend, new Finished(directory, directory, analysis, ExitCode.AS_WANTED));
         }
         long seed = System.nanoTime();
         Map<String, Experiment> experiments = new LinkedHashMap<>();
         chosen.forEach(backend -> experiments.put(backend,
                 new Experiment(selection(backend, seed), System.out).showing(display())));
+        return runAndCompare(experiments, finished, "");
+    }
+
+    /**
+     * Runs the experiments, and compares every two runs. The simulation is compared with each real run instead.
+     *
+     * @param finished the runs that exist already, by name
+     * @param what the word before the two names in the heading of a comparison, or nothing
+     */
+    private int runAndCompare(Map<String, Experiment> experiments, Map<String, Finished> finished, String what)
+            throws Exception {
         // a wrong word and a backend that is not to be had are told before anything runs
         experiments.values().forEach(Experiment::rehearse);
-        boolean simulated = experiments.remove(SIMULATED) != null;
-        for (Experiment experiment : experiments.values()) {
-            all.add(experiment.run(runs));
-            if (failed(all.get(all.size() - 1))) {
-                return all.get(all.size() - 1).exit().code();
+        boolean simulated = experiments.remove(Backend.SIMULATED) != null;
+        for (Map.Entry<String, Experiment> experiment : experiments.entrySet()) {
+            Finished run = experiment.getValue().run(runs);
+            if (failed(run)) {
+                return run.exit().code();
             }
+            finished.put(experiment.getKey(), run);
         }
         ExitCode worst = ExitCode.AS_WANTED;
-        for (int second = 0; second < all.size(); second++) {
-            for (int first = 0; first < second; first++) {
-                worst = worse(worst, compare(all.get(first), all.get(second), backend(all.get(first)) + " and "
-                        + backend(all.get(second))));
+        List<String> names = List.copyOf(finished.keySet());
+        for (String second : names) {
+            Finished run = finished.get(second);
+            for (String first : names.subList(0, names.indexOf(second))) {
+                worst = worse(worst, compare(finished.get(first), run, what + first + " and " + second));
             }
             if (simulated) {
-                RunConfig same = selection(SIMULATED, all.get(second).analysis().run().header().seed());
-                Finished beside = Experiment.simulatedBeside(same, System.out, all.get(second)).showing(display())
-                        .run(runs);
+                RunConfig same = selection(Backend.SIMULATED, run.analysis().run().header().seed());
+                Finished beside = Experiment.simulatedBeside(same, System.out, run).showing(display()).run(runs);
                 if (failed(beside)) {
                     return beside.exit().code();
                 }
-                worst = worse(worst,
-                        compare(beside, all.get(second), SIMULATED + " and " + backend(all.get(second))));
+                worst = worse(worst, compare(beside, run, "simulated and " + second));
             }
         }
         return worst.code();
@@ -149,7 +158,7 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     private RunConfig selection(String backend, long seed) {
         RunConfig selection = properties.run(Map.of(), Map.of(BACKEND, backend), seed);
         boolean quiet = selection.suites().equals(Set.of(Suite.ELECTION_FREQUENCY));
-        if (backend.equals(SIMULATED) && selection.trials().isPresent() && !quiet) {
+        if (backend.equals(Backend.SIMULATED) && selection.trials().isPresent() && !quiet) {
             // they take next to no time, and chance among them would count against the others
             int more = Math.min(Settings.MAX_TRIALS, MORE_SIMULATED * selection.trials().getAsInt());
             return properties.run(Map.of(), Map.of(BACKEND, backend, TRIALS, Integer.toString(more)), seed);
@@ -165,10 +174,6 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
         return worst == ExitCode.OBJECTIVE_MISSED || exit == ExitCode.AS_WANTED ? worst : exit;
     }
 
-    private static String backend(Finished run) {
-        return run.analysis().run().header().backend();
-    }
-
     /** The same trials in containers, one link server after the other. */
     private int betweenLinks() throws Exception {
         Set<String> chosen = new LinkedHashSet<>(links);
@@ -181,24 +186,10 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
         long seed = System.nanoTime();
         Map<String, Experiment> experiments = new LinkedHashMap<>();
         for (String name : chosen) {
-            RunConfig config = properties.run(DIRECT, Map.of(BACKEND, CONTAINERS, "links", name), seed);
+            RunConfig config = properties.run(DIRECT, Map.of(BACKEND, Backend.CONTAINERS, "links", name), seed);
             experiments.put(name, new Experiment(config, System.out).showing(display()));
         }
-        experiments.values().forEach(Experiment::rehearse);
-        Map<String, Finished> all = new LinkedHashMap<>();
-        ExitCode worst = ExitCode.AS_WANTED;
-        for (Map.Entry<String, Experiment> experiment : experiments.entrySet()) {
-            Finished finished = experiment.getValue().run(runs);
-            if (failed(finished)) {
-                return finished.exit().code();
-            }
-            for (Map.Entry<String, Finished> before : all.entrySet()) {
-                worst = worse(worst, compare(before.getValue(), finished,
-                        "proxies " + before.getKey() + " and " + experiment.getKey()));
-            }
-            all.put(experiment.getKey(), finished);
-        }
-        return worst.code();
+        return runAndCompare(experiments, new LinkedHashMap<>(), "proxies ");
     }
 
     private static ExitCode compare(Finished first, Finished second, String both) throws IOException {

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.distance.DistancePlan;
 import dev.longhaul.chaos.distance.SimulatedDistances;
 import dev.longhaul.chaos.distance.SimulatedDistances.Effort;
@@ -98,7 +99,7 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
     /** Only Linux has real nodes without a container engine. */
     private static void fallBackToSimulation(Map<String, String> properties) {
         if (Host.isLinux() || Host.isWindows() || properties.containsKey(DistancePlan.MEASURED)
-                || !properties.getOrDefault("cluster", "auto").equals("auto")) {
+                || !properties.getOrDefault("cluster", Backend.AUTO).equals(Backend.AUTO)) {
             return;
         }
         try {
@@ -106,7 +107,7 @@ final class DistanceCommand implements Callable<Integer>, Flags.TakesProperties 
         } catch (EngineException missing) {
             System.out.println("All distances are simulated, because real nodes need Linux or containers: "
                     + missing.getMessage());
-            properties.put("cluster", "simulated");
+            properties.put("cluster", Backend.SIMULATED);
         }
     }
 

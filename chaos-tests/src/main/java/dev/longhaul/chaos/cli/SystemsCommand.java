@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ImageNames;
@@ -111,7 +112,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private RunConfig selection(String system, String world) {
-        return properties.run(Map.of("regions", world), Map.of("systems", system, "cluster", "containers"), 1);
+        return properties.run(Map.of("regions", world), Map.of("systems", system, "cluster", Backend.CONTAINERS), 1);
     }
 
     /** Why the images cannot be had, which says nothing about the descriptor; empty once they are there. */

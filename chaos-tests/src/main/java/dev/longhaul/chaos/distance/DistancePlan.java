@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.distance;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -53,7 +54,6 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
             Settings.CLUSTER, Settings.LINKS, Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY, Settings.IMAGE_JRE,
             Settings.VERBOSE);
     private static final String CLUSTER = "cluster";
-    private static final String SIMULATED = "simulated";
     private static final long MILLISECOND = 1_000_000;
     private static final long LONGEST = 2000 * MILLISECOND;
     /** Between two regions of one country, and on two continents. */
@@ -81,7 +81,7 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         });
         Map<String, String> chosen = new TreeMap<>(all);
         chosen.keySet().removeIf(name -> !taken.contains(name) || Settings.named(name).isEmpty());
-        boolean simulated = chosen.getOrDefault(CLUSTER, "").strip().equals(SIMULATED);
+        boolean simulated = chosen.getOrDefault(CLUSTER, "").strip().equals(Backend.SIMULATED);
         if (simulated) {
             chosen.remove(CLUSTER);
         }
@@ -92,7 +92,7 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         List<Long> measured = simulated ? List.of() : MEASURED_RTTS.read(all);
         if (simulated && all.containsKey(MEASURED)) {
             throw new BadChoice(MEASURED, all.get(MEASURED),
-                    "-D" + CLUSTER + "=" + SIMULATED + " runs no trials on real nodes. Remove one of the two "
+                    "-D" + CLUSTER + "=simulated runs no trials on real nodes. Remove one of the two "
                             + "properties.");
         }
         return new DistancePlan(SIMULATED_RTTS.read(all), measured, config.systems(), config.seed(), chosen);
@@ -195,8 +195,8 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         run.put("twin", "off");
         if (!Host.isLinux()) {
             // a fallback to the simulation would pass for a measurement
-            run.merge(CLUSTER, "containers",
-                    (chosen, containers) -> chosen.strip().equals("auto") ? containers : chosen);
+            run.merge(CLUSTER, Backend.CONTAINERS,
+                    (chosen, containers) -> chosen.strip().equals(Backend.AUTO) ? containers : chosen);
         }
         return new RunProperties(run).run(seed);
     }

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -156,8 +155,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
 
     /** For people. */
     String told() {
-        Function<Cell, String> label = Cell::label;
         return "Including the trials of run " + header.id() + ": "
-                + String.join(", ", header.cells().stream().map(PlannedCell::cell).map(label).toList());
+                + String.join(", ", header.cells().stream().map(PlannedCell::cell).map(Cell::label).toList());
     }
 }

@@ -1,9 +1,11 @@
 package dev.longhaul.chaos.junit;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.junit.service.ServiceSystem;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * What a test asked for, read.
  *
  * @param world with as many nodes as are wanted
- * @param backend a name of {@link dev.longhaul.chaos.cluster.Backend#names()}
+ * @param backend a name of {@link Backend#names()}
  * @param place of the annotation, for errors
  * @param config the same as the main job has it
  * @param service of the test's own, in the place of the selected system
@@ -35,7 +37,6 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
         Place place, RunConfig config, Optional<ServiceSystem> service) {
     private static final String OWN_TIMEOUTS = "800-1200";
     private static final String OWN_PROTECTION = "all";
-    static final String PROCESSES = "processes";
     private static final String PREFIX = "longhaul.";
     private static final Pattern REPETITION = Pattern.compile("\\[test-template-invocation:#(\\d+)]");
     private static final List<String> OVERRIDABLE = List.of("cluster", "seed");
@@ -70,11 +71,11 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             if (service.isPresent()) {
                 words.put("cluster", Services.backend(words.get("cluster")));
             }
-            if (List.of("auto", "containers").contains(words.get("cluster"))) {
+            if (NodeRuntimes.canRunImages(words.get("cluster"))) {
                 context.getConfigurationParameter(PREFIX + "proxy").ifPresent(value -> words.put("proxy", value));
             }
             // the main job has other systems in containers alone
-            boolean beside = !own && words.remove("cluster", PROCESSES);
+            boolean beside = !own && words.remove("cluster", Backend.PROCESSES);
             RunConfig read = new RunProperties(words).run(asked.seed()).withRealProducts();
             if (beside) {
                 TestSystem.demandCommandAlone(read.others().get(0).descriptor());
@@ -83,7 +84,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             service.ifPresent(system -> requireRoles(place, system, world));
             read.others().forEach(system -> requireRoles(place, system, world));
             return new ClusterChoice(world, read.timeouts().get(0), read.protection(),
-                    beside ? PROCESSES : read.backend(), read.images(),
+                    beside ? Backend.PROCESSES : read.backend(), read.images(),
                     seed(read.seed(), context), place, read, service);
         } catch (BadChoice wrong) {
             throw new ExtensionConfigurationException(told(place, context, wrong), wrong);

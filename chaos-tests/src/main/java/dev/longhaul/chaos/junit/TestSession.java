@@ -107,7 +107,7 @@ final class TestSession implements AutoCloseable {
 
     private static Backend backend(ClusterChoice choice) {
         try {
-            return !choice.cell().own() && choice.backend().equals(ClusterChoice.PROCESSES)
+            return !choice.cell().own() && choice.backend().equals(Backend.PROCESSES)
                     ? Backend.processesOfOthers()
                     : Backend.open(choice.backend(), choice.images());
         } catch (EngineException | ClusterFailure missing) {

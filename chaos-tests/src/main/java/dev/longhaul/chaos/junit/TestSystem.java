@@ -37,7 +37,7 @@ record TestSystem(List<SystemRecord> records, Map<String, String> notes, Start s
         if (choice.service().isPresent()) {
             return of(choice, choice.service().get(), backend);
         }
-        if (!choice.cell().own() && choice.backend().equals(ClusterChoice.PROCESSES)) {
+        if (!choice.cell().own() && choice.backend().equals(Backend.PROCESSES)) {
             return beside(choice, choice.config().others().get(0).descriptor(), backend);
         }
         RunSystems systems = new RunSystems(choice.config(), backend);

@@ -214,7 +214,7 @@ public final class Settings {
                             + " `0:1000-2000/100`. Node IDs start at 0. No MAX may exceed the MAX in `-Dtimeouts`."));
 
     public static final Setting<String> CLUSTER = add(Setting
-            .of(BACKEND, "cluster", "NAME", Parsers.oneOf(Backend::names)).byDefault("auto")
+            .of(BACKEND, "cluster", "NAME", Parsers.oneOf(Backend::names)).byDefault(Backend.AUTO)
             .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("Where nodes run: `containers`, `processes` or `simulated`. `auto` takes the first of these that"
                     + " the [operating system](#operating-systems) supports."));

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.sweep;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.scenario.Clients;
 import dev.longhaul.chaos.schedule.FaultGrid;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
@@ -24,7 +25,6 @@ import java.util.Map;
  */
 record SweptFaults(List<TrialKind> kinds, List<NamedSchedule> disturbances) {
     private static final String KEY = "faults";
-    private static final String BACKEND = "simulated";
     private static final Map<String, TrialKind> LOSSES = losses();
 
     private static Map<String, TrialKind> losses() {
@@ -82,7 +82,7 @@ record SweptFaults(List<TrialKind> kinds, List<NamedSchedule> disturbances) {
             Clients clients) {
         if (item instanceof Yaml.Mapping mapping) {
             List<NamedSchedule> all = new ArrayList<>();
-            for (ScheduleChoice.Once one : FaultGrid.read(file, KEY, mapping, worlds, BACKEND)) {
+            for (ScheduleChoice.Once one : FaultGrid.read(file, KEY, mapping, worlds, Backend.SIMULATED)) {
                 refuseUnfelt(fields, item, spelled(one.step().fault().kind().text()), clients);
                 all.add(new NamedSchedule(one.name(), one));
             }
@@ -90,7 +90,7 @@ record SweptFaults(List<TrialKind> kinds, List<NamedSchedule> disturbances) {
         }
         String word = fields.word(KEY, item, words());
         ScheduleChoice usual = new ScheduleChoice.Named(word.replace('-', '_'));
-        usual.refusal(worlds, BACKEND).ifPresent(why -> {
+        usual.refusal(worlds, Backend.SIMULATED).ifPresent(why -> {
             throw fields.error(KEY, item.place(), why);
         });
         refuseUnfelt(fields, item, word, clients);
