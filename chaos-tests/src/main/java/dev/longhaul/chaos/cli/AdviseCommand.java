@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.advice.Advice;
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.experiment.OutputDirectory;
 import dev.longhaul.chaos.experiment.TopologyText;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -58,7 +59,7 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
             return 0;
         }
         boolean aggressive = AGGRESSIVE.read(properties.given);
-        RunConfig config = properties.run(Map.of(), Map.of("cluster", "simulated"), SEED.read(properties.given));
+        RunConfig config = properties.run(Map.of(), Map.of("cluster", Backend.SIMULATED), SEED.read(properties.given));
         runs.ifPresent(directory -> Writable.directory("--runs", directory));
         boolean first = true;
         for (World world : config.worlds()) {

@@ -56,7 +56,7 @@ public final class Experiment {
         this(config, out, () -> config.installation().isPresent()
                 ? Backend.at(config.installation().get().installation(), operator)
                 : Backend.open(config.backend(), config.images()), RunWriter::create,
-                !config.backend().equals("simulated"));
+                !config.backend().equals(Backend.SIMULATED));
     }
 
     /** @deprecated use {@link #Experiment(RunConfig, PrintStream)} */
@@ -273,7 +273,7 @@ public final class Experiment {
 
     /** Whether real nodes were wanted and this machine can only simulate them. */
     private boolean fellBack(Backend backend) {
-        return inRealTime && backend.name().equals("simulated");
+        return inRealTime && backend.description().simulated();
     }
 
     /** Only now is it known which backend {@code auto} is. */

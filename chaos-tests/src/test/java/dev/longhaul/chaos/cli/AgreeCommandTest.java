@@ -46,7 +46,7 @@ class AgreeCommandTest {
         Path run = simulated();
         Path header = run.resolve("run.json");
         Files.writeString(header, Files.readString(header).replace("\"backend\" : \"simulated\"",
-                "\"backend\" : \"processes\""));
+                "\"backend\" : \"processes\"").replace("\"kind\" : \"simulated\"", "\"kind\" : \"emulated\""));
         int code = longhaul("agree", "--backends", "[simulated, processes]", "--done", "[" + run + "]");
         assertTrue(code == 0 || code == 2, () -> "the same trials differ: " + err);
         try (Stream<Path> all = Files.list(runs)) {
