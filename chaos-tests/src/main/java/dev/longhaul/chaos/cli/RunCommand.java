@@ -1,13 +1,13 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.scenario.Mode;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul run}: what {@code mvn verify -Pcross-region} runs, with the same properties; or one scenario from a file. */
@@ -19,13 +19,10 @@ import picocli.CommandLine.Parameters;
                         "  longhaul run --systems etcd --regions us-eu-ap --faults kill,partition --trials 10",
                         "  longhaul run --timeouts 150-300,1000-2000/100 --objective.timeToLeader 2s",
                         "  longhaul run my-scenario.yaml"})
-final class RunCommand implements Callable<Integer>, Flags.TakesProperties {
+final class RunCommand extends RunOptions {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "A scenario file with a topology, timeouts, a workload and a"
             + " fault schedule. Properties override the file.")
     private Path scenario;
-
-    @Mixin
-    private RunOptions options;
 
     @Override
     public List<Setting<?>> properties() {
@@ -33,10 +30,8 @@ final class RunCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     @Override
-    public Integer call() throws Exception {
-        return options.run(properties -> scenario == null
-                ? properties.run(System.nanoTime())
-                : properties.scenario(scenario, System.nanoTime()));
+    RunConfig config(RunProperties given, long freshSeed) {
+        return scenario == null ? given.run(freshSeed) : given.scenario(scenario, freshSeed);
     }
 
     /** {@code longhaul decision}: what {@code mvn verify -Pdecision} runs, with the same properties. */
@@ -46,18 +41,15 @@ final class RunCommand implements Callable<Integer>, Flags.TakesProperties {
                     "  longhaul decision --systems etcd,openbao --objective.rto 5s",
                     "  longhaul decision --deployments all --budget 40m",
                     "  longhaul decision --existing-cluster my-cluster.yaml"})
-    static final class Decision implements Callable<Integer>, Flags.TakesProperties {
-        @Mixin
-        private RunOptions options;
-
+    static final class Decision extends RunOptions {
         @Override
         public List<Setting<?>> properties() {
             return Settings.in(Mode.DECISION);
         }
 
         @Override
-        public Integer call() throws Exception {
-            return options.run(properties -> properties.decision(System.nanoTime()));
+        RunConfig config(RunProperties given, long freshSeed) {
+            return given.decision(freshSeed);
         }
     }
 
@@ -66,10 +58,7 @@ final class RunCommand implements Callable<Integer>, Flags.TakesProperties {
             "Runs random fault schedules against the built-in node for a set time."}, footer = {
                     "  longhaul chaos --for 10m",
                     "  longhaul chaos --cluster simulated --faults pause,partition --for 1h"})
-    static final class Chaos implements Callable<Integer>, Flags.TakesProperties {
-        @Mixin
-        private RunOptions options;
-
+    static final class Chaos extends RunOptions {
         @Override
         public List<Setting<?>> properties() {
             // Chaos mode tests only the built-in node.
@@ -78,8 +67,8 @@ final class RunCommand implements Callable<Integer>, Flags.TakesProperties {
         }
 
         @Override
-        public Integer call() throws Exception {
-            return options.run(properties -> properties.chaos(System.nanoTime()));
+        RunConfig config(RunProperties given, long freshSeed) {
+            return given.chaos(freshSeed);
         }
     }
 }

@@ -12,25 +12,27 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
-import java.util.function.Function;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What every command that makes a run takes: the properties of the Maven profiles, and where run directories are kept. */
-final class RunOptions {
+/** The base of the commands that make one run: their properties, their output directory, and the run itself. */
+abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
     @Mixin
     private PropertyOptions properties;
 
     @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/runs", description = "Parent of the new run directory. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/runs");
 
-    /** Prints the help that a property asks for, or runs what {@code command} makes of the properties; the exit code. */
-    int run(Function<RunProperties, RunConfig> command) throws Exception {
+    abstract RunConfig config(RunProperties given, long freshSeed);
+
+    @Override
+    public Integer call() throws Exception {
         properties.printWarnings();
         if (properties.printHelp()) {
             return 0;
         }
-        RunConfig run = command.apply(properties.parsed());
+        RunConfig run = config(properties.parsed(), System.nanoTime());
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);
         Plan.tooShort(run).ifPresent(remark -> System.err.println("longhaul: " + remark));

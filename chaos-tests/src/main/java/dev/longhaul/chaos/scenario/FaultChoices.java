@@ -3,7 +3,8 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
-import dev.longhaul.regions.ProfileException;
+import dev.longhaul.chaos.system.InstallationFile;
+import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.text.UserPaths;
@@ -13,19 +14,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What {@code -Dfaults} takes: kinds of trials, names of faults that stand for a schedule, {@code each}, {@code random}, and files. */
-final class FaultChoices {
+/**
+ * Interprets {@code -Dfaults}: kinds of trials, names of faults that stand for a schedule, {@code each},
+ * {@code random} and files.
+ */
+record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice> systems) {
     private static final String PROPERTY = "faults";
     /** Each fault that the backend and the worlds can have, one schedule each. */
     private static final String EACH = "each";
-    private static final Map<String, Set<TrialKind>> KINDS = kinds();
+    private static final Map<String, Set<TrialKind>> KINDS = kindsByWord();
 
-    private FaultChoices() {
-    }
-
-    private static Map<String, Set<TrialKind>> kinds() {
+    private static Map<String, Set<TrialKind>> kindsByWord() {
         Map<String, Set<TrialKind>> faults = new LinkedHashMap<>();
         for (TrialType type : TrialTypes.all()) {
             type.fault().ifPresent(
@@ -34,43 +36,42 @@ final class FaultChoices {
         return faults;
     }
 
-    /** The kinds of trials among these words. */
-    static Set<TrialKind> kinds(List<String> words) {
+    /** The chosen kinds of trials. */
+    Set<TrialKind> kinds() {
         EnumSet<TrialKind> kinds = EnumSet.noneOf(TrialKind.class);
-        for (String word : words) {
+        for (String word : values.get(Settings.FAULTS)) {
             kinds.addAll(UserPaths.isPath(word) ? Set.of() : KINDS.getOrDefault(right(word), Set.of()));
         }
         return kinds;
     }
 
-    /** The schedules among these words. The word {@code each} stands for the faults in {@code each}. */
-    static List<ScheduleChoice> schedules(List<String> words, List<World> worlds, String backend,
-            Set<FaultKind> each) {
-        return words.stream().filter(word -> UserPaths.isPath(word) || !KINDS.containsKey(right(word)))
-                .flatMap(word -> choices(word, words(), worlds, backend, each)).toList();
+    /** The chosen schedules: every word that is not a kind of trial. */
+    List<ScheduleChoice> schedules() {
+        return values.get(Settings.FAULTS).stream()
+                .filter(word -> UserPaths.isPath(word) || !KINDS.containsKey(right(word)))
+                .flatMap(word -> choices(word, words())).toList();
     }
 
-    /** All of these words as schedules; {@code kill} is then the schedule of that name. */
-    static List<ScheduleChoice> schedulesOnly(List<String> words, List<World> worlds, String backend,
-            Set<FaultKind> each) {
+    /** Every word as a schedule; {@code kill} is then the schedule of that name. */
+    List<ScheduleChoice> schedulesOnly() {
         List<String> right = new ArrayList<>(List.of(EACH, ScheduleChoice.RANDOM));
         right.addAll(ScheduleChoice.words());
-        return words.stream().flatMap(word -> choices(word, right, worlds, backend, each)).toList();
+        return values.get(Settings.FAULTS).stream().flatMap(word -> choices(word, right)).toList();
     }
 
-    private static Stream<ScheduleChoice> choices(String word, List<String> words, List<World> worlds, String backend,
-            Set<FaultKind> each) {
+    private Stream<ScheduleChoice> choices(String word, List<String> words) {
+        String backend = values.get(Settings.CLUSTER);
         if (UserPaths.isPath(word)) {
             return Stream.of(new ScheduleChoice.Given(
-                    ScheduleReader
-                            .read(ProfileException.told(() -> UserPaths.find(word)), backend, worlds, Settings.IN_FILES)
-                            .schedule()));
+                    ScheduleReader.read(Parsers.path(PROPERTY, word), backend, worlds, Settings.IN_FILES).schedule()));
         }
         String right = Choices.oneOf(PROPERTY, word, words);
         if (right.equals(ScheduleChoice.RANDOM)) {
-            return Stream.of(new ScheduleChoice.Drawn(true));
+            // A random schedule draws its own workload only if the user chose none.
+            return Stream.of(new ScheduleChoice.Drawn(!values.has(Settings.WORKLOAD)));
         }
         if (right.equals(EACH)) {
+            Set<FaultKind> each = ProxyChoice.eachFault(values, backend, systems);
             return ScheduleChoice.words().stream().map(ScheduleChoice.Named::new)
                     .filter(named -> each.contains(named.kind()) && named.refusal(worlds, backend).isEmpty())
                     .map(ScheduleChoice.class::cast);
@@ -95,4 +96,20 @@ final class FaultChoices {
         return words;
     }
 
+    /** The kinds of trials on an existing cluster. The default is every fault that the cluster's file defines. */
+    static Set<TrialKind> kinds(SettingValues values, InstalledSystem cluster) {
+        List<String> defined = cluster.supports().stream().sorted().map(InstallationFile::name).toList();
+        if (defined.isEmpty()) {
+            values.refuse(Settings.FAULTS, "the file for " + cluster.name()
+                    + " has no 'faults' key. Add the commands that inject this fault, or remove -Dfaults.");
+            return Set.of();
+        }
+        List<String> chosen = values.has(Settings.FAULTS)
+                ? values.get(Settings.FAULTS).stream().map(word -> Choices.oneOf(PROPERTY, word, defined)).toList()
+                : defined;
+        values.set(Settings.FAULTS, String.join(",", chosen));
+        return cluster.supports().stream().filter(fault -> chosen.contains(InstallationFile.name(fault)))
+                .map(fault -> TrialKind.valueOf(fault.name()))
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(TrialKind.class)));
+    }
 }

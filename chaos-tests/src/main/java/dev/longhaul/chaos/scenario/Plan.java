@@ -41,9 +41,16 @@ public record Plan(List<WorldPlan> worlds) {
      * @param rounds of the trials of kind {@link TrialKind#SCHEDULE}
      * @param workload of the trials with a fault
      * @param never trials that were chosen and that its system cannot have
+     * @param settings the settings of the run, for its trials
      */
     public record CellPlan(Cell cell, SystemChoice system, Map<TrialKind, Integer> trials, Rounds rounds,
-            boolean underLoad, Workload workload, List<LeftOut> never) {
+            boolean underLoad, Workload workload, List<LeftOut> never, SettingValues settings) {
+        /** A cell with the default settings. */
+        public CellPlan(Cell cell, SystemChoice system, Map<TrialKind, Integer> trials, Rounds rounds,
+                boolean underLoad, Workload workload, List<LeftOut> never) {
+            this(cell, system, trials, rounds, underLoad, workload, never, SettingValues.DEFAULTS);
+        }
+
         /** @deprecated say which system stands in it, and all that clients do */
         @Deprecated
         public CellPlan(Cell cell, Map<TrialKind, Integer> trials, Rounds rounds, boolean underLoad,
@@ -64,12 +71,13 @@ public record Plan(List<WorldPlan> worlds) {
 
         /** The same with other numbers of trials. */
         public CellPlan with(Map<TrialKind, Integer> others) {
-            return new CellPlan(cell, system, others, rounds, underLoad, workload, never);
+            return new CellPlan(cell, system, others, rounds, underLoad, workload, never, settings);
         }
 
         /** Makes its trials in its world. */
         public Trials in(World world) {
-            return new Trials(cell.timeouts(), world, underLoad).withWorkload(workload).of(system.traits());
+            return new Trials(cell.timeouts(), world, underLoad ? Clients.WORKING : Clients.RESTING, workload,
+                    system.traits(), settings);
         }
 
         /** Nanoseconds of what no deadline leaves out: the start, some quiet time and the first trials with a fault. */
@@ -209,7 +217,8 @@ public record Plan(List<WorldPlan> worlds) {
         }
         Cell cell = new Cell(configuration.world().name(), system.name(), timeouts,
                 system.own() ? config.protection() : "all", system.timersOf());
-        return new CellPlan(cell, system, counts, rounds, config.underLoad(), config.workload(), never);
+        return new CellPlan(cell, system, counts, rounds, config.underLoad(), config.workload(), never,
+                config.values());
     }
 
     /** Returns the schedules that the system can run, and adds the other schedules to {@code never}. */
@@ -242,6 +251,6 @@ public record Plan(List<WorldPlan> worlds) {
         plan.types(Stage.FAILOVER).stream().filter(type -> type.suites().contains(Suite.SPLIT_BRAIN))
                 .forEach(type -> counts.put(type.kind(), Math.min(2, plan.count(type.kind()))));
         return Optional.of(new CellPlan(new Cell(plan.cell().world(), plan.cell().timeouts(), "none"), plan.system(),
-                counts, plan.rounds().with(List.of()), plan.underLoad(), plan.workload(), List.of()));
+                counts, plan.rounds().with(List.of()), plan.underLoad(), plan.workload(), List.of(), plan.settings()));
     }
 }

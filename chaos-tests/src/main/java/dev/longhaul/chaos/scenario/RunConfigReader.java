@@ -4,7 +4,6 @@ import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
-import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
@@ -46,7 +45,6 @@ final class RunConfigReader {
     RunConfigReader(SettingValues values, String commandWithoutSeed) {
         this.values = values;
         this.commandWithoutSeed = commandWithoutSeed;
-        values.refuseConflicts();
     }
 
     /** Reads a run that measures the chosen suites. */
@@ -75,10 +73,7 @@ final class RunConfigReader {
                         + " wait for a leader."));
         worlds = List.of(cluster.installation().world());
         systems = List.of(new SystemChoice(Optional.of(cluster.described()), List.of(timeouts)));
-        if (!values.has(Settings.FAULTS)) {
-            values.ignore(Settings.FAULTS);
-        }
-        faults = InstalledFaults.of(cluster, values.find(Settings.FAULTS).filter(all -> values.has(Settings.FAULTS)));
+        faults = FaultChoices.kinds(values, cluster);
         values.enter(Mode.WITH_PRODUCTS);
         values.override(Settings.CLUSTER, Optional.of("installation"));
     }
@@ -92,11 +87,10 @@ final class RunConfigReader {
         useSystems(SystemChoices.of(values));
         if (systems.stream().noneMatch(SystemChoice::own)) {
             values.refuse(Settings.PROTECTION, Settings.BUILT_IN_ONLY);
-            values.ignore(Settings.PROTECTION);
         }
-        List<String> words = values.get(Settings.FAULTS);
-        schedules = new ArrayList<>(withWorkload(FaultChoices.schedules(words, worlds, backend(), eachFault())));
-        faults = FaultChoices.kinds(words);
+        FaultChoices chosen = new FaultChoices(values, worlds, systems);
+        schedules = new ArrayList<>(chosen.schedules());
+        faults = chosen.kinds();
         boolean named = suites.contains(Suite.REGION_LOSS);
         // A leaderless system has no leader's region to lose, so all systems also lose each region in turn.
         if (named || faults.contains(TrialKind.REGION_LOSS)
@@ -123,8 +117,7 @@ final class RunConfigReader {
         }
         worlds = TopologyChoices.of(values);
         useSystems(List.of(SystemChoice.own(SystemChoices.of(values).get(0).timeouts())));
-        useOnlySchedules(withWorkload(
-                FaultChoices.schedulesOnly(values.get(Settings.FAULTS), worlds, backend(), eachFault())));
+        useOnlySchedules(new FaultChoices(values, worlds, systems).schedulesOnly());
         values.override(Settings.BUDGET, values.find(Settings.FOR));
         return config(freshSeed, Rounds.ENDLESS);
     }
@@ -208,17 +201,6 @@ final class RunConfigReader {
         schedules = chosen;
         values.set(Settings.SUITES, Suite.SAFETY.text());
         readNetworkAndNodes();
-    }
-
-    /** A random schedule draws its own workload only if the user chose none. */
-    private List<ScheduleChoice> withWorkload(List<ScheduleChoice> chosen) {
-        return chosen.stream().map(choice -> choice instanceof ScheduleChoice.Drawn
-                ? new ScheduleChoice.Drawn(!values.has(Settings.WORKLOAD))
-                : choice).toList();
-    }
-
-    private Set<FaultKind> eachFault() {
-        return ProxyChoice.eachFault(values, backend(), systems);
     }
 
     private void readNetworkAndNodes() {

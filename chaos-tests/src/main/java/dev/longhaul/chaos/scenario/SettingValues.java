@@ -16,6 +16,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class SettingValues {
+    /** The values of a run without properties. */
+    static final SettingValues DEFAULTS = new SettingValues(Map.of());
+
     private final Map<String, String> given;
     private final Map<String, String> defaults = new HashMap<>();
     private final Set<String> unused = new HashSet<>();
@@ -55,12 +58,14 @@ public final class SettingValues {
     /**
      * Applies what each setting declares for a mode.
      *
-     * @throws BadChoice if the user gave a setting that the mode refuses
+     * @throws BadChoice if the user gave a setting that the mode refuses, or two settings that conflict
      */
     void enter(Mode mode) {
         for (Setting<?> setting : Settings.all()) {
             for (Rule rule : setting.rules()) {
-                if (rule instanceof Rule.Refused refused && refused.mode() == mode) {
+                if (rule instanceof Rule.Conflict conflict && has(conflict.other())) {
+                    refuse(setting, conflict.why());
+                } else if (rule instanceof Rule.Refused refused && refused.mode() == mode) {
                     refuse(setting, refused.why());
                 } else if (rule instanceof Rule.Ignored ignored && ignored.modes().contains(mode)) {
                     ignore(setting);
@@ -69,15 +74,6 @@ public final class SettingValues {
                 }
             }
         }
-    }
-
-    /** @throws BadChoice if two given settings conflict */
-    void refuseConflicts() {
-        Settings.all().forEach(setting -> setting.rules().forEach(rule -> {
-            if (rule instanceof Rule.Conflict conflict && has(conflict.other())) {
-                refuse(setting, conflict.why());
-            }
-        }));
     }
 
     /** Supplies a default, unless an earlier call or mode did. */

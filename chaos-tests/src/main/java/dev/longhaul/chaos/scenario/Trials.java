@@ -23,8 +23,10 @@ import java.util.stream.Stream;
  * @param clients whether they work while the leader is lost
  * @param workload what they do then, and under schedules that do not say it
  * @param traits of the system
+ * @param settings the settings of the run; outside a planned run, their defaults
  */
-public record Trials(Timeouts timeouts, World world, Clients clients, Workload workload, Traits traits) {
+public record Trials(Timeouts timeouts, World world, Clients clients, Workload workload, Traits traits,
+        SettingValues settings) {
     static final long SECOND = 1_000_000_000L;
     /** Less quiet time would decide nothing. */
     public static final long LEAST_QUIET = 6 * SECOND;
@@ -45,6 +47,11 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         }
     }
 
+    /** Trials with the default settings. */
+    public Trials(Timeouts timeouts, World world, Clients clients, Workload workload, Traits traits) {
+        this(timeouts, world, clients, workload, traits, SettingValues.DEFAULTS);
+    }
+
     /** @param underLoad whether clients work while the leader is lost, or rest */
     public Trials(Timeouts timeouts, World world, boolean underLoad) {
         this(timeouts, world, underLoad ? Clients.WORKING : Clients.RESTING);
@@ -63,7 +70,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** The same with clients that do something else. */
     public Trials withWorkload(Workload another) {
-        return new Trials(timeouts, world, clients, another, traits);
+        return new Trials(timeouts, world, clients, another, traits, settings);
     }
 
     /** @deprecated {@link #withWorkload(Workload)} says all that clients do */
@@ -74,7 +81,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** The same with another system. */
     Trials of(Traits another) {
-        return new Trials(timeouts, world, clients, workload, another);
+        return new Trials(timeouts, world, clients, workload, another, settings);
     }
 
     /** The same of Longhaul's own nodes with these timers. */

@@ -49,6 +49,14 @@ class SettingsTest {
     }
 
     @Test
+    void theTrialsOfEveryCellHaveTheSettingsOfTheRun() {
+        RunConfig config = new RunProperties(Map.of("regions", "three-az", "client.rate", "5")).run(7);
+
+        assertThat(Plan.of(config).cells()).hasSize(4).allSatisfy(cell -> assertThat(
+                cell.with(Map.of()).in(config.worlds().get(0)).settings().get(Settings.CLIENT_RATE)).isEqualTo(5));
+    }
+
+    @Test
     @SuppressWarnings("deprecation")
     void theReleasedTypesGiveTheSameRun() {
         Map<String, String> given = Map.of("regions", "three-az", "trials", "2", "client.rate", "5", "faults", "kill");
