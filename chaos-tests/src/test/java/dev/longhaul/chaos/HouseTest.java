@@ -7,7 +7,9 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -16,6 +18,14 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.links.LinkCounts;
 import dev.longhaul.links.LinkLoss;
 import dev.longhaul.links.Links;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The directions in which the modules and packages may look. */
 @AnalyzeClasses(packages = "dev.longhaul", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -51,6 +61,30 @@ class HouseTest {
     static final ArchRule resultsKnowNobody = noClasses().that().resideInAPackage(RESULTS).should()
             .dependOnClassesThat()
             .resideInAnyPackage(NODE, RAFT, PAXOS, TEXT, REGIONS, LINKS, CHAOS);
+
+    /** The listed classes print the name, or pass it to the reader's description of older runs. */
+    @ArchTest
+    static final ArchRule resultsAskTheBackendDescriptionAndNotTheName = noClasses().that().resideInAPackage(RESULTS)
+            .and().haveNameNotMatching(".*\\.(ComparisonPage|MeasuredLinks|MetricsJson|SummaryCsv|TestSetup)")
+            .should().callMethod(RunHeader.class, "backend").orShould().callMethod(TrialRecord.class, "backend");
+
+    /** Class files do not show string literals, so this rule reads the sources. */
+    @ArchTest
+    static void noClassComparesABackendNameWithALiteral(JavaClasses unused) throws IOException {
+        String name = "\"(auto|containers|processes|simulated|installation)\"";
+        Pattern comparison = Pattern.compile("(equals\\(|contains\\(|case )" + name + "|" + name + "\\.equals");
+        // The last two classes compare "processes" as the ordering of a history.
+        List<String> allowed = List.of("OlderBackends.java", "history/Recording.java", "cli/Reading.java");
+        for (String module : List.of("../results", ".")) {
+            try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    assertFalse(allowed.stream().noneMatch(file::endsWith)
+                            && comparison.matcher(Files.readString(file)).find(),
+                            file + " compares a backend name. Ask BackendDescription or NodeRuntimes instead.");
+                }
+            }
+        }
+    }
 
     @ArchTest
     static final ArchRule theCoresKnowNoServer = noClasses().that().resideInAnyPackage(RAFT, PAXOS).should()

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.TrialType.Configuration;
 import dev.longhaul.chaos.scenario.TrialType.Need;
@@ -125,7 +126,7 @@ public record Plan(List<WorldPlan> worlds) {
 
     /** What is to be said where the budget has no room for the first trials of all cells. */
     public static Optional<String> tooShort(RunConfig config) {
-        if (config.budget() == RunConfig.NO_BUDGET || config.backend().equals("simulated")) {
+        if (config.budget() == RunConfig.NO_BUDGET || config.backend().equals(Backend.SIMULATED)) {
             return Optional.empty();
         }
         Plan plan = of(config);

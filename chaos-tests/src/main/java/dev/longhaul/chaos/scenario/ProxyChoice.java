@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.network.Capability;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.regions.World;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class ProxyChoice {
                     && schedules.stream().anyMatch(ScheduleChoice.Drawn.class::isInstance);
             return lacking.isPresent() || drawsAll ? Optional.of(LinkServer.LONGHAUL) : preferred;
         }
-        if (!List.of(Backend.AUTO, Backend.CONTAINERS).contains(backend)) {
+        if (!NodeRuntimes.canRunImages(backend)) {
             throw values.error(Settings.LINKS, "this property selects the proxy between containers. Use"
                     + " -Dcluster=containers, or remove the property.");
         }

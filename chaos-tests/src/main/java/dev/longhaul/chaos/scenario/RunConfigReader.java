@@ -1,9 +1,11 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
@@ -30,9 +32,6 @@ import java.util.stream.Collectors;
  * on several settings. A setting that stands on its own needs no code here.
  */
 final class RunConfigReader {
-    private static final String SIMULATED = "simulated";
-    private static final String CONTAINERS = "containers";
-
     private final SettingValues values;
     private final String commandWithoutSeed;
     private List<World> worlds;
@@ -174,16 +173,16 @@ final class RunConfigReader {
     private void useSystems(List<SystemChoice> chosen) {
         systems = chosen;
         for (SystemChoice system : systems) {
-            if (backend().equals(SIMULATED) && system.isOwnNode() && !system.isSimulated()) {
+            if (backend().equals(Backend.SIMULATED) && system.isOwnNode() && !system.isSimulated()) {
                 throw new BadChoice(Settings.CLUSTER.name(), backend(),
                         system.name() + " cannot be simulated. Use -Dcluster=processes.");
             }
-            if (!system.isOwnNode() && !backend().equals(CONTAINERS)) {
-                if (!backend().equals("auto")) {
-                    throw new BadChoice(Settings.CLUSTER.name(), backend(),
-                            system.name() + " needs containers. Use -Dcluster=containers.");
-                }
-                values.set(Settings.CLUSTER, CONTAINERS);
+            if (!system.isOwnNode() && !NodeRuntimes.canRunImages(backend())) {
+                throw new BadChoice(Settings.CLUSTER.name(), backend(),
+                        system.name() + " needs containers. Use -Dcluster=containers.");
+            }
+            if (!system.isOwnNode() && backend().equals(Backend.AUTO)) {
+                values.set(Settings.CLUSTER, Backend.CONTAINERS);
             }
         }
         if (!systems.stream().allMatch(SystemChoice::own)) {
@@ -192,7 +191,7 @@ final class RunConfigReader {
         if (systems.stream().noneMatch(SystemChoice::own)) {
             values.enter(Mode.ONLY_PRODUCTS);
         }
-        if (backend().equals(SIMULATED)) {
+        if (backend().equals(Backend.SIMULATED)) {
             values.enter(Mode.SIMULATED);
         }
     }
@@ -208,7 +207,7 @@ final class RunConfigReader {
         tuning = NodeSettings.tuning(values, worlds, systems);
         // The simulations after a real run support only one node setting, the election timer.
         boolean supported = tuning.parameters().stream().allMatch(NodeParameter.Timer.class::isInstance);
-        if (values.get(Settings.TWIN) > 0 && (backend().equals(SIMULATED) || !supported)) {
+        if (values.get(Settings.TWIN) > 0 && (backend().equals(Backend.SIMULATED) || !supported)) {
             values.set(Settings.TWIN, "off");
         }
     }
