@@ -103,18 +103,18 @@ public final class RunSystems {
         of.prepare().ifPresent(lacking -> missing.put(of.name(), of.name() + " " + lacking));
         List<Image> images = of.processes().stream().flatMap(kind -> image(of, kind).stream()).toList();
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
-        records.add(new SystemRecord(of.name(), of.title(), of.version(), of.licence(),
-                images.stream().map(Image::text).distinct().collect(Collectors.joining(", ")),
-                backend.links(system.isOwnNode()), system.usual().orElseThrow(), of.roles().alone(),
-                of.timing().orElseThrow().timer(),
-                settings(system, chosen), of.roles().leaderless()));
+        records.add(record(system, images.stream().map(Image::text).distinct().collect(Collectors.joining(", ")),
+                backend.links(system.isOwnNode()), chosen));
     }
 
-    private static Map<String, String> settings(DescribedSystem system, List<Timeouts> chosen) {
+    private static SystemRecord record(DescribedSystem system, String images, String links, List<Timeouts> chosen) {
+        SystemDescriptor of = system.descriptor();
         Map<String, String> settings = new TreeMap<>();
         chosen.stream().filter(timeouts -> !timeouts.equals(system.usual().orElseThrow())).forEach(
-                timeouts -> settings.put(timeouts.label(), system.descriptor().timing().orElseThrow().words(timeouts)));
-        return settings;
+                timeouts -> settings.put(timeouts.label(), of.timing().orElseThrow().words(timeouts)));
+        return new SystemRecord(of.name(), of.title(), of.version(), of.licence(), images, links,
+                system.usual().orElseThrow(), of.roles().alone(), of.timing().orElseThrow().timer(), settings,
+                of.roles().leaderless());
     }
 
     /** Whatever image it may have is not known. */
@@ -123,9 +123,7 @@ public final class RunSystems {
         // The download must not count against the run's time; starting the cluster reports a failure.
         of.prepare();
         others.put(of.name(), system);
-        records.add(new SystemRecord(of.name(), of.title(), of.version(), of.licence(), "", backend.links(false),
-                system.usual().orElseThrow(), of.roles().alone(), of.timing().orElseThrow().timer(), Map.of(),
-                of.roles().leaderless()));
+        records.add(record(system, "", backend.links(false), List.of()));
     }
 
     /** Empty if there is none: the other systems run all the same. */

@@ -3,29 +3,22 @@ package dev.longhaul.chaos.workload;
 import dev.longhaul.chaos.workload.HttpConnection.Asked;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
-import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
 /** A client's way to the nodes over HTTP connections, all on one event loop. */
-final class SocketTransport implements Transport {
+final class SocketTransport extends EventLoopTransport {
     private static final int CONNECT_MILLIS = 1000;
 
-    private final EventLoop loop;
-    private final LongSupplier now;
     private final List<ConnectionPool> pools = new ArrayList<>();
 
     private SocketTransport(Wires wires) {
-        loop = wires.loop();
-        now = wires.now();
+        super(wires);
     }
 
     /** Transports over these wires; the dialect is that of all of them. */
@@ -36,27 +29,12 @@ final class SocketTransport implements Transport {
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
         return (client, idleLost) -> {
             SocketTransport transport = new SocketTransport(wires);
-            transport.dial(bootstrap, new HttpStack(dialect, trust), wires.addresses().get(client), idleLost);
+            HttpStack stack = new HttpStack(dialect, trust);
+            List<InetSocketAddress> nodes = wires.addresses().get(client);
+            IntStream.range(0, nodes.size()).forEach(node -> transport.pools.add(new ConnectionPool(bootstrap,
+                    wires.loop(), stack, node, nodes.get(node), () -> idleLost.accept(node))));
             return transport;
         };
-    }
-
-    private void dial(Bootstrap bootstrap, HttpStack stack, List<InetSocketAddress> nodes, IntConsumer idleLost) {
-        for (int node = 0; node < nodes.size(); node++) {
-            int lost = node;
-            pools.add(new ConnectionPool(bootstrap, loop, stack, node, nodes.get(node), () -> idleLost.accept(lost)));
-        }
-    }
-
-    @Override
-    public long now() {
-        return now.getAsLong();
-    }
-
-    @Override
-    public Handle schedule(long delay, Runnable action) {
-        Future<?> scheduled = loop.schedule(action, delay, TimeUnit.NANOSECONDS);
-        return () -> scheduled.cancel(false);
     }
 
     @Override

@@ -127,15 +127,11 @@ public final class SimulatedBackend implements Backend {
 
     @Override
     public Cluster cluster(World world, NodeOptions options, Streams random, RunSink sink) {
-        return started(
-                new SimulatedCluster(this, nextName(), now(), world, new RaftNodes(options), random, sink));
+        return start(world, new RaftNodes(options), random, sink);
     }
 
-    private String nextName() {
-        return "c" + ++clusters;
-    }
-
-    private Cluster started(SimulatedCluster cluster) {
+    private Cluster start(World world, SimulatedNodes nodes, Streams random, RunSink sink) {
+        SimulatedCluster cluster = new SimulatedCluster(this, "c" + ++clusters, now(), world, nodes, random, sink);
         open.add(cluster);
         try {
             cluster.start();
@@ -151,8 +147,7 @@ public final class SimulatedBackend implements Backend {
         system.requireRoles(world);
         Simulated nodes = system.simulated().orElseThrow(() -> new ClusterFailure(
                 system.name() + " cannot be simulated. Use --cluster=containers."));
-        return started(
-                new SimulatedCluster(this, nextName(), now(), world, new PaxosNodes(nodes), random, sink));
+        return start(world, new PaxosNodes(nodes), random, sink);
     }
 
     void closed(SimulatedCluster cluster) {

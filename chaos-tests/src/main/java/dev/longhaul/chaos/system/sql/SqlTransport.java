@@ -2,10 +2,9 @@ package dev.longhaul.chaos.system.sql;
 
 import dev.longhaul.chaos.system.Dialect;
 import dev.longhaul.chaos.system.HttpAnswer;
-import dev.longhaul.chaos.workload.Transport;
+import dev.longhaul.chaos.workload.EventLoopTransport;
 import dev.longhaul.chaos.workload.Wires;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,19 +16,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
  * A client's way to nodes that are asked in SQL. Their driver blocks, so each request has a thread while it is under way; all else happens on the
  * client's own.
  */
-final class SqlTransport implements Transport {
+final class SqlTransport extends EventLoopTransport {
     /** Requests under way to one node at most: a database has a process for each connection. */
     private static final int MOST = 16;
 
-    private final Wires wires;
     private final Dialect dialect;
     private final Drivers drivers;
     private final List<Node> nodes = new ArrayList<>();
@@ -38,7 +34,7 @@ final class SqlTransport implements Transport {
     private boolean ended;
 
     private SqlTransport(Wires wires, Dialect dialect, Drivers drivers, List<String> urls) {
-        this.wires = wires;
+        super(wires);
         this.drivers = drivers;
         this.dialect = dialect;
         for (int node = 0; node < urls.size(); node++) {
@@ -71,17 +67,6 @@ final class SqlTransport implements Transport {
     }
 
     @Override
-    public long now() {
-        return wires.now().getAsLong();
-    }
-
-    @Override
-    public Handle schedule(long delay, Runnable action) {
-        Future<?> scheduled = wires.loop().schedule(action, delay, TimeUnit.NANOSECONDS);
-        return () -> scheduled.cancel(false);
-    }
-
-    @Override
     public boolean full(int node) {
         return nodes.get(node).underWay.size() >= MOST;
     }
@@ -91,7 +76,7 @@ final class SqlTransport implements Transport {
         Node to = nodes.get(node);
         Request request = new Request(to, call, exchange, to.idle.pollLast());
         to.underWay.add(request);
-        request.patience = wires.loop().schedule(request::giveUp, patience, TimeUnit.NANOSECONDS);
+        request.patience = schedule(patience, request::giveUp);
         threads.execute(request::run);
         return request::giveUp;
     }
@@ -111,7 +96,7 @@ final class SqlTransport implements Transport {
         private final Node node;
         private final Call call;
         private final Exchange exchange;
-        private Future<?> patience;
+        private Handle patience;
         private Connection connection;
         private boolean sent;
         private boolean over;
@@ -135,9 +120,7 @@ final class SqlTransport implements Transport {
                 // whether it had been sent says all that is known
             }
             HttpAnswer said = answer;
-            try {
-                wires.loop().execute(() -> done(said));
-            } catch (RejectedExecutionException noClientsAnyMore) {
+            if (!onLoop(() -> done(said))) {
                 SqlConnector.close(opened());
             }
         }
@@ -186,7 +169,7 @@ final class SqlTransport implements Transport {
         private synchronized boolean endsNow() {
             boolean now = !over;
             over = true;
-            patience.cancel(false);
+            patience.cancel();
             return now;
         }
 
