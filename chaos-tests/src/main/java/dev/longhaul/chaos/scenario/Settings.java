@@ -222,8 +222,8 @@ public final class Settings {
             .of(BACKEND, "links", "NAME", Parsers.oneOf(LinkServer::names)).spelled("proxy", "links", "proxies")
             .shownDefault("toxiproxy").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("The [proxy](proxy.md) between containers: `toxiproxy`, `longhaul` (the embedded proxy) or `none`"
-                    + " (no added latency and no network faults). Runs with a product or a packet loss rate default"
-                    + " to `longhaul`."));
+                    + " (no added latency and no network faults). Runs with a product, or with a fault that Toxiproxy"
+                    + " lacks, default to `longhaul`."));
     public static final Setting<String> IMAGE_NODE = add(image("node", ImageNames.NODE)
             .help("[Image](../guides/install.md#images) of the built-in node. Longhaul builds the default image."));
     public static final Setting<String> IMAGE_TOXIPROXY = add(
