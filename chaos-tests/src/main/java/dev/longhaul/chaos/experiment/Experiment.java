@@ -175,7 +175,7 @@ public final class Experiment {
                 Closeable lines = writer::end;
                 try (lines) {
                     if (earlier.isPresent()) {
-                        earlier.get().copyTo(writer, config.twin() == 0 || fellBack(backend));
+                        earlier.get().copyTo(writer, config.get(Settings.TWIN) == 0 || fellBack(backend));
                     }
                     failed = trials(backend, host, limit, systems, writer, header,
                             earlier.map(EarlierTrials::trials).orElse(0), stop);
@@ -337,8 +337,8 @@ public final class Experiment {
         }
         // whoever ends the process from here on leaves a run that nobody has judged
         stop.header(header.running());
-        if (!Thread.currentThread().isInterrupted() && config.twin() > 0 && !fellBack(backend)) {
-            new Twins(plan, config.seed(), config.twin(), config.tuning().timer(), writer,
+        if (!Thread.currentThread().isInterrupted() && config.get(Settings.TWIN) > 0 && !fellBack(backend)) {
+            new Twins(plan, config.seed(), config.get(Settings.TWIN), config.tuning().timer(), writer,
                     console).inHurry(late).run(backend.now());
         }
         return failed;

@@ -11,8 +11,6 @@ import java.util.Optional;
 
 /** The right words for a property, and the nearest of them to a wrong one. */
 public final class Choices {
-    private static final List<String> SWITCH = List.of("on", "off");
-
     private Choices() {
     }
 
@@ -41,7 +39,7 @@ public final class Choices {
 
     /** Whether a switch is on. */
     static boolean isOn(String property, String word) {
-        return oneOf(property, word, SWITCH).equals("on");
+        return oneOf(property, word, List.of("on", "off")).equals("on");
     }
 
     /** The member of {@code words} with the fewest edits from {@code word}. */

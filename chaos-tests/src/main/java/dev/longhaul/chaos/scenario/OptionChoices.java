@@ -9,7 +9,6 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.text.UserPaths;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,12 +34,8 @@ final class OptionChoices {
      * @throws BadChoice if there is no such option, or its system cannot have what it says
      */
     static List<SystemChoice> of(List<String> words) {
-        List<SystemChoice> options = new ArrayList<>();
-        for (String word : words.equals(List.of(ALL)) ? names() : words) {
-            options.add(
-                    UserPaths.isPath(word) ? own(ProfileException.told(() -> UserPaths.find(word))) : ofProject(word));
-        }
-        return options;
+        return (words.equals(List.of(ALL)) ? names() : words).stream()
+                .map(word -> UserPaths.isPath(word) ? own(Parsers.path(PROPERTY, word)) : ofProject(word)).toList();
     }
 
     private static SystemChoice own(Path file) {

@@ -218,7 +218,7 @@ public record Plan(List<WorldPlan> worlds) {
         }
         Cell cell = new Cell(configuration.world().name(), system.name(), timeouts,
                 system.own() ? config.protection() : "all", system.timersOf());
-        return new CellPlan(cell, system, counts, rounds, config.underLoad(), config.workload(), never,
+        return new CellPlan(cell, system, counts, rounds, config.get(Settings.LOAD), config.workload(), never,
                 config.values());
     }
 

@@ -75,16 +75,6 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
         return get(Settings.PROTECTION).text();
     }
 
-    /** Whether clients send requests during a leader failure. */
-    public boolean underLoad() {
-        return get(Settings.LOAD);
-    }
-
-    /** The length of the simulated steady state after the real trials, in nanoseconds; 0 for no simulation. */
-    public long twin() {
-        return get(Settings.TWIN);
-    }
-
     public Optional<InstalledSystem> installation() {
         return find(Settings.INSTALLATION);
     }

@@ -97,8 +97,9 @@ public record Selection(List<World> worlds, List<SystemChoice> systems, String p
     public static Selection of(RunConfig config) {
         return new Selection(config.worlds(), config.systems(), config.protection(), config.tuning().arguments(),
                 config.backend(), config.images(), config.trials(), config.faults(), config.schedules(),
-                config.rounds(), config.suites(), config.seed(), config.budget(), config.underLoad(), config.workload(),
-                config.twin(), config.objectives(), config.find(Settings.DOCUMENTED).orElse(List.of()),
+                config.rounds(), config.suites(), config.seed(), config.budget(), config.get(Settings.LOAD),
+                config.workload(),
+                config.get(Settings.TWIN), config.objectives(), config.find(Settings.DOCUMENTED).orElse(List.of()),
                 config.find(Settings.ADD), config.installation(), config.command());
     }
 

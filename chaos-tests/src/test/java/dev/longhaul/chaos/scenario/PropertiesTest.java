@@ -49,7 +49,7 @@ class PropertiesTest {
     void settingsOfNodesGoToRealOnesAsFlags() {
         RunConfig selection = selection(Map.of("node.reads", "Lease", "node.preferred-leaders", "0, 2"));
         assertEquals(List.of("--reads", "lease", "--preferred-leaders", "0,2"), selection.tuning().arguments());
-        assertEquals(0, selection.twin());
+        assertEquals(0, selection.get(Settings.TWIN));
         assertEquals(List.of(), selection(Map.of()).tuning().arguments());
         assertEquals(Optional.of("-Dnode.reads"), selection.notSimulated());
         assertEquals(Optional.empty(), selection(Map.of("node.preferred-leaders", "0")).notSimulated());
@@ -71,7 +71,7 @@ class PropertiesTest {
     void simulatedNodesAndTwinsHaveTheElectionTimerToo() {
         Map<String, String> real = Map.of("node.election-timer", "last-contact");
         assertEquals(List.of("--election-timer", "last-contact"), selection(real).tuning().arguments());
-        assertEquals(selection(Map.of()).twin(), selection(real).twin());
+        assertEquals(selection(Map.of()).get(Settings.TWIN), selection(real).get(Settings.TWIN));
         assertEquals(List.of("--election-timer", "last-contact"),
                 selection(Map.of("node.election-timer", "last-contact", "cluster", "simulated")).tuning().arguments());
         assertTold("node.election-timer", "last-contract", "did you mean 'last-contact'?");

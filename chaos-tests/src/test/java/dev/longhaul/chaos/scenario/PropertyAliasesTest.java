@@ -26,8 +26,9 @@ class PropertyAliasesTest {
 
     private static List<Object> meaning(RunConfig chosen) {
         return List.of(chosen.worlds(), chosen.systems().stream().map(SystemChoice::name).toList(), chosen.faults(),
-                chosen.schedules(), chosen.suites(), chosen.backend(), chosen.twin(), chosen.images(),
-                chosen.objectives(), chosen.budget(), chosen.protection(), chosen.workload(), chosen.underLoad());
+                chosen.schedules(), chosen.suites(), chosen.backend(), chosen.get(Settings.TWIN), chosen.images(),
+                chosen.objectives(), chosen.budget(), chosen.protection(), chosen.workload(),
+                chosen.get(Settings.LOAD));
     }
 
     @ParameterizedTest
