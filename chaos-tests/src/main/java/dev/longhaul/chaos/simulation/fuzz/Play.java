@@ -21,6 +21,8 @@ import java.util.Optional;
 final class Play extends Played {
     private static final int LIVE_TIMEOUTS = 60;
     private static final long CATCH_UP = 3 * SECOND;
+    /** A leader backs off for up to this many election timeouts before it resends an unanswered snapshot. */
+    private static final int SNAPSHOT_RETRY_TIMEOUTS = 64;
 
     private final boolean[] leads;
     private final long[] terms;
@@ -117,7 +119,10 @@ final class Play extends Played {
     private void everybodyCatchesUp() {
         long applied = simulation.nodes().stream().mapToLong(Node::lastApplied).max().orElse(0);
         simulation.runUntil(simulation.now() + CATCH_UP);
-        for (long end = simulation.now() + backlog(); simulation.now() < end && lags(applied);) {
+        long retry = what.setup().behaviour().snapshots()
+                ? SNAPSHOT_RETRY_TIMEOUTS * what.setup().options().electionTimeoutMax()
+                : 0;
+        for (long end = simulation.now() + retry + backlog(); simulation.now() < end && lags(applied);) {
             simulation.runUntil(simulation.now() + SECOND);
         }
         for (Node node : simulation.nodes()) {
