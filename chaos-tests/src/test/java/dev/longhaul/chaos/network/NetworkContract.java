@@ -105,7 +105,10 @@ abstract class NetworkContract {
             }
             case PARTITION -> assertBlocked(from, to);
             case BANDWIDTH -> assertThat(transfer(from, to, 20_000)).isGreaterThan(250 * MILLI);
-            case REFUSAL -> assertClosedAndRefused(from);
+            case REFUSAL -> {
+                assertClosed(from);
+                assertThatThrownBy(() -> cluster.connect(THERE)).isInstanceOf(ConnectException.class);
+            }
             case PACKET_LOSS -> {
                 // A lost packet costs at least TCP's shortest retransmission timeout.
                 while (times.getMax() < 200 * MILLI && times.getCount() < 200) {
@@ -114,6 +117,22 @@ abstract class NetworkContract {
                 assertThat(times.getMax()).isGreaterThanOrEqualTo(200 * MILLI);
             }
             default -> throw new AssertionError("add a check for " + capability);
+        }
+    }
+
+    @Test
+    void aClientCanConnectAgainAfterARefusal() throws IOException {
+        if (!network.supports().contains(Capability.REFUSAL)) {
+            return;
+        }
+        Impairment refusal = new Impairment(State.REFUSING, 0, 0, 0, 0);
+        try (Connection client = cluster.connect(CLIENT)) {
+            network.impair(Map.of(CLIENT, refusal, CLIENT.reversed(), refusal));
+            assertClosed(client.sender());
+        }
+        network.heal(ALL);
+        try (Connection client = cluster.connect(CLIENT)) {
+            transfer(client.sender(), client.receiver(), 1);
         }
     }
 
@@ -229,9 +248,8 @@ abstract class NetworkContract {
         to.setSoTimeout(RelayCluster.PATIENCE_MILLIS);
     }
 
-    private static void assertClosedAndRefused(Socket sender) {
+    private static void assertClosed(Socket sender) {
         assertThat(catchThrowable(() -> transfer(sender, sender, 1))).isInstanceOfAny(EOFException.class,
                 SocketException.class);
-        assertThatThrownBy(() -> cluster.connect(THERE)).isInstanceOf(ConnectException.class);
     }
 }

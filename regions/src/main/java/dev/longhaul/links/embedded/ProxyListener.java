@@ -44,7 +44,10 @@ final class ProxyListener implements AutoCloseable {
         try {
             ServerSocketChannel channel = ServerSocketChannel.open();
             try {
-                channel.bind(address.address(), BACKLOG);
+                // A proxy on any address reports [::] and binds that when it is enabled again, even without IPv6.
+                InetSocketAddress wanted = address.address();
+                channel.bind(wanted.getAddress().isAnyLocalAddress() ? new InetSocketAddress(wanted.getPort()) : wanted,
+                        BACKLOG);
                 ProxyListener listener = new ProxyListener(channel, accepted);
                 listener.thread.start();
                 return listener;
