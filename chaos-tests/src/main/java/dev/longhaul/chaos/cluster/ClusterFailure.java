@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.engine.EngineException;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /** The harness failed, or a node ended by itself: nothing that was measured since can be relied on. The message says what and where. */
 public sealed class ClusterFailure extends RuntimeException permits LateLinks {
@@ -30,5 +31,21 @@ public sealed class ClusterFailure extends RuntimeException permits LateLinks {
             call.run();
             return null;
         });
+    }
+
+    /** A call that can be interrupted. */
+    @API(status = API.Status.INTERNAL)
+    public interface Blocking<T> {
+        T call() throws InterruptedException;
+    }
+
+    /** Makes the call. An interrupt stays set, and fails with "interrupted while " and the activity. */
+    public static <T> T whileDoing(String activity, Blocking<T> call) {
+        try {
+            return call.call();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new ClusterFailure("interrupted while " + activity, interrupted);
+        }
     }
 }

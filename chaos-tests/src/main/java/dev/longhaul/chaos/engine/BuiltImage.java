@@ -113,6 +113,12 @@ enum BuiltImage {
                 + (this == NODE ? Images.NODE_ELSEWHERE : "use Toxiproxy with -Dlinks=toxiproxy"));
     }
 
+    /** A shell script that runs in the node's image. */
+    static String script(String name) {
+        return new String(EngineException.translating("reading " + name, () -> resource(DOCKERFILES + name)),
+                StandardCharsets.UTF_8);
+    }
+
     private static byte[] resource(String path) throws IOException {
         try (InputStream in = BuiltImage.class.getClassLoader().getResourceAsStream(path)) {
             return in.readAllBytes();

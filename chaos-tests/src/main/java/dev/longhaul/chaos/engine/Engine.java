@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.testcontainers.DockerClientFactory;
@@ -68,13 +66,8 @@ public final class Engine {
                     "set the environment variable " + RYUK + "=true. Longhaul removes its own containers and does not"
                             + " use the Ryuk container (the Maven commands set the variable for you)");
         }
-        ExecutorService search = Executors.newSingleThreadExecutor(work -> {
-            Thread thread = new Thread(work, "longhaul-engine");
-            thread.setDaemon(true);
-            return thread;
-        });
         try {
-            return search.submit(() -> connect(connection.call())).get(FOUND_WITHIN, TimeUnit.SECONDS);
+            return EngineCalls.submit(() -> connect(connection.call())).get(FOUND_WITHIN, TimeUnit.SECONDS);
         } catch (ExecutionException silent) {
             throw new EngineException(
                     unreachable(System.getenv().getOrDefault("DOCKER_HOST", SOCKET), silent.getCause()),
@@ -85,8 +78,6 @@ public final class Engine {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new EngineException("interrupted while looking for a container engine", interrupted);
-        } finally {
-            search.shutdown();
         }
     }
 

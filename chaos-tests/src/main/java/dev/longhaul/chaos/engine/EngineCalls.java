@@ -1,9 +1,11 @@
 package dev.longhaul.chaos.engine;
 
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 
 /** Does calls to the engine side by side: each waits for the engine, not for a core. */
@@ -15,6 +17,11 @@ final class EngineCalls {
     });
 
     private EngineCalls() {
+    }
+
+    /** Begins a call that may throw a checked exception. */
+    static <T> Future<T> submit(Callable<T> call) {
+        return HANDS.submit(call);
     }
 
     /** Begins one call. */

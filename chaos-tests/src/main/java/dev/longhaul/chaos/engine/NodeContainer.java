@@ -1,10 +1,8 @@
 package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.Frame;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -91,14 +89,17 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
     /** Empty if the engine does not say. */
     private Optional<Instant> afterLastLine() {
         PrintedLines last = new PrintedLines(Instant.EPOCH, line -> {});
+        return readTail(last) ? Optional.of(last.latest().plusNanos(1)) : Optional.empty();
+    }
+
+    /** Passes on the last lines of the container's log, and returns whether all of them came in time. */
+    private boolean readTail(PrintedLines lines) {
         try {
             return client.logContainerCmd(id).withStdOut(true).withStdErr(true).withTimestamps(true)
-                    .withTail(LINES_SHOWN).exec(last).awaitCompletion(2, TimeUnit.SECONDS)
-                            ? Optional.of(last.latest().plusNanos(1))
-                            : Optional.empty();
+                    .withTail(LINES_SHOWN).exec(lines).awaitCompletion(2, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            return Optional.empty();
+            return false;
         }
     }
 
@@ -221,15 +222,9 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
     public String printed() {
         List<String> lines = new CopyOnWriteArrayList<>();
         try {
-            client.logContainerCmd(id).withStdOut(true).withStdErr(true).withTail(LINES_SHOWN)
-                    .exec(new ResultCallback.Adapter<Frame>() {
-                        @Override
-                        public void onNext(Frame frame) {
-                            lines.add(new String(frame.getPayload(), StandardCharsets.UTF_8).strip());
-                        }
-                    }).awaitCompletion(2, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+            PrintedLines tail = new PrintedLines(Instant.EPOCH, line -> lines.add(line.strip()));
+            readTail(tail);
+            tail.flush();
         } catch (RuntimeException gone) {
             return "(cannot read the output: " + gone.getMessage() + ")";
         }

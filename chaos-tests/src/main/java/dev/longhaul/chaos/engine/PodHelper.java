@@ -9,7 +9,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -93,13 +92,9 @@ public final class PodHelper {
 
     /** Makes the helper process 1 of a pod whose image has {@code /bin/sh}. */
     static void runIn(CreateContainerCmd pod) {
-        try (InputStream script = PodHelper.class.getResourceAsStream("pod-helper.sh")) {
-            pod.withEntrypoint("/bin/sh", "-c", "exec \"$(command -v bash || echo sh)\" -c \"$0\"",
-                    new String(script.readAllBytes(), StandardCharsets.UTF_8)).withStdinOpen(true);
-            pod.getHostConfig().withInit(false).withLogConfig(new LogConfig(LogConfig.LoggingType.NONE));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        pod.withEntrypoint("/bin/sh", "-c", "exec \"$(command -v bash || echo sh)\" -c \"$0\"",
+                BuiltImage.script("pod-helper.sh")).withStdinOpen(true);
+        pod.getHostConfig().withInit(false).withLogConfig(new LogConfig(LogConfig.LoggingType.NONE));
     }
 
     /** Connects to a pod that was started with {@link #runIn}; empty if the helper is unusable there. */

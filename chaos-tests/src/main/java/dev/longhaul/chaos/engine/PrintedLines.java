@@ -43,6 +43,11 @@ final class PrintedLines extends ResultCallback.Adapter<Frame> {
         }
     }
 
+    /** Passes on the lines that have no end yet, such as the last words of a crashed program. */
+    void flush() {
+        begun.values().stream().filter(line -> !line.isEmpty()).map(String::valueOf).forEach(told);
+    }
+
     /** The latest timestamp so far. */
     Instant latest() {
         return latest;

@@ -1,9 +1,6 @@
 package dev.longhaul.chaos.engine;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -46,12 +43,8 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
 
     /** With a folder of one's own. */
     static List<String> entryPoint(String folder, List<String> arguments) {
-        try (InputStream script = Supervisor.class.getResourceAsStream("supervisor.sh")) {
-            return List.of("/bin/sh", "-c", new String(script.readAllBytes(), StandardCharsets.UTF_8),
-                    "longhaul-supervisor", folder, lines(arguments));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return List.of("/bin/sh", "-c", BuiltImage.script("supervisor.sh"), "longhaul-supervisor", folder,
+                lines(arguments));
     }
 
     private static String lines(List<String> arguments) {
@@ -252,12 +245,7 @@ record Supervisor(ProcessHandle process, Path folder, int life) {
 
     /** The id that a process has in the innermost namespace it is in; not a number if it is gone. */
     private static String idInside(long pid) {
-        try {
-            return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
-                    .filter(line -> line.startsWith("NSpid:")).map(line -> line.replaceAll(".*\\s", "")).findFirst()
-                    .orElse("unknown");
-        } catch (IOException gone) {
-            return "gone";
-        }
+        return Host.readProc(pid + "/status").orElse("").lines().filter(line -> line.startsWith("NSpid:"))
+                .map(line -> line.replaceAll(".*\\s", "")).findFirst().orElse("unknown");
     }
 }

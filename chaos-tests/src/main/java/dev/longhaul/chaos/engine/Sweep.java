@@ -56,21 +56,19 @@ public final class Sweep {
                 Thread.sleep(PAUSE_MILLIS);
             }
             int found = EngineException.translating("listing the run's remaining containers and networks",
-                    () -> once(engine, label));
+                    () -> remove(engine.client(), Engine.LABEL, label));
             empty = found == 0 ? empty + 1 : 0;
         }
         return empty >= 2;
     }
 
-    /** How many things there were. */
-    private static int once(Engine engine, String label) {
-        DockerClient client = engine.client();
-        List<Container> containers = client.listContainersCmd().withShowAll(true)
-                .withLabelFilter(Map.of(Engine.LABEL, label)).exec();
-        containers(client, containers.stream().map(Container::getId).toList());
-        List<Network> networks = client.listNetworksCmd().withFilter("label", List.of(Engine.LABEL + "=" + label))
+    /** Removes the containers and then the networks that have this label, and returns how many there were. */
+    private static int remove(DockerClient client, String key, String value) {
+        List<Container> containers = client.listContainersCmd().withShowAll(true).withLabelFilter(Map.of(key, value))
                 .exec();
-        networks(client, networks.stream().map(Network::getId).toList());
+        containers(client, containers.stream().map(Container::getId).toList());
+        List<Network> networks = client.listNetworksCmd().withFilter("label", List.of(key + "=" + value)).exec();
+        EngineCalls.each(networks, network -> gone(() -> client.removeNetworkCmd(network.getId()).exec()));
         return containers.size() + networks.size();
     }
 
@@ -80,15 +78,8 @@ public final class Sweep {
      * @throws EngineException if the engine does not say what is there
      */
     static void partly(DockerClient client, String cluster) {
-        EngineException.translating("listing the remaining containers and networks of " + cluster, () -> {
-            containers(client, client.listContainersCmd().withShowAll(true)
-                    .withLabelFilter(Map.of(Engine.CLUSTER_LABEL, cluster)).exec().stream().map(Container::getId)
-                    .toList());
-            networks(client,
-                    client.listNetworksCmd().withFilter("label", List.of(Engine.CLUSTER_LABEL + "=" + cluster))
-                            .exec().stream().map(Network::getId).toList());
-            return null;
-        });
+        EngineException.translating("listing the remaining containers and networks of " + cluster,
+                () -> remove(client, Engine.CLUSTER_LABEL, cluster));
     }
 
     /** Whether all of them are gone, with the volumes that were theirs. */
@@ -96,10 +87,6 @@ public final class Sweep {
         return EngineCalls.each(ids, id -> gone(
                 () -> client.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec()))
                 .stream().allMatch(gone -> gone);
-    }
-
-    static void networks(DockerClient client, List<String> ids) {
-        EngineCalls.each(ids, id -> gone(() -> client.removeNetworkCmd(id).exec()));
     }
 
     /** Whether it is gone: a busy one the next round finds, or one of which a lost connection did not tell. */

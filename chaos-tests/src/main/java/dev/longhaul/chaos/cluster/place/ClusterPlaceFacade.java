@@ -112,11 +112,6 @@ sealed class ClusterPlaceFacade implements ClusterPlace permits ProcessClusterPl
 
     @Override
     public Ran run(int process, List<String> command, Duration within) {
-        try {
-            return runtime.exec(process, command, within);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while running " + command.get(0), interrupted);
-        }
+        return ClusterFailure.whileDoing("running " + command.get(0), () -> runtime.exec(process, command, within));
     }
 }

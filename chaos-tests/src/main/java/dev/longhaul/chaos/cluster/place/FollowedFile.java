@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -20,15 +19,7 @@ final class FollowedFile {
 
     FollowedFile(Path file) {
         this.file = file;
-        at = length();
-    }
-
-    private long length() {
-        try {
-            return Files.size(file);
-        } catch (IOException notYet) {
-            return 0;
-        }
+        at = file.toFile().length();
     }
 
     /** Passes on each line as soon as it is complete, until nobody writes any more. */
@@ -55,9 +46,10 @@ final class FollowedFile {
     }
 
     private byte[] more() {
-        at = length() < at ? 0 : at;
         try (FileChannel channel = FileChannel.open(file)) {
-            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MOST_LINE, channel.size() - at));
+            long size = channel.size();
+            at = size < at ? 0 : at;
+            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MOST_LINE, size - at));
             int read = channel.read(bytes, at);
             at += Math.max(0, read);
             return java.util.Arrays.copyOf(bytes.array(), Math.max(0, read));

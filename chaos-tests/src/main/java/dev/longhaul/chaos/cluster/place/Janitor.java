@@ -4,7 +4,6 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.engine.Host;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -37,9 +36,10 @@ public final class Janitor implements AutoCloseable {
         if (Host.isLinux() && Programs.find("setsid")) {
             command.add("setsid");
         }
-        command.addAll(List.of("sh", "-c", script(), "longhaul-janitor", Host.isLinux() ? label : ""));
-        command.addAll(sweep);
-        try {
+        try (InputStream script = Janitor.class.getResourceAsStream("janitor.sh")) {
+            command.addAll(List.of("sh", "-c", new String(script.readAllBytes(), StandardCharsets.UTF_8),
+                    "longhaul-janitor", Host.isLinux() ? label : ""));
+            command.addAll(sweep);
             Janitor janitor = new Janitor(new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start());
@@ -83,14 +83,6 @@ public final class Janitor implements AutoCloseable {
             process.destroyForcibly();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static String script() {
-        try (InputStream script = Janitor.class.getResourceAsStream("janitor.sh")) {
-            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

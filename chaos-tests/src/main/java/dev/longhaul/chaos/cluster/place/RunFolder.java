@@ -1,12 +1,11 @@
 package dev.longhaul.chaos.cluster.place;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.util.stream.Stream;
 
 /** The one temporary folder of a run: data of nodes, their output, the class archive. */
 public record RunFolder(Path path) {
@@ -32,27 +31,9 @@ public record RunFolder(Path path) {
 
     /** Removes a folder of this run, or the whole one; what vanishes meanwhile is as good. */
     public static void remove(Path root) {
-        try {
-            Files.walkFileTree(root, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                    Files.deleteIfExists(file);
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFileFailed(Path file, IOException gone) {
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult postVisitDirectory(Path folder, IOException e) throws IOException {
-                    Files.deleteIfExists(folder);
-                    return FileVisitResult.CONTINUE;
-                }
-            });
-        } catch (IOException leftToJanitor) {
-            // the janitor removes the whole folder at the end
-        }
+        File[] children = Files.isSymbolicLink(root) ? null : root.toFile().listFiles();
+        Stream.ofNullable(children).flatMap(Stream::of).forEach(child -> remove(child.toPath()));
+        // The janitor removes what cannot be deleted now.
+        root.toFile().delete();
     }
 }

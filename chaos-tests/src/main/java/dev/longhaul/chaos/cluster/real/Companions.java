@@ -10,10 +10,12 @@ import dev.longhaul.chaos.runtime.NodeRuntime;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** What the system of one cluster has beside its nodes: it runs before them, and is lost with its region until that comes back. */
@@ -26,7 +28,7 @@ final class Companions {
     private final Deployment deployment;
     private final Journal journal;
     private final Map<Integer, Process> running = new ConcurrentHashMap<>();
-    private final Map<Integer, Process> lost = new ConcurrentHashMap<>();
+    private final Set<Integer> lost = ConcurrentHashMap.newKeySet();
     private volatile boolean closing;
 
     Companions(String cluster, Layout layout, NodeRuntime runtime, Deployment deployment, Journal journal) {
@@ -64,23 +66,21 @@ final class Companions {
             } catch (InterruptedException nobodyDoes) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException unread) {
-                fail("cannot be monitored: " + unread.getMessage());
+                fail(() -> "cannot be monitored: " + unread.getMessage());
             }
+            fail(() -> "exited unexpectedly" + output(number));
+        }
+
+        private void fail(Supplier<String> how) {
             if (!killed && !closing) {
-                fail("exited unexpectedly" + output(number));
+                journal.fail(new ClusterFailure(name(number) + " " + how.get()));
             }
         }
 
-        private void fail(String how) {
-            if (!killed && !closing) {
-                journal.fail(new ClusterFailure(name(number) + " " + how));
-            }
-        }
-
-        private void kill() throws InterruptedException {
+        private void kill() {
             killed = true;
             body.kill();
-            body.awaitDeath();
+            ClusterFailure.whileDoing("waiting for " + name(number) + " to exit", body::awaitDeath);
         }
     }
 
@@ -97,7 +97,7 @@ final class Companions {
      *
      * @throws ClusterFailure if one ends, or does not say in time that it can be used
      */
-    void start() throws InterruptedException {
+    void start() {
         long deadline = System.nanoTime() + READY_WITHIN;
         for (String kind : layout.companions().stream().map(Companion::kind).distinct().toList()) {
             List<Integer> these = IntStream.range(layout.world().nodes().size(), layout.size())
@@ -113,8 +113,9 @@ final class Companions {
         running.put(number, new Process(number));
     }
 
-    private void await(Process process, long deadline) throws InterruptedException {
-        while (!process.ready.await(100, TimeUnit.MILLISECONDS)) {
+    private void await(Process process, long deadline) {
+        while (!ClusterFailure.whileDoing("starting cluster " + cluster,
+                () -> process.ready.await(100, TimeUnit.MILLISECONDS))) {
             journal.check();
             if (System.nanoTime() > deadline) {
                 throw new ClusterFailure(name(process.number) + " did not log a line that matches its 'ready' pattern"
@@ -125,23 +126,18 @@ final class Companions {
 
     /** Kills these, which are cut off already. */
     void lose(Collection<Integer> numbers) {
-        try {
-            for (int number : numbers) {
-                Process process = running.remove(number);
-                if (process != null) {
-                    process.kill();
-                    lost.put(number, process);
-                }
+        for (int number : numbers) {
+            Process process = running.remove(number);
+            if (process != null) {
+                process.kill();
+                lost.add(number);
             }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while injecting a region loss into cluster " + cluster, interrupted);
         }
     }
 
     /** Starts those of these that were lost again; the nodes that come back with them wait for them themselves. */
     void comeBack(Collection<Integer> numbers) {
-        numbers.stream().filter(number -> lost.remove(number) != null).forEach(this::begin);
+        numbers.stream().filter(lost::remove).forEach(this::begin);
     }
 
     /** From now on their end is nothing to tell. */

@@ -227,6 +227,8 @@ final class Injector {
     void killRest() {
         nodes.forEach(ClusterNode::closing);
         linkFaults.abandon();
-        apply(new Fault.KillAll(), now());
+        // A cluster whose start has failed may not have all of its nodes.
+        kill(new Fault.KillAll(), nodes.stream().filter(node -> node.life().isPresent()).map(ClusterNode::id).toList(),
+                now());
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * last word.
  */
 public final class Life implements Watch.Running, Watch.Told {
-    private static final long DRAIN_MILLIS = 100;
+    private static final Duration DRAIN = Duration.ofMillis(100);
     private static final Duration END_WITHIN = Duration.ofSeconds(10);
 
     /** Who is told. Called on threads of the life's own. */
@@ -118,15 +118,10 @@ public final class Life implements Watch.Running, Watch.Told {
      * @throws ClusterFailure if it does not end
      */
     NodeProcess.Death awaitDeath() {
-        try {
-            NodeProcess.Death death = body.awaitDeath();
-            over.await(DRAIN_MILLIS, TimeUnit.MILLISECONDS);
-            seal();
-            return death;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while waiting for " + body.name() + " to exit", interrupted);
-        }
+        NodeProcess.Death death = ClusterFailure.whileDoing("waiting for " + name() + " to exit", body::awaitDeath);
+        awaitOver(DRAIN);
+        seal();
+        return death;
     }
 
     /**
@@ -160,12 +155,8 @@ public final class Life implements Watch.Running, Watch.Told {
 
     /** Waits for the end of its process and its last events; false if it does not come in time. */
     boolean awaitOver(Duration patience) {
-        try {
-            return over.await(patience.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while waiting for " + body.name() + " to exit", interrupted);
-        }
+        return ClusterFailure.whileDoing("waiting for " + name() + " to exit",
+                () -> over.await(patience.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     /** From now on no event is passed on. */

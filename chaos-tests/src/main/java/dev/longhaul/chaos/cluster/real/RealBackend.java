@@ -32,8 +32,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 
 /** Runs clusters of real nodes on one {@link RuntimeProvider}. They share a start gate, a folder and a janitor. */
 public final class RealBackend extends RealTimeBackend<RealCluster> {
@@ -57,19 +58,14 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
         provider = choice.provider();
         reason = choice.reason();
         janitor = Janitor.start(label, folder.path(), provider.cleanupCommand(label));
-        Thread warmUp = new Thread(LoopbackNetwork::warmUp, "longhaul-warm-up");
-        warmUp.setDaemon(true);
-        warmUp.start();
+        CompletableFuture<Void> warmUp = CompletableFuture.runAsync(LoopbackNetwork::warmUp);
         try {
             provider.open(new RunContext(label, folder, janitor, rest));
-            warmUp.join();
-        } catch (RuntimeException e) {
+            // A failed warm-up only makes the first partition slower.
+            warmUp.exceptionally(failed -> null).join();
+        } catch (RuntimeException | Error e) {
             janitor.close();
             throw e;
-        } catch (InterruptedException interrupted) {
-            janitor.close();
-            Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while opening the backend", interrupted);
         }
     }
 
@@ -115,15 +111,10 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
 
     @Override
     public boolean endAt(long time) {
-        Thread ending = new Thread(() -> {
-            for (long left = time - now(); left > 0; left = time - now()) {
-                LockSupport.parkNanos(this, left);
-            }
+        CompletableFuture.delayedExecutor(time - now(), TimeUnit.NANOSECONDS, Runnable::run).execute(() -> {
             late = true;
             stillOpen().forEach(RealCluster::end);
-        }, "longhaul-end");
-        ending.setDaemon(true);
-        ending.start();
+        });
         return true;
     }
 

@@ -96,11 +96,11 @@ public final class RealCluster extends RealTimeCluster {
         String id = backend.nextCluster();
         ElectionQuiet quiet = new ElectionQuiet(backend.gate(), id, options, world);
         RealCluster cluster = new RealCluster(backend, world, system, options, streams, sink, id, quiet);
-        backend.opened(cluster);
         try {
+            backend.opened(cluster);
             cluster.start();
             return cluster;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             try {
                 cluster.close();
             } catch (RuntimeException also) {
@@ -140,13 +140,12 @@ public final class RealCluster extends RealTimeCluster {
             deployment.rehearse();
         }
         if (!up || !nodes.stream().allMatch(node -> node.awaitSettled(deadline))) {
-            ClusterView seen = view();
+            List<Integer> down = IntStream.range(0, nodes.size()).filter(node -> !view().node(node).up()).boxed()
+                    .toList();
             throw new ClusterFailure("these nodes of cluster " + id() + " did not respond or did not finish starting"
                     + " within " + (START_WITHIN + deployment.startsWithin()) / 1_000_000_000 + " s: "
-                    + IntStream.range(0, nodes.size()).filter(node -> !seen.node(node).up())
-                            .mapToObj(node -> "node " + node).collect(Collectors.joining(", "))
-                    + IntStream.range(0, nodes.size()).filter(node -> !seen.node(node).up()).boxed().findFirst()
-                            .flatMap(deployment::explain).orElse(""));
+                    + down.stream().map(node -> "node " + node).collect(Collectors.joining(", "))
+                    + down.stream().findFirst().flatMap(deployment::explain).orElse(""));
         }
     }
 
@@ -157,22 +156,14 @@ public final class RealCluster extends RealTimeCluster {
                 view -> some.stream().allMatch(node -> view.node(node.id()).up()));
     }
 
-    private interface Start {
-        void run() throws InterruptedException;
-    }
-
-    /** Starts what must not shake another cluster's election. */
-    private void inTurn(Start start) {
+    /** Starts processes at a time when they cannot disturb another cluster's election. */
+    private void inTurn(Runnable start) {
+        StartGate.Permit permit = ClusterFailure.whileDoing("starting cluster " + id(),
+                () -> backend.gate().start(id()));
         try {
-            StartGate.Permit permit = backend.gate().start(id());
-            try {
-                start.run();
-            } finally {
-                permit.close();
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new ClusterFailure("interrupted while starting cluster " + id(), interrupted);
+            start.run();
+        } finally {
+            permit.close();
         }
     }
 

@@ -25,13 +25,8 @@ public final class Steps {
     public Optional<String> take(List<Step> steps, Purpose purpose) {
         for (Step step : steps) {
             long begun = now.getAsLong();
-            Optional<String> undone;
-            try {
-                undone = step.take();
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-                throw new ClusterFailure("interrupted during the manual step '" + step.text() + "'", interrupted);
-            }
+            Optional<String> undone = ClusterFailure.whileDoing("performing the manual step '" + step.text() + "'",
+                    step::take);
             journal.publish(new ManualStep(begun, cluster, journal.trial(), step.text(), purpose, step.by(),
                     now.getAsLong(), undone.isEmpty()));
             if (undone.isPresent()) {
