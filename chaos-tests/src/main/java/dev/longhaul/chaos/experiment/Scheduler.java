@@ -42,7 +42,7 @@ final class Scheduler {
         private volatile boolean started;
         /** Set when a cluster found no trial to run, so that no further cluster is opened for nothing. */
         private volatile boolean exhausted;
-        /** The nanoseconds that opening a cluster takes: an estimate at first, then the latest measurement. */
+        /** The expected nanoseconds to open a cluster. */
         private volatile long opening;
 
         Configuration(TrialQueue queue) {
@@ -184,14 +184,15 @@ final class Scheduler {
     final class Slot {
         private final Configuration configuration;
         private final int number;
-        private final Claim claim;
+        private final long granted = clock.getAsLong();
         private final Thread thread;
+        private volatile Claim claim;
         private boolean ranTrial;
 
         private Slot(Configuration configuration, Consumer<Slot> worker) {
             this.configuration = configuration;
             this.number = configuration.clusters.incrementAndGet();
-            this.claim = new Claim(clock.getAsLong(), configuration.demand());
+            this.claim = new Claim(granted, configuration.demand());
             this.thread = new Thread(() -> work(worker), "longhaul-" + queue().topology().name());
         }
 
@@ -228,12 +229,16 @@ final class Scheduler {
 
         /** Returns when the slot was granted, in nanoseconds since the run's origin. */
         long granted() {
-            return claim.opened();
+            return granted;
         }
 
-        /** Records that the cluster is ready for trials. */
+        /** Starts the cluster's share of the budget now, so that a slow start costs all configurations alike. */
         void clusterReady() {
-            configuration.opening = clock.getAsLong() - granted();
+            claim = new Claim(clock.getAsLong(), queue().demand());
+            // Later clusters of built-in nodes start much faster than the first ones, in warm processes.
+            if (!queue().plan().cell().own()) {
+                configuration.opening = claim.start() - granted;
+            }
         }
 
         /** Returns the time left for this cluster. After the limit has fallen, the oldest clusters make room. */

@@ -24,8 +24,8 @@ record TimeBudget(long deadline, long hardEnd) {
         }
     }
 
-    /** The demand of a configuration at the instant when its cluster was opened. */
-    record Claim(long opened, Demand demand) {}
+    /** The demand of a configuration at the instant when its share of the budget started. */
+    record Claim(long start, Demand demand) {}
 
     /**
      * A snapshot of the work that competes for the budget.
@@ -73,10 +73,10 @@ record TimeBudget(long deadline, long hardEnd) {
     private long shareEnd(Claim claim, Load load, long now, double clusterTime) {
         List<Demand> demands = Stream.concat(load.open().stream().map(Claim::demand), load.unstarted().stream())
                 .toList();
-        double available = clusterTime + load.open().stream().mapToDouble(open -> now - open.opened()).sum();
+        double available = clusterTime + load.open().stream().mapToDouble(open -> now - open.start()).sum();
         double surplus = available - demands.stream().mapToDouble(Demand::required).sum();
         double fraction = surplus / Math.max(1, demands.stream().mapToDouble(Demand::regular).sum());
         return (long) Math.min(deadline,
-                claim.opened() + claim.demand().required() + fraction * claim.demand().regular());
+                claim.start() + claim.demand().required() + fraction * claim.demand().regular());
     }
 }

@@ -115,9 +115,10 @@ final class TrialQueue {
      */
     synchronized Optional<Entry> poll(Allowance time, OptionalInt newLeader) {
         Optional<Lane> next = next(time);
-        if (newLeader.isPresent() && !measuredLeaders.contains(newLeader.getAsInt())) {
-            Optional<Lane> writes = pending(Stage.WRITE_LATENCY).findFirst()
-                    .filter(lane -> fits(lane, time) && next.stream().allMatch(other -> precedes(lane, other, time)));
+        boolean urgent = next.filter(lane -> lane.is(Stage.START) || lane.isFault())
+                .filter(lane -> priority(lane) == Priority.REQUIRED).isPresent();
+        if (!urgent && newLeader.isPresent() && !measuredLeaders.contains(newLeader.getAsInt())) {
+            Optional<Lane> writes = pending(Stage.WRITE_LATENCY).findFirst().filter(lane -> fits(lane, time));
             if (writes.isPresent()) {
                 return Optional.of(take(writes.get(), newLeader.getAsInt()));
             }
@@ -142,16 +143,6 @@ final class TrialQueue {
         Optional<Lane> failover = pending(Stage.FAILOVER).min(Comparator.comparingInt(lane -> lane.taken));
         return failover.filter(lane -> !plan.cell().own() || lane.taken < ROUNDS_BEFORE_ASYMMETRIC)
                 .or(() -> pending(Stage.ASYMMETRIC).findFirst()).or(() -> failover);
-    }
-
-    /** A write latency trial may not delay a required fault, nor take the time of any other fault. */
-    private boolean precedes(Lane writes, Lane other, Allowance time) {
-        if (!other.isFault()) {
-            return !other.is(Stage.START);
-        }
-        long faults = lanes.stream().filter(Lane::isFault).mapToLong(lane -> lane.pending * lane.duration).sum();
-        return priority(other) != Priority.REQUIRED
-                && time.fits(Priority.REGULAR, faults + writes.duration + demand().required());
     }
 
     private boolean fits(Lane lane, Allowance time) {
