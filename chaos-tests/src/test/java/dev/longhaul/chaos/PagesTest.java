@@ -156,7 +156,7 @@ class PagesTest {
         String page = Files.readString(ROOT.resolve("CONTRIBUTING.md"));
         String map = page.substring(page.indexOf("## Source map"), page.indexOf("## Releases"))
                 .replace("`system.schema.json`", "");
-        String way = map.substring(0, map.indexOf("## Where to start"));
+        String way = map.substring(map.indexOf("| Stage |"), map.indexOf("## Where to start"));
         List<String> named = CODE.matcher(way).results().map(name -> name.group(1)).sorted().toList();
         assertEquals(List.copyOf(there), named);
         assertEquals(List.of(), CODE.matcher(map).results().map(name -> name.group(1))

@@ -18,12 +18,13 @@ final class HostMonitor implements AutoCloseable {
     private final Console console;
     private final Runnable resumeOptimizer;
     private final long created = System.nanoTime();
-    /** Null if the load of the host does not matter. */
+    private boolean active;
+    /** Null before {@link #limit} and while the monitor is not active. */
     private LagWatch watch;
     private long waited;
 
     /**
-     * Starts to watch.
+     * Creates a monitor. The time budget counts from now.
      *
      * @param realTime whether the trials run in real time
      * @param ownsJvm whether nothing else runs in this JVM, so that its optimizing compiler may pause
@@ -31,7 +32,7 @@ final class HostMonitor implements AutoCloseable {
     HostMonitor(boolean realTime, boolean ownsJvm, Console console) {
         this.console = console;
         resumeOptimizer = realTime && ownsJvm ? Optimiser.pause() : () -> {};
-        watch = realTime ? new LagWatch() : null;
+        active = realTime;
     }
 
     /** Returns one cluster per topology, or fewer if the host lacks the cores for that many product clusters. */
@@ -49,10 +50,11 @@ final class HostMonitor implements AutoCloseable {
      * @param runLength the expected nanoseconds of the run
      */
     ClusterLimit limit(int ceiling, long runLength) {
-        if (watch == null) {
+        if (!active) {
             return ClusterLimit.fixed(ceiling);
         }
         long from = System.nanoTime();
+        watch = new LagWatch();
         int initial = ceiling;
         try {
             watch.awaitFirst();
@@ -80,8 +82,11 @@ final class HostMonitor implements AutoCloseable {
     void stop() {
         if (watch != null) {
             watch.close();
-            resumeOptimizer.run();
             watch = null;
+        }
+        if (active) {
+            resumeOptimizer.run();
+            active = false;
         }
     }
 

@@ -128,9 +128,10 @@ public final class Settings {
             .help("[Time limit](#time-budget) for all trials together. With products, the default is `10m`. Trials"
                     + " that do not fit are skipped."));
     public static final Setting<Long> CONCURRENCY = add(Setting.of(TRIAL, "concurrency", "N", Parsers.whole(1, 64))
-            .shownDefault("one per topology")
+            .shownDefault("automatic")
             .refusedIn(EXISTING_CLUSTER, "there is only one existing cluster. Remove this property.")
-            .help("Maximum number of [real clusters at a time](#concurrency)."));
+            .help("Maximum number of [real clusters at a time](#concurrency). By default,"
+                    + " at most one for each topology."));
     public static final Setting<Long> FOR = add(Setting.of(TRIAL, "for", "TIME", Parsers::duration).byDefault("30m")
             .refusedIn(Mode.RUN, ONLY_IN_CHAOS).refusedIn(DECISION, ONLY_IN_CHAOS).ignoredIn(SCENARIO, EXISTING_CLUSTER)
             .help("Duration of `longhaul chaos`."));

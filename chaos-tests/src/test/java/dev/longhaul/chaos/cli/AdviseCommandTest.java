@@ -35,6 +35,6 @@ class AdviseCommandTest {
     @Test
     void aggressiveIsASwitch() {
         assertThat(BadUsageTest.errors("advise", "-Daggressive=very")).singleElement().asString()
-                .contains("-Daggressive=very", "Use on or off");
+                .contains("-Daggressive=very", "Valid values: on, off");
     }
 }

@@ -37,7 +37,7 @@ class PropertyReferenceTest {
             }
             String shown = setting.shownDefault();
             text.append(setting.spellings().stream().collect(Collectors.joining("`, `-D", "| `-D", "` | "))
-                    + (List.of("none", "random").contains(shown) ? shown : "`" + shown + "`") + " | "
+                    + (List.of("none", "random", "automatic").contains(shown) ? shown : "`" + shown + "`") + " | "
                     + setting.markdown() + " |\n");
         }
         return text.toString();
