@@ -32,8 +32,8 @@
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
     <checkstyle.skip>${skipUnitTests}</checkstyle.skip>
-    <!-- Tags of tests that are left out; see the profile "short". -->
-    <leftOut/>
+    <!-- Tags of tests that are left out; see the profile "short". Only .ci/full runs the tag "acceptance". -->
+    <leftOut>acceptance</leftOut>
     <!-- How many JVMs run unit tests at once: one where they measure time. -->
     <unitTestForks>1</unitTestForks>
     <!-- And integration tests: two where they only wait for processes of their own. -->
@@ -419,7 +419,7 @@
         </property>
       </activation>
       <properties>
-        <leftOut>long</leftOut>
+        <leftOut>long,acceptance</leftOut>
       </properties>
     </profile>
     <profile>

@@ -77,6 +77,7 @@ class BrokenNodesIT {
     }
 
     @Tag("long")
+    @Tag("acceptance")
     @ParameterizedTest
     @MethodSource("others")
     void theVerdictNamesWhatIsBroken(BrokenNode node) throws IOException {
@@ -97,6 +98,7 @@ class BrokenNodesIT {
 
     /** The same trials, and nothing planted: all that the others find is the planted bug's. */
     @Tag("long")
+    @Tag("acceptance")
     @Test
     void nodesThatAreNotBrokenPassTheSameTrials() throws IOException {
         String trials = nodes().stream().map(node -> node.scheduled() ? node.schedule().toString() : node.trial().get())

@@ -122,6 +122,7 @@ class SystemsIT {
     }
 
     /** The region of all voters is lost; a node elsewhere goes on alone, and they have its data when they lead again. */
+    @Tag("acceptance")
     @Test
     void aFarCopyIsMadeAClusterAndGivesTheLeadBack() throws IOException {
         Containers.system("openbao-far-copy");

@@ -39,7 +39,7 @@ final class MutantTable {
             runs in the `single-zone` topology. The bugs are defined in
             `chaos-tests/src/test/resources/broken-nodes`.
 
-            `mvn verify -Dlong=true` runs every trial in the table, through the tests `BrokenNodesIT` and `ForgottenVoteIT`.
+            `BrokenNodesIT` and `ForgottenVoteIT` run every trial in the table. `.ci/full mutants` runs both tests.
             Some bugs appear only with the right timing, so the tests repeat a trial that misses the planted bug.
             Every trial must also pass on nodes without the bug.
 
