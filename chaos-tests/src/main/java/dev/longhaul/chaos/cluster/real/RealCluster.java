@@ -76,7 +76,7 @@ public final class RealCluster extends RealTimeCluster {
         runtime = backend.provider().create(new ClusterSpec(id, layout, system,
                 Settings.defaults().withSeed(streams.named("links").seed()).withStallWatch(lateness(options),
                         (due, length) -> late(backend, id, journal, due, length, "links"))));
-        pool = new WarmPool(runtime, id, backend.spares());
+        pool = new WarmPool(runtime, id, backend::spares);
         links = new EmulatedLinks(layout, id, backend.origin(), journal, streams.named("delays").seed());
         traffic = new TrafficCount(world, system.rest());
         calibrator = new Calibrator(links, system.rest(), nodes);

@@ -24,18 +24,18 @@ final class WarmPool implements NodeRuntime {
 
     private final NodeRuntime runtime;
     private final String cluster;
-    private final Optional<SpareStarter> starter;
+    private final Supplier<Optional<SpareStarter>> starter;
     private final Map<Integer, SpareSource.Spare> reserved = new ConcurrentHashMap<>();
 
-    /** @param starter empty if the run kills too few nodes to make spare processes worthwhile */
-    WarmPool(NodeRuntime runtime, String cluster, Optional<SpareStarter> starter) {
+    /** @param starter empty until the run announces enough kills to make spare processes worthwhile */
+    WarmPool(NodeRuntime runtime, String cluster, Supplier<Optional<SpareStarter>> starter) {
         this.runtime = runtime;
         this.cluster = cluster;
         this.starter = starter;
     }
 
     private Optional<SpareSource> source() {
-        return runtime.spares().filter(source -> starter.isPresent());
+        return runtime.spares().filter(source -> starter.get().isPresent());
     }
 
     /** Reserves a ready spare for the node's next start, and returns whether the node has one. */
@@ -52,7 +52,7 @@ final class WarmPool implements NodeRuntime {
         boolean mayHelp = source.isPresent();
         // Another node can claim the new spare first.
         while (!reserve(node) && mayHelp) {
-            mayHelp = starter.orElseThrow().prepareNow(cluster, source.get(), node, () -> reserve(node));
+            mayHelp = starter.get().orElseThrow().prepareNow(cluster, source.get(), node, () -> reserve(node));
         }
         return reserved.containsKey(node);
     }
@@ -67,7 +67,7 @@ final class WarmPool implements NodeRuntime {
 
     /** Has a spare prepared in the background for the node's next start. */
     void refill(int node) {
-        source().ifPresent(from -> starter.orElseThrow().prepareLater(from, node));
+        source().ifPresent(from -> starter.get().orElseThrow().prepareLater(from, node));
     }
 
     /**

@@ -103,7 +103,7 @@ class NodeRuntimeContractIT {
         OwnSystem system = new OwnSystem(builtInNode, rest, new NodeClocks(Programs.bootId(), rest));
         NodeRuntime plain = provider.create(
                 new ClusterSpec("c1", new Layout(World.load("single-zone"), system), system, Settings.defaults()));
-        Optional<WarmPool> pool = starter.map(present -> new WarmPool(countingStarts(plain), "c1", starter));
+        Optional<WarmPool> pool = starter.map(present -> new WarmPool(countingStarts(plain), "c1", () -> starter));
         runtime = pool.isPresent() ? pool.get() : plain;
         List<NodeProcess> leftRunning;
         try {

@@ -54,7 +54,7 @@ class WarmPoolTest implements SpareSource {
         return new WarmPool((NodeRuntime) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[]{NodeRuntime.class},
                 (self, method, arguments) -> method.getName().equals("spares") ? source : cold), "c1",
-                Optional.of(starter));
+                () -> Optional.of(starter));
     }
 
     @Test
