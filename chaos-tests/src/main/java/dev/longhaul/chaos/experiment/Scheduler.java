@@ -205,9 +205,9 @@ final class Scheduler {
         private void work(Consumer<Slot> worker) {
             try {
                 worker.accept(this);
-                configuration.exhausted |= !ranTrial && configuration.started;
-                if (openClusters(configuration) == 1 && !budget.covers(clock.getAsLong(), configuration.opening)) {
-                    log.skip(queue(), TrialLog.NO_TIME);
+                // A retry counts as unstarted, and a run without a deadline must run every trial.
+                if (configuration.started && budget.deadline() != Long.MAX_VALUE) {
+                    stopIfOutOfTime();
                 }
                 log.released(queue());
             } catch (RuntimeException | Error crash) {
@@ -215,6 +215,13 @@ final class Scheduler {
             } finally {
                 open.remove(this);
                 changes.release();
+            }
+        }
+
+        private void stopIfOutOfTime() {
+            configuration.exhausted |= !ranTrial;
+            if (openClusters(configuration) == 1 && !budget.covers(clock.getAsLong(), configuration.opening)) {
+                log.skip(queue(), TrialLog.NO_TIME);
             }
         }
 

@@ -168,7 +168,9 @@ final class TrialQueue {
             case OPERATION -> REQUIRED;
             case SCHEDULE -> plan.rounds().isNamed(0) || failoverTypes() == 0 ? 1 : 0;
         };
-        return Math.max(0, Math.min(lane.pending, quota - lane.taken));
+        // Write latency stays required until one leader has a valid trial.
+        int done = lane.is(Stage.WRITE_LATENCY) ? lane.valid + lane.running : lane.taken;
+        return Math.max(0, Math.min(lane.pending, quota - done));
     }
 
     /** Between nearby nodes, write latency hardly depends on the leader. */

@@ -102,7 +102,9 @@ final class TrialRunner {
         TrialType type = entry.type();
         String name = log.nextName();
         Streams streams = random.named(type.kind() + "-" + started++);
-        long deadline = type.stage() == Stage.STEADY_STATE ? time.spareEnd() : time.shareEnd();
+        long deadline = type.stage() == Stage.STEADY_STATE
+                ? time.spareEnd()
+                : Math.max(time.shareEnd(), time.spareEnd());
         TrialResult result;
         try {
             entry.schedule().ifPresent(log::playing);

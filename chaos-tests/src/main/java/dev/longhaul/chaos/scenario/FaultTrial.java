@@ -59,7 +59,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
         return trials.timeouts().adaptive() ? MEASURING_HEARTBEATS * trials.timeouts().heartbeat() : 0;
     }
 
-    /** Whether the two nodes furthest apart cannot keep a leader between them: after a kill their clients are waited for in vain. */
+    /** Whether the two most distant nodes cannot keep a leader, so that a kill trial waits until its time limit. */
     private static boolean losesQuorum(Trials trials) {
         return trials.traits().equals(Traits.OWN) && trials.clients() == Clients.WORKING
                 && trials.world().votingNodes().size() == 3 && trials.longestRtt() > trials.timeouts().min();

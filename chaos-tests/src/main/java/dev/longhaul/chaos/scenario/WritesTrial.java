@@ -68,7 +68,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
 
     private void write(Cluster cluster, TrialSteps course) {
         Workload chosen = trials.workload();
-        // what is set up has been at work already, and may take minutes for what it cannot stand in a second
+        // A product is warm after its setup, and could need minutes to recover from the high warm-up rate.
         double rate = trials.traits().isSetUp() ? chosen.rate() : WARM_UP_RATE / trials.world().clients().size();
         Load warming = cluster.start(writes(rate, name + (chosen.distribution().isOwn() ? "-" : "-warm-")));
         cluster.advanceTo(cluster.now() + WARM_UP);
@@ -89,7 +89,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
         }
     }
 
-    /** Keys that a region has for itself are those that it has written before: where nobody leads the first write of a key takes longer. */
+    /** A region reuses a few keys of its own, because a leaderless system is slower on the first write of a key. */
     private Workload writes(double rate, String prefix) {
         Workload writes = Workload.writes(rate, prefix);
         return trials.workload().distribution().isOwn()

@@ -40,6 +40,7 @@ class SchedulerTest {
 
     private final List<TrialKind> finished = new CopyOnWriteArrayList<>();
     private volatile Lag lag = Lag.NONE;
+    private long deadline = Long.MAX_VALUE;
 
     private static RunConfig kills(String timeouts) {
         return new RunProperties(
@@ -57,7 +58,7 @@ class SchedulerTest {
                         new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
             TrialLog log = new TrialLog(writer, new Console(new PrintStream(OutputStream.nullOutputStream())),
                     config.suites(), new RunProgress(queues, limit, Long.MAX_VALUE, false));
-            new Scheduler(queues, new TimeBudget(Long.MAX_VALUE, Long.MAX_VALUE), limit, () -> 0, log).run(worker);
+            new Scheduler(queues, new TimeBudget(deadline, Long.MAX_VALUE), limit, () -> 0, log).run(worker);
             return log;
         }
     }
@@ -116,6 +117,31 @@ class SchedulerTest {
         assertThat(log.failures()).isEmpty();
         assertThat(clusters).containsExactly("single-zone 800-1200: 2", "single-zone 150-300: 30",
                 "single-zone 800-1200: 30");
+    }
+
+    @Test
+    void withoutADeadlineAClusterThatRanNothingCostsNoTrial() throws Exception {
+        run(kills("150-300"), 1, slot -> {
+            if (slot.number() > 1) {
+                drain(slot);
+            }
+        });
+
+        assertThat(finished).hasSize(30);
+    }
+
+    @Test
+    void aRetryRunsTheRequiredTrialsEvenAfterTheDeadline() throws Exception {
+        deadline = 0;
+        run(kills("150-300"), 1, slot -> {
+            if (slot.number() == 1) {
+                slot.retry();
+            } else {
+                drain(slot);
+            }
+        });
+
+        assertThat(finished).hasSize(2);
     }
 
     @Test

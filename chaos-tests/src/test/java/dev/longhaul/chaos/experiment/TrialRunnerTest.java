@@ -13,7 +13,10 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NoClusters;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.chaos.scenario.Plan.WorldPlan;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
@@ -29,6 +32,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +106,33 @@ class TrialRunnerTest {
         Run run = new ScheduledRun(Map.of("suites", "WriteLatency")).withFaults(NOTHING_TAKES_EFFECT).run(runs);
 
         assertThat(run.trials()).extracting(TrialRecord::valid).containsExactly(true, false, false, false, false);
+    }
+
+    @Test
+    void anExtraWriteLatencyTrialMayUseSpareTimeToMoveTheLeader() throws Exception {
+        Run run = new ScheduledRun(Map.of("suites", "WriteLatency", "timeouts", "150-300,200-400"))
+                .withFaults(new Altered() {
+                    @Override
+                    public boolean handOver(Cluster cluster, int node) {
+                        return false;
+                    }
+                }).until(600 * SECOND).run(runs);
+
+        assertThat(run.trials()).hasSize(6).extracting(TrialRecord::reason)
+                .noneMatch(reason -> reason.contains("the time ran out"));
+    }
+
+    @Test
+    void writeLatencyStaysRequiredUntilOneTrialIsValid() {
+        WorldPlan plan = Plan.of(new RunProperties(Map.of("regions", "single-zone", "suites", "WriteLatency")).run(1))
+                .worlds().get(0);
+        TrialQueue queue = new TrialQueue(plan.cells().get(0), plan.world());
+        Allowance noTime = Allowance.unlimited(0).requiredOnly();
+
+        queue.finish(queue.poll(noTime, OptionalInt.of(0)).orElseThrow(), SECOND, false, false);
+        assertThat(queue.hasTrial(noTime)).isTrue();
+        queue.finish(queue.poll(noTime, OptionalInt.of(1)).orElseThrow(), SECOND, true, true);
+        assertThat(queue.hasTrial(noTime)).isFalse();
     }
 
     @Test
