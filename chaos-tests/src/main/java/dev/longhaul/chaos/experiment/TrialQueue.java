@@ -118,7 +118,10 @@ final class TrialQueue {
         boolean urgent = next.filter(lane -> lane.is(Stage.START) || lane.isFault())
                 .filter(lane -> priority(lane) == Priority.REQUIRED).isPresent();
         if (!urgent && newLeader.isPresent() && !measuredLeaders.contains(newLeader.getAsInt())) {
-            Optional<Lane> writes = pending(Stage.WRITE_LATENCY).findFirst().filter(lane -> fits(lane, time));
+            // Between nearby nodes, the load of a starting run distorts write latency, so the faults go first.
+            boolean faultsWait = next.filter(Lane::isFault).isPresent();
+            Optional<Lane> writes = pending(Stage.WRITE_LATENCY).findFirst().filter(lane -> fits(lane, time))
+                    .filter(lane -> !faultsWait || !isExtra(lane) || time.fits(Priority.EXTRA, lane.duration));
             if (writes.isPresent()) {
                 return Optional.of(take(writes.get(), newLeader.getAsInt()));
             }
