@@ -30,6 +30,11 @@ public interface Ground {
      */
     String dialled(int from, int to, String port);
 
+    /** The IP address of a process; empty if the process has none of its own. */
+    default Optional<String> ip(int process) {
+        return Optional.empty();
+    }
+
     /** Where the harness reaches a port that is for clients, over no link. */
     InetSocketAddress reached(int node, String port);
 

@@ -5,6 +5,7 @@ import dev.longhaul.regions.Drift;
 import dev.longhaul.regions.Episodes;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -69,6 +70,11 @@ public record Installation(SystemUnderTest system, List<Place> nodes, Map<FaultK
         @Override
         public String dialled(int from, int to, String port) {
             return nodes.get(to).text();
+        }
+
+        @Override
+        public Optional<String> ip(int node) {
+            return Optional.ofNullable(nodes.get(node).address().getAddress()).map(InetAddress::getHostAddress);
         }
 
         @Override

@@ -37,6 +37,11 @@ public interface NodeRuntime extends AutoCloseable {
     /** The addresses of the node's port with the given name. */
     Address address(int node, String port);
 
+    /** The node's IP address, which stays the same when the node restarts. Empty if the nodes share an address. */
+    default Optional<String> ip(int node) {
+        return Optional.empty();
+    }
+
     /** The directory in which the node must keep its data, as the node sees it. */
     String dataDirectory(int node);
 

@@ -25,6 +25,8 @@ final class ClusterNames {
     static final String SECRET = "secret.";
     static final String CERTIFICATE = "tls.certificate";
     static final String KEY = "tls.key";
+    static final String IP = "ip";
+    private static final Pattern IPV4 = Pattern.compile("(?<![\\d.])\\d{1,3}(?:\\.\\d{1,3}){3}(?!\\.?\\d)");
     private static final Pattern NODE = Pattern.compile("(?<![A-Za-z0-9.-])n(\\d{1,4})(?![A-Za-z0-9-])");
 
     private final SystemDescriptor system;
@@ -76,6 +78,16 @@ final class ClusterNames {
     static int nodeIn(String text) {
         Matcher name = NODE.matcher(text);
         return name.find() ? Integer.parseInt(name.group(1)) : -1;
+    }
+
+    /** The node whose name is in the text, or else the first node whose IP address is; -1 if there is none. */
+    int named(String text) {
+        int named = ground.names().orElse(ClusterNames::nodeIn).applyAsInt(text);
+        if (named >= 0 || ground.names().isPresent()) {
+            return named;
+        }
+        return IPV4.matcher(text).results().flatMapToInt(address -> IntStream.range(0, ground.size())
+                .filter(node -> ground.ip(node).equals(Optional.of(address.group())))).findFirst().orElse(-1);
     }
 
     /** Remembers a secret that the cluster has told. */
@@ -162,6 +174,7 @@ final class ClusterNames {
         Map<String, String> values = new HashMap<>(secrets);
         values.putAll(Map.of("node", node(process), "number", Integer.toString(process), "nodes",
                 Integer.toString(ground.size()), "run", run, "data", ground.data(process)));
+        ground.ip(process).ifPresent(address -> values.put(IP, address));
         int nonVoters = ground.nodesWith(NodeRole.NON_VOTER).size();
         values.putAll(Map.of("voters", Integer.toString(ground.size() - nonVoters), "nonVoters",
                 Integer.toString(nonVoters), "role", roleSetup(process).text()));

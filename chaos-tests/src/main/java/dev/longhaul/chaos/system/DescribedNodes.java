@@ -132,7 +132,7 @@ abstract class DescribedNodes implements Deployment {
             return IntStream.range(0, nodes.size()).filter(node -> text.equals(Connector.NUMBER + node)).findFirst()
                     .orElse(-1);
         }
-        return ground.names().orElse(ClusterNames::nodeIn).applyAsInt(text);
+        return names.named(text);
     }
 
     @Override

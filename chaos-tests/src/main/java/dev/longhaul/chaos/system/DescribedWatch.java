@@ -53,7 +53,7 @@ final class DescribedWatch implements Watch {
         try {
             compareClocks(told);
             log = cluster.system().roles().log()
-                    .map(form -> new LogReader(form, node, cluster.leaderships().ids()));
+                    .map(form -> new LogReader(form, node, cluster.leaderships().ids(), cluster::named));
             LongAdder printed = new LongAdder();
             AtomicBoolean flooded = new AtomicBoolean();
             Thread following = Thread.currentThread();

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 
 /** Reads the log of one node, line by line in its order. Lines that mean nothing, or are cut off, are passed over. */
@@ -20,6 +21,7 @@ public final class LogReader {
     private final LogForm form;
     private final int node;
     private final Map<String, Integer> ids;
+    private final ToIntFunction<String> named;
     private final Set<LogRule> prepared = new HashSet<>();
     private final LogDiary diary = new LogDiary();
 
@@ -27,11 +29,13 @@ public final class LogReader {
      * A reader at the log's beginning.
      *
      * @param ids the nodes of the cluster by the ids that their logs have for them; all readers of a cluster share it
+     * @param named finds the node that a text names, or returns -1
      */
-    LogReader(LogForm form, int node, Map<String, Integer> ids) {
+    LogReader(LogForm form, int node, Map<String, Integer> ids, ToIntFunction<String> named) {
         this.form = form;
         this.node = node;
         this.ids = ids;
+        this.named = named;
     }
 
     /** How well its form fits. */
@@ -106,9 +110,9 @@ public final class LogReader {
                 leader, rule.active(), rule.committed(), rule.steady()));
     }
 
-    /** By its id, or by its name in an address. */
+    /** By its id, or by its name or IP address. */
     private int nodeOf(String leader) {
-        return ids.getOrDefault(leader, ClusterNames.nodeIn(leader));
+        return ids.getOrDefault(leader, named.applyAsInt(leader));
     }
 
     private static OptionalLong term(LogRule rule, Line line, Matcher found) {

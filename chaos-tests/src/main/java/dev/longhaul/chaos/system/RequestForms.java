@@ -27,7 +27,7 @@ final class RequestForms {
             .concat(CONDITION.stream(), Stream.of("is", "value", "coded", "version", "term", "leader")).toList();
     /** Of {@code leader}: the node that answers. */
     private static final String ITSELF = "itself";
-    /** Of {@code value}: the whole answer. */
+    /** Of {@code value} and {@code leader}: the whole answer. */
     private static final String WHOLE = "body";
     private static final Pattern STATUS = Pattern.compile("([1-5])(\\d\\d|xx)");
 
@@ -120,11 +120,16 @@ final class RequestForms {
                 ? Forms.constant(fields, "coded", Meaning.Coded.class)
                 : Meaning.Coded.PLAIN;
         Answer.Kind outcome = Forms.constant(fields, "is", Answer.Kind.class);
-        boolean whole = fields.has("value") && fields.text("value").equals(WHOLE);
         return new Meaning(condition(fields, List.of(), known), outcome,
-                whole ? Optional.of(JsonPointer.empty()) : place(fields, "value"), coded,
+                placeOrBody(fields, "value"), coded,
                 place(fields, "version"), place(fields, "term"), itself,
-                itself ? Optional.empty() : place(fields, "leader"));
+                itself ? Optional.empty() : placeOrBody(fields, "leader"));
+    }
+
+    /** A place in a JSON document, or the whole response for the word {@code body}. */
+    static Optional<JsonPointer> placeOrBody(Fields fields, String key) {
+        boolean whole = fields.has(key) && fields.text(key).equals(WHOLE);
+        return whole ? Optional.of(JsonPointer.empty()) : place(fields, key);
     }
 
     /** A place in a JSON document, where the key is there. */

@@ -61,7 +61,7 @@ final class RoleForms {
 
     private static Poll poll(Fields poll, Collection<String> known) {
         return new Poll(RequestForms.ask(poll, Map.of(), known), poll.duration("every", 5_000_000, 10_000_000_000L),
-                RequestForms.condition(poll, SystemReader.GOOD, known), RequestForms.place(poll, "leader"));
+                RequestForms.condition(poll, SystemReader.GOOD, known), RequestForms.placeOrBody(poll, "leader"));
     }
 
     private static LogForm log(Fields log) {

@@ -21,7 +21,7 @@ class LogReaderTest {
     private final Map<String, Integer> ids = new HashMap<>();
 
     private LogReader reader(String system, int node) {
-        return new LogReader(SystemFiles.load(system).roles().log().orElseThrow(), node, ids);
+        return new LogReader(SystemFiles.load(system).roles().log().orElseThrow(), node, ids, ClusterNames::nodeIn);
     }
 
     @Test
@@ -111,7 +111,8 @@ class LogReaderTest {
                 List.of(new LogRule(java.util.regex.Pattern.compile("^LEADING$"), Optional.empty(),
                         Optional.of(Role.Leader), Optional.empty(), false, false, Optional.empty(), false, false)));
 
-        Sign sign = new LogReader(form, 0, ids).read("2026-11-23T07:32:30.343Z [myid:3] LEADING").get(0);
+        Sign sign = new LogReader(form, 0, ids, ClusterNames::nodeIn).read("2026-11-23T07:32:30.343Z [myid:3] LEADING")
+                .get(0);
 
         assertEquals(Optional.of(Role.Leader), sign.role());
         assertEquals(1_000_000, sign.error());

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.cluster.Ground;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 
 /** The addresses of a cluster that nobody starts: each port of a node has the node's number. */
 record Loopback(int size) implements Ground {
@@ -14,6 +15,11 @@ record Loopback(int size) implements Ground {
     @Override
     public String dialled(int from, int to, String port) {
         return "n" + to + ":700" + to;
+    }
+
+    @Override
+    public Optional<String> ip(int process) {
+        return Optional.of("192.0.2.1" + process);
     }
 
     @Override

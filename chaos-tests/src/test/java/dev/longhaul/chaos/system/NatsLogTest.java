@@ -28,7 +28,7 @@ class NatsLogTest {
     @Test
     void theBucketsOwnGroupSaysWhoLeadsIt() {
         LogReader log = new LogReader(SystemFiles.load("clients/nats.yaml").roles().log().orElseThrow(), 1,
-                new HashMap<>());
+                new HashMap<>(), ClusterNames::nodeIn);
         List<String> read = new ArrayList<>();
         for (String line : LIFE) {
             for (Sign sign : log.read(line)) {

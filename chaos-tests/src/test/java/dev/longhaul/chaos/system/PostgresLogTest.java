@@ -22,7 +22,8 @@ class PostgresLogTest {
     @ParameterizedTest
     @ValueSource(strings = {"postgres-standby", "patroni"})
     void aPromotedStandbyLeadsItsTimelineUntilItIsShutDown(String name) {
-        LogReader log = new LogReader(SystemFiles.load(name).roles().log().orElseThrow(), 1, new HashMap<>());
+        LogReader log = new LogReader(SystemFiles.load(name).roles().log().orElseThrow(), 1, new HashMap<>(),
+                ClusterNames::nodeIn);
         List<String> read = new ArrayList<>();
         for (String line : PROMOTED) {
             for (Sign sign : log.read(line)) {

@@ -25,7 +25,7 @@ class ZooKeeperLogTest {
     @Test
     void whoHasWonTheVoteLeadsWhenItsBroadcastBegins() {
         LogReader log = new LogReader(SystemFiles.load("clients/zookeeper.yaml").roles().log().orElseThrow(), 1,
-                new HashMap<>());
+                new HashMap<>(), ClusterNames::nodeIn);
         List<String> read = new ArrayList<>();
         for (String line : LIVES) {
             for (Sign sign : log.read(line)) {

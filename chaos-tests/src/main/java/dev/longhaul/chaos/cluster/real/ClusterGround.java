@@ -63,6 +63,11 @@ record ClusterGround(int size, Optional<Layout> layout, NodeRuntime runtime, Emu
     }
 
     @Override
+    public Optional<String> ip(int process) {
+        return runtime.ip(process);
+    }
+
+    @Override
     public InetSocketAddress reached(int node, String port) {
         return runtime.address(node, port).direct().orElseThrow(
                 () -> new ClusterFailure("port '" + port + "' of node " + node + " is not open to clients"));

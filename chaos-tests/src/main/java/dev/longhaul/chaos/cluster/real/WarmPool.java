@@ -106,6 +106,11 @@ final class WarmPool implements NodeRuntime {
     }
 
     @Override
+    public Optional<String> ip(int node) {
+        return runtime.ip(node);
+    }
+
+    @Override
     public String dataDirectory(int node) {
         return runtime.dataDirectory(node);
     }
