@@ -3,11 +3,7 @@ ARG BASE=debian:bookworm-slim
 FROM ${BASE} AS tools
 COPY shared /shared
 RUN /shared/apt-install busybox-static
-COPY consul /
-# Consul as conda-forge builds it needs Debian's shared libraries.
-RUN /shared/alpine-layout consul \
-    && rmdir /alpine/consul/file /alpine/consul/logs && mkdir /alpine/consul/data \
-    && cp -L --parents $(ldd /consul | grep -o '/lib[^ ]*' | sort -u) /alpine
+RUN /shared/alpine-layout consul && rmdir /alpine/consul/file /alpine/consul/logs && mkdir /alpine/consul/data
 
 FROM scratch
 LABEL org.opencontainers.image.licenses=MPL-2.0
