@@ -168,6 +168,11 @@ public record SystemDescriptor(String name, String title, String version, String
         return spots.has("clients.keys");
     }
 
+    /** Whether a TCP proxy cannot carry its traffic, because it uses UDP or advertises its IP address. */
+    public boolean needsPackets() {
+        return spots.has("links");
+    }
+
     /** Whether a node that is asked who leads can name somebody; where no answer is said to do so clients find him by trying. */
     boolean tellsWhoLeads() {
         return operations.get(Kind.STATUS).answers().stream()

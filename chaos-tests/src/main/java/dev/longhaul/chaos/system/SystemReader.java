@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class SystemReader {
     /** Statuses of an answer that says yes. */
     static final List<Statuses> GOOD = List.of(new Statuses(200, 299));
-    static final List<String> KEYS = List.of("title", "version", "licence", "tried", "processes", "lists",
+    static final List<String> KEYS = List.of("title", "version", "licence", "tried", "links", "processes", "lists",
             "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps");
     private static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
             List.of("at", "restart", "restored", "within", "keep")).flatMap(List::stream).toList();
@@ -114,6 +114,9 @@ final class SystemReader {
         }
         if (system.roles().leaderless()) {
             refuseLeaders(system);
+        }
+        if (fields.has("links")) {
+            fields.word("links", List.of("packets"));
         }
         if (system.needsManyKeys()) {
             fields.fields("clients", CLIENTS).word("keys", List.of("many"));
