@@ -76,7 +76,7 @@ public final class LogReader {
                     ? Optional.of(new Line(parts.group("time"), parts.group("message"), HttpAnswer.of(0, "").json()))
                     : Optional.empty();
         }
-        if (!whole.startsWith("{") || whole.length() > MOST_LINE) {
+        if (!whole.stripLeading().startsWith("{") || whole.length() > MOST_LINE) {
             return Optional.empty();
         }
         JsonNode json = HttpAnswer.of(0, whole).json();
