@@ -42,6 +42,7 @@ final class OlderLines {
             cell(older.path(CELL), imitated);
             if (type == TrialRecord.class) {
                 OlderReasons.retire(older);
+                older.putIfAbsent("recovery", older.nullNode());
             } else if (type == FaultRecord.class) {
                 older.putIfAbsent("between", older.arrayNode());
                 older.putIfAbsent("one_way", older.booleanNode(false));

@@ -1,15 +1,24 @@
 package dev.longhaul.results.record;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
@@ -26,7 +35,7 @@ final class RunFormat {
     static final JsonMapper MAPPER = JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .annotationIntrospector(new Spelling()).addMixIn(RunEvent.class, TypedEvent.class)
             .addMixIn(HistoryLine.class, TypedHistory.class)
-            .addMixIn(TrialRecord.class, TextSeed.class).addMixIn(RunHeader.class, TextSeed.class)
+            .addMixIn(TrialRecord.class, TrialKeys.class).addMixIn(RunHeader.class, TextSeed.class)
             .addMixIn(RunHeader.EarlierRun.class, TextSeed.class).addMixIn(Timeouts.class, FixedUnlessSaid.class)
             .addMixIn(TwinRecord.class, TextSeed.class).addMixIn(FaultRecord.class, OptionalFaultKeys.class)
             .addMixIn(SimulatedCell.class, TextSeed.class).addMixIn(SweepHeader.class, TextSeed.class)
@@ -100,6 +109,39 @@ final class RunFormat {
     private abstract static class TextSeed {
         @JsonFormat(shape = JsonFormat.Shape.STRING)
         long seed;
+    }
+
+    /** Only a trial that measured a recovery has that key. */
+    private abstract static class TrialKeys extends TextSeed {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonSerialize(using = RecoveryWriter.class)
+        @JsonDeserialize(using = RecoveryReader.class)
+        Optional<RecoveryRecord> recovery;
+    }
+
+    private static final class RecoveryWriter extends JsonSerializer<Optional<RecoveryRecord>> {
+        @Override
+        public boolean isEmpty(SerializerProvider provider, Optional<RecoveryRecord> value) {
+            return value.isEmpty();
+        }
+
+        @Override
+        public void serialize(Optional<RecoveryRecord> value, JsonGenerator out, SerializerProvider provider)
+                throws IOException {
+            provider.defaultSerializeValue(value.orElseThrow(), out);
+        }
+    }
+
+    private static final class RecoveryReader extends JsonDeserializer<Optional<RecoveryRecord>> {
+        @Override
+        public Optional<RecoveryRecord> getNullValue(DeserializationContext context) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<RecoveryRecord> deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            return Optional.of(context.readValue(in, RecoveryRecord.class));
+        }
     }
 
     /** Fixed timeouts are written as they always were. */

@@ -35,7 +35,9 @@ public enum TrialKind {
     /** Faults of a schedule, one or several, under load. */
     SCHEDULE("schedule"),
     /** A secret is replaced and a token revoked while every region uses them at its own node, one of them cut off or none. */
-    WITHDRAWAL("revocation");
+    WITHDRAWAL("revocation"),
+    /** The leader is partitioned for a chosen length, to measure the recovery after the heal. */
+    RECOVERY("recovery");
 
     private final String label;
 

@@ -1,6 +1,7 @@
 package dev.longhaul.results.record;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One trial from calibration to healed and live.
@@ -19,15 +20,30 @@ import java.util.List;
  * @param before calibration before the trial
  * @param after calibration after it
  * @param traffic sent between nodes during the trial's window
+ * @param recovery from the trial's last heal; empty if it was not measured
  */
 public record TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
         List<String> suites, long seed,
         long cap, Phases phases, Outcome outcome, boolean valid, String reason, int leader, List<PairProbe> before,
-        List<PairProbe> after, List<Traffic> traffic) implements RunLine {
+        List<PairProbe> after, List<Traffic> traffic, Optional<RecoveryRecord> recovery) implements RunLine {
+    /** A trial that measured no recovery. */
+    public TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
+            List<String> suites, long seed, long cap, Phases phases, Outcome outcome, boolean valid, String reason,
+            int leader, List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic) {
+        this(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid, reason, leader, before,
+                after, traffic, Optional.empty());
+    }
+
+    /** Returns this trial with a measured recovery. */
+    public TrialRecord withRecovery(RecoveryRecord measured) {
+        return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
+                reason, leader, before, after, traffic, Optional.of(measured));
+    }
+
     /** The same with no more of its links than those that were not as configured. */
     public TrialRecord withoutLinks() {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
-                reason, leader, off(before), off(after), List.of());
+                reason, leader, off(before), off(after), List.of(), recovery);
     }
 
     private static List<PairProbe> off(List<PairProbe> pairs) {
