@@ -34,6 +34,11 @@ public interface Network extends AutoCloseable {
      */
     String connect(LinkId link, String port);
 
+    /** Whether a link carries all ports and protocols. It can then be impaired without a call of {@link #connect}. */
+    default boolean carriesAllPorts() {
+        return false;
+    }
+
     /**
      * Replaces the impairment of each of these links. New partitions come first and as close together as possible,
      * because failover times count from them. Both directions of a client's link must get the same state.

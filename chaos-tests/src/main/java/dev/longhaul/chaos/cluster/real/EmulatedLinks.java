@@ -84,7 +84,8 @@ final class EmulatedLinks implements AutoCloseable {
 
     /** Whether the link carries requests or replies. */
     boolean isConnected(LinkId link) {
-        return addresses.containsKey(link) || addresses.containsKey(link.reversed());
+        return link.betweenNodes() && network.carriesAllPorts() || addresses.containsKey(link)
+                || addresses.containsKey(link.reversed());
     }
 
     /** Where the link's sender dials to reach this port. Empty if the sender never dials that port. */
