@@ -5,6 +5,7 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -44,6 +45,11 @@ public interface SystemUnderTest {
     /** The processes that it needs beside its nodes in this world; those of one kind stand together, and the kinds in the order in which they start. */
     default List<Companion> beside(World world) {
         return List.of();
+    }
+
+    /** Returns the sysctls of a companion by short name, or those of the nodes if the argument is empty. */
+    default Map<String, String> sysctls(Optional<Companion> process) {
+        return Map.of();
     }
 
     /** Whether a node answers its peer on the connection that the peer dialled, so that a link is one stream of two connections. */

@@ -41,6 +41,7 @@ public final class RunSystems {
     private final Backend backend;
     private final NodeTuning tuning;
     private final Protections chosenProtections;
+    private final boolean setsSysctls;
     private final Map<String, DescribedSystem> others = new HashMap<>();
     /** The election timer of each system that is the built-in node with a product's timers. */
     private final Map<String, ElectionTimer> imitated = new HashMap<>();
@@ -59,6 +60,7 @@ public final class RunSystems {
         this.backend = backend;
         tuning = config.tuning();
         chosenProtections = config.get(Settings.PROTECTION);
+        setsSysctls = config.others().stream().anyMatch(system -> !system.descriptor().sysctls().isEmpty());
         if (config.installation().isPresent()) {
             installed(config.installation().get().described());
             return;
@@ -104,7 +106,7 @@ public final class RunSystems {
         List<Image> images = of.processes().stream().flatMap(kind -> image(of, kind).stream()).toList();
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         records.add(record(system, images.stream().map(Image::text).distinct().collect(Collectors.joining(", ")),
-                backend.links(system.isOwnNode()), chosen));
+                backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls()));
     }
 
     private static SystemRecord record(DescribedSystem system, String images, String links, List<Timeouts> chosen) {

@@ -86,17 +86,26 @@ final class SameKind {
         }
         if (there.isEmpty()) {
             return Optional.of("the earlier run has no system " + now.name() + ". Use -Dsystems="
-                    + before.systems().stream().map(SystemRecord::name).collect(Collectors.joining(",")));
+                    + before.systems().stream().map(system -> system.name().replaceFirst("\\+\\w+=.*", "")).distinct()
+                            .collect(Collectors.joining(","))
+                    + sysctls(before, now));
         }
         return Stream.<Map.Entry<String, Function<SystemRecord, Object>>>of(
                 Map.entry("kind", system -> EarlierText.title(reworded(system.title()))),
                 Map.entry("version", SystemRecord::version),
                 Map.entry("image", SystemRecord::image),
+                Map.entry("sysctl setting", system -> system.sysctls().isEmpty() ? "default" : system.sysctls()),
                 Map.entry("proxy", system -> reworded(system.links())),
                 Map.entry("default election timeout", system -> system.shipped().label()))
                 .flatMap(part -> other(now.name() + "'s " + part.getKey(), part.getValue().apply(there.get()),
                         part.getValue().apply(now)).stream())
                 .findFirst();
+    }
+
+    /** A system's name includes its setting of {@code -Dsysctls}. */
+    private static String sysctls(RunHeader before, SystemRecord now) {
+        return Optional.ofNullable(before.settings().get("sysctls")).map(settings -> " -Dsysctls=" + settings)
+                .orElse(now.sysctls().isEmpty() ? "" : " without -Dsysctls");
     }
 
     /** Earlier versions recorded the same node and the same proxies in other words. */

@@ -47,9 +47,10 @@ record TestSystem(List<SystemRecord> records, Map<String, String> notes, Start s
 
     /** @throws BadChoice if a system cannot be had without containers */
     static void demandCommandAlone(SystemDescriptor system) {
-        if (system.processes().size() > 1 || !system.nodes().files().isEmpty()) {
+        if (system.processes().size() > 1 || !system.nodes().files().isEmpty() || !system.sysctls().isEmpty()) {
+            String ofNodes = system.sysctls().isEmpty() ? "files" : "sysctls";
             throw new BadChoice("systems", system.name(), "the descriptor of this system defines "
-                    + (system.processes().size() > 1 ? "auxiliary processes" : "files")
+                    + (system.processes().size() > 1 ? "auxiliary processes" : ofNodes)
                     + ", which need containers. Remove cluster = \"processes\".");
         }
     }

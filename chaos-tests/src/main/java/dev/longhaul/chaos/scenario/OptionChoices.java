@@ -2,6 +2,7 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProjectFiles;
+import dev.longhaul.chaos.system.SysctlForms;
 import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
@@ -16,7 +17,7 @@ import java.util.Optional;
 final class OptionChoices {
     static final String PROPERTY = "options";
     private static final String ALL = "all";
-    private static final List<String> KEYS = List.of("title", "system", "timeouts", "nodes");
+    private static final List<String> KEYS = List.of("title", "system", "timeouts", "nodes", SysctlForms.KEY);
     private static final int MOST_NODES = 100;
 
     private OptionChoices() {
@@ -59,7 +60,10 @@ final class OptionChoices {
                 .load(UserPaths.isPath(wanted)
                         ? ProfileException.told(() -> UserPaths.find(wanted, folder)).toString()
                         : wanted)
-                .called(name, fields.text("title"));
+                .called(name, fields.text("title")).withSysctls(SysctlForms.read(fields));
+        if (system.isOwnNode() && fields.has(SysctlForms.KEY)) {
+            throw fields.error(SysctlForms.KEY, SysctlForms.NOT_BUILT_IN);
+        }
         return new SystemChoice(Optional.of(system), List.of(setting(system, fields)),
                 Optional.of(fields.has("nodes") ? fields.texts("nodes", 1, MOST_NODES) : List.of()));
     }

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.engine.Sysctls;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
 import dev.longhaul.chaos.system.InstallationFile;
@@ -106,6 +107,14 @@ public final class Settings {
             .help("Election timeouts in ms, as `MIN-MAX` or `MIN-MAX/HEARTBEAT`. HEARTBEAT defaults to half of MIN."
                     + " `adaptive` makes the built-in Raft node derive its timeouts from the RTT. `default` selects"
                     + " each system's own timeouts, and is the default in runs that test a product."));
+    public static final Setting<List<Map<String, String>>> SYSCTLS = add(Setting
+            .of(SUBJECT, "sysctls", "LIST", SysctlChoices::parse).shownDefault(SystemChoices.SHIPPED)
+            .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
+            .refusedIn(CHAOS, "chaos mode tests only the built-in node, and sysctls apply only to products.")
+            .refusedIn(Mode.SIMULATED, "the simulation has no kernel. Use -Dcluster=containers.")
+            .details(Sysctls::help)
+            .help("[Kernel settings](../guides/compare-systems.md#compare-kernel-settings) to compare for each product,"
+                    + " such as `default,tcp_retries2=5`. Join the sysctls of one setting with `+`."));
 
     public static final Setting<List<String>> FAULTS = add(Setting.of(TRIAL, "faults", "NAMES", Parsers::words)
             .byDefault("cold-start,kill,cut-off,one-way,bridge").defaultIn(DECISION, "kill,region,cut-off")

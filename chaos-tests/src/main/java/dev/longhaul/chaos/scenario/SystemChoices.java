@@ -46,8 +46,9 @@ final class SystemChoices {
             values.ignore(Settings.SYSTEMS);
             values.ignore(Settings.TIMEOUTS);
         }
-        Parsers.refuseDuplicates(PROPERTY, systems.stream().map(SystemChoice::name).toList());
-        return values.get(Settings.CLUSTER).equals(Backend.SIMULATED) ? simulated(systems) : systems;
+        List<SystemChoice> all = SysctlChoices.apply(values, systems);
+        Parsers.refuseDuplicates(PROPERTY, all.stream().map(SystemChoice::name).toList());
+        return values.get(Settings.CLUSTER).equals(Backend.SIMULATED) ? simulated(all) : all;
     }
 
     /** Two words may be the same timeouts for one system, and different timeouts for the next. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -103,6 +104,16 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     /** The same by another name and title. */
     public DescribedSystem called(String name, String title) {
         return new DescribedSystem(descriptor.called(name, title), images);
+    }
+
+    /** Returns this system with further sysctls for all its processes. */
+    public DescribedSystem withSysctls(Map<String, String> more) {
+        return new DescribedSystem(descriptor.withSysctls(more), images);
+    }
+
+    @Override
+    public Map<String, String> sysctls(Optional<Companion> process) {
+        return process.map(Companion::kind).map(descriptor::kind).orElse(descriptor.nodes()).sysctls();
     }
 
     @Override

@@ -48,11 +48,10 @@ final class Privileges {
         return name;
     }
 
-    /** The built-in node also runs outside containers, where neither key could take effect. */
+    /** The built-in node also runs outside containers, where none of these keys could take effect. */
     static void refuse(Fields builtInNode) {
-        Stream.of(USER, CAPABILITIES).filter(builtInNode::has).findFirst().ifPresent(key -> {
-            throw builtInNode.error(key, "does not apply to the built-in node, which also runs without a container."
-                    + " Remove this key");
+        Stream.of(USER, CAPABILITIES, SysctlForms.KEY).filter(builtInNode::has).findFirst().ifPresent(key -> {
+            throw builtInNode.error(key, SysctlForms.NOT_BUILT_IN);
         });
     }
 }

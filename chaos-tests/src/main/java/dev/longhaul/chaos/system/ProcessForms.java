@@ -15,7 +15,7 @@ import java.util.Set;
 /** Reads the kinds of processes of a system, and the texts about several of them that they need. */
 final class ProcessForms {
     private static final String[] KIND = {"images", "build", "count", "regions", "ports", "command", "files",
-            "environment", "ready", "user", "capabilities"};
+            "environment", "ready", "user", "capabilities", SysctlForms.KEY};
     private static final int MOST_NODES = 100;
     private static final String PEERS = "nodes";
     private static final String CLIENTS = "clients";
@@ -79,7 +79,7 @@ final class ProcessForms {
                 regions, ports.get(name), Forms.templates(kind, "command", known),
                 Forms.templatesByName(kind, "files", inFiles), Forms.templatesByName(kind, "environment", known),
                 Forms.optional(kind, "ready", key -> Forms.pattern(kind, key)), Privileges.user(kind),
-                Privileges.capabilities(kind));
+                Privileges.capabilities(kind), SysctlForms.read(kind));
         if (read.isOwnNode()) {
             Privileges.refuse(kind);
         }

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.chaos.engine.ImageNames;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,16 +21,39 @@ import java.util.regex.Pattern;
  * @param ready stands in a line that it prints when it can be used; empty: as soon as it prints any
  * @param user who runs it in its container; empty: the image's user
  * @param capabilities Linux capabilities to add to the engine's defaults, without the prefix {@code CAP_}
+ * @param sysctls the settings of its network namespace, by short name
  */
 public record ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
         List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
-        Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user, List<String> capabilities) {
+        Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user, List<String> capabilities,
+        Map<String, String> sysctls) {
+    public ProcessKind {
+        sysctls = Map.copyOf(sysctls);
+    }
+
+    /** Runs with the kernel's default settings. */
+    public ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
+            List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
+            Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user,
+            List<String> capabilities) {
+        this(name, images, build, count, regions, ports, command, files, environment, ready, user, capabilities,
+                Map.of());
+    }
+
     /** Runs as the image's user, with the engine's default capabilities. */
     public ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
             List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
             Map<String, Template> environment, Optional<Pattern> ready) {
         this(name, images, build, count, regions, ports, command, files, environment, ready, Optional.empty(),
                 List.of());
+    }
+
+    /** Returns this process type with further sysctls, which take precedence over its own. */
+    ProcessKind withSysctls(Map<String, String> more) {
+        Map<String, String> all = new HashMap<>(sysctls);
+        all.putAll(more);
+        return new ProcessKind(name, images, build, count, regions, ports, command, files, environment, ready, user,
+                capabilities, all);
     }
 
     /** Whether it is Longhaul's own node: its command has arguments alone, and it needs no container. */

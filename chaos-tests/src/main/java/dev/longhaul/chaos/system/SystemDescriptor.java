@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,6 +72,30 @@ public record SystemDescriptor(String name, String title, String version, String
     SystemDescriptor called(String otherName, String otherTitle) {
         return new SystemDescriptor(otherName, otherTitle, version, licence, tried, processes, lists, secrets, timing,
                 ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles);
+    }
+
+    /** Returns this descriptor with further sysctls for all process types. */
+    SystemDescriptor withSysctls(Map<String, String> more) {
+        List<ProcessKind> changed = processes.stream().map(kind -> kind.withSysctls(more)).toList();
+        return new SystemDescriptor(name, title, version, licence, tried, changed, lists, secrets, timing,
+                ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles);
+    }
+
+    /** Returns all sysctls by short name. A name is {@code TYPE:NAME} unless all process types have the same value. */
+    public Map<String, String> sysctls() {
+        Map<String, String> all = new TreeMap<>();
+        for (ProcessKind kind : processes) {
+            kind.sysctls().forEach((key, value) -> {
+                boolean shared = processes.stream().allMatch(other -> value.equals(other.sysctls().get(key)));
+                all.put(shared ? key : kind.name() + ":" + key, value);
+            });
+        }
+        return all;
+    }
+
+    /** Returns the file from which this descriptor was read. */
+    public String file() {
+        return spots.file();
     }
 
     /** The same, from a file in this folder. */

@@ -123,6 +123,11 @@ final class OlderLines {
         if (system instanceof ObjectNode older && !older.has(LEADERLESS)) {
             older.put(LEADERLESS, false);
         }
+        if (system instanceof ObjectNode older) {
+            older.putIfAbsent("descriptor", older.textNode(""));
+            older.putIfAbsent("sysctls", older.objectNode());
+            older.putIfAbsent("kernel", older.objectNode());
+        }
     }
 
     /** Before cells had {@code timers_of}, only the title told an imitation from a product with the same name. */

@@ -102,6 +102,20 @@ public record RunHeader(int format, String id, String startedAt, String command,
         return systems.stream().filter(one -> one.name().equals(cell.system())).findFirst();
     }
 
+    /** Returns whether two configurations have different sysctls, and are otherwise the same. */
+    public boolean differOnlyInSysctls(Cell a, Cell b) {
+        return withoutSysctls(a).filter(rest -> withoutSysctls(b).equals(Optional.of(rest))).isPresent()
+                && !system(a).map(SystemRecord::sysctls).equals(system(b).map(SystemRecord::sysctls));
+    }
+
+    /** Leaves out names, because a deployment gives its own name to its system and to its topology. */
+    private Optional<List<Object>> withoutSysctls(Cell cell) {
+        return system(cell).map(SystemRecord::descriptor).filter(file -> !file.isEmpty())
+                .flatMap(file -> worlds.stream().filter(world -> world.name().equals(cell.world())).findFirst()
+                        .map(world -> List.of(file, cell.timeouts(), cell.protection(), world.nodesWithRoles(),
+                                world.links(), world.clientLinks())));
+    }
+
     /** Returns the {@link Cell#timersOf() product} of each system that has only a product's timers, by system name. */
     public Map<String, String> imitatedProducts() {
         Map<String, String> products = new LinkedHashMap<>();

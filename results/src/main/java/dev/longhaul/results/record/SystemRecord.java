@@ -1,6 +1,9 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A system that stood in the nodes' place in a run.
@@ -16,11 +19,26 @@ import java.util.Map;
  * @param timer how its followers wait for a leader; {@link FollowerTimer#RESET} where a run does not say it
  * @param settings what sets the timeouts that it had in the run, in its own words, by {@link Timeouts#label()}; none for those that it is shipped with
  * @param leaderless whether none of its nodes ever leads, so that faults hit one after the other and clients alone tell whether it serves
+ * @param descriptor the file that describes the system; recorded only in runs that set sysctls
+ * @param sysctls what was set, such as {@code tcp_retries2}; {@code TYPE:NAME} unless all process types had the same value
+ * @param kernel what was read in a node's network namespace: {@code version}, {@code congestion_control} and sysctls
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
-        Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless) {
+        Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String descriptor,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> sysctls,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> kernel) {
     public SystemRecord {
         settings = Map.copyOf(settings);
+        sysctls = Collections.unmodifiableSortedMap(new TreeMap<>(sysctls));
+        kernel = Collections.unmodifiableSortedMap(new TreeMap<>(kernel));
+    }
+
+    /** Creates the record of a system without sysctls. */
+    public SystemRecord(String name, String title, String version, String licence, String image, String links,
+            Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless) {
+        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, "", Map.of(),
+                Map.of());
     }
 
     /** One that has leaders. */
@@ -40,5 +58,17 @@ public record SystemRecord(String name, String title, String version, String lic
     public SystemRecord(String name, String title, String version, String licence, String image, String links,
             Timeouts shipped) {
         this(name, title, version, licence, image, links, shipped, false, FollowerTimer.RESET);
+    }
+
+    /** Returns this record with the given descriptor file and sysctls. */
+    public SystemRecord withSysctls(String file, Map<String, String> chosen) {
+        return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
+                leaderless, file, chosen, kernel);
+    }
+
+    /** Returns this record with the values that were read from the kernel. */
+    public SystemRecord withKernel(Map<String, String> read) {
+        return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
+                leaderless, descriptor, sysctls, read);
     }
 }

@@ -33,13 +33,17 @@ public final class ChoiceNames {
         return cell.yardstick() ? builtIn(cell.system()) : run.system(cell).map(this::of).orElse(cell.system());
     }
 
-    /** Returns a system's name, capitalized as in its title: "openbao" becomes "OpenBao". */
+    /**
+     * Returns a system's name, capitalized as in its title: "openbao" becomes "OpenBao".
+     * A setting of {@code -Dsysctls} follows the name: "OpenBao with tcp_retries2=5".
+     */
     public String of(SystemRecord system) {
         if (Cell.isYardstick(system.name()) || run.imitatedProducts().containsKey(system.name())) {
             return builtIn(system.name());
         }
-        return Arrays.stream(system.name().split("(?<=-)")).map(part -> spelled(part, system.title()))
-                .collect(Collectors.joining());
+        String[] parts = system.name().split("\\+(?=\\w+=)", 2);
+        return Arrays.stream(parts[0].split("(?<=-)")).map(part -> spelled(part, system.title()))
+                .collect(Collectors.joining()) + (parts.length == 1 ? "" : " with " + parts[1].replace("+", ", "));
     }
 
     private String builtIn(String system) {
