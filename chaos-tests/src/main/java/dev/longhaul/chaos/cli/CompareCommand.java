@@ -9,6 +9,8 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.ComparisonReport;
 import dev.longhaul.results.report.compare.ComparisonPage;
+import dev.longhaul.results.report.page.LinkNotes;
+import dev.longhaul.results.report.page.TerminalText;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,6 +40,8 @@ final class CompareCommand implements Callable<Integer> {
         Comparison comparison = Comparison.of(Analysis.of(before), Analysis.of(after));
         Path page = ComparisonReport.write(comparison, file);
         System.out.println(Agreement.told(comparison));
+        LinkNotes.difference(before.header(), after.header()).map(TerminalText::paragraph)
+                .ifPresent(System.out::println);
         System.out.println(new ComparisonPage(comparison).title());
         System.out.println("comparison: " + page.toAbsolutePath().normalize());
         return (unsafe(comparison.before()) || unsafe(comparison.after()) ? ExitCode.UNSAFE : ExitCode.AS_WANTED)

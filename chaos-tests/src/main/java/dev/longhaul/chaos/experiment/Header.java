@@ -13,6 +13,7 @@ import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.ImitatedTimers;
+import dev.longhaul.results.report.page.LinkNotes;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import java.time.Instant;
@@ -132,6 +133,7 @@ final class Header {
                     cell -> lines.add("  planned: " + cell.cell().label() + ": " + TrialWords.byKind(cell.trials())));
         }
         earlier.ifPresent(before -> lines.add(before.told()));
+        LinkNotes.fallback(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         ImitatedTimers.notice(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         lines.addAll(ImitatedTimers.settings(running()));
         return String.join(System.lineSeparator(), lines);
@@ -139,7 +141,8 @@ final class Header {
 
     /** The reason matters only where Longhaul chose the backend. */
     private String backendLine() {
-        String line = "Backend: " + backend.description().label();
+        String line = "Backend: " + backend.description().label()
+                + (backend.description().packets() ? " with packet links" : "");
         if (!config.backend().equals(Backend.AUTO)) {
             return line;
         }

@@ -23,6 +23,7 @@ import dev.longhaul.raft.ReadKind;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
@@ -102,11 +103,20 @@ public final class RunSystems {
 
     private void described(DescribedSystem system, List<Timeouts> chosen) {
         SystemDescriptor of = system.descriptor();
-        of.prepare().ifPresent(lacking -> missing.put(of.name(), of.name() + " " + lacking));
-        List<Image> images = of.processes().stream().flatMap(kind -> image(of, kind).stream()).toList();
+        boolean lacksPackets = of.needsPackets() && !backend.description().packets();
+        (lacksPackets ? Optional.of(withoutPackets()) : of.prepare())
+                .ifPresent(lacking -> missing.put(of.name(), of.name() + " " + lacking));
+        List<Image> images = lacksPackets
+                ? List.of()
+                : of.processes().stream().flatMap(kind -> image(of, kind).stream()).toList();
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         records.add(record(system, images.stream().map(Image::text).distinct().collect(Collectors.joining(", ")),
                 backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls()));
+    }
+
+    private String withoutPackets() {
+        return "needs packet links, " + Optional.ofNullable(backend.facts().get(LinkKind.FALLBACK_FACT))
+                .map(why -> "which are unavailable: " + why).orElse("and this run has none. Use -Dlinks=packets");
     }
 
     private static SystemRecord record(DescribedSystem system, String images, String links, List<Timeouts> chosen) {

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.system.EarlierText;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
 import dev.longhaul.results.record.RunHeader.LinkRecord;
@@ -21,7 +22,7 @@ final class SameKind {
     /** Of Longhaul's own nodes. */
     private static final String NODE_IMAGE = "node_image";
     /** Facts that tell what nodes and links were made of, where both runs have them. */
-    private static final List<String> IMAGES = List.of(NODE_IMAGE, "toxiproxy_image", "links_image");
+    private static final List<String> IMAGES = List.of(NODE_IMAGE, "toxiproxy_image", "links_image", "packets_image");
     private static final List<String> MACHINE = List.of("architecture", "cores");
 
     private SameKind() {
@@ -32,6 +33,11 @@ final class SameKind {
         if (!before.backend().equals(later.backend())) {
             return Optional.of("the earlier run used the " + before.backend() + " backend, but this run uses "
                     + later.backend() + ". Use -Dcluster=" + before.backend() + ".");
+        }
+        Optional<LinkKind> links = LinkKind.of(before);
+        if (!links.equals(LinkKind.of(later))) {
+            return Optional.of("the earlier run used " + links.orElseThrow().label() + ", but this run uses "
+                    + LinkKind.of(later).orElseThrow().label() + ". Use -Dlinks=" + links.orElseThrow().option() + ".");
         }
         if (Stream.concat(Stream.of(before.seed()), before.earlierRuns().stream().map(RunHeader.EarlierRun::seed))
                 .anyMatch(seed -> seed == later.seed())) {
@@ -95,7 +101,7 @@ final class SameKind {
                 Map.entry("version", SystemRecord::version),
                 Map.entry("image", SystemRecord::image),
                 Map.entry("sysctl setting", system -> system.sysctls().isEmpty() ? "default" : system.sysctls()),
-                Map.entry("proxy", system -> reworded(system.links())),
+                Map.entry("network", system -> reworded(system.links())),
                 Map.entry("default election timeout", system -> system.shipped().label()))
                 .flatMap(part -> other(now.name() + "'s " + part.getKey(), part.getValue().apply(there.get()),
                         part.getValue().apply(now)).stream())

@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -14,9 +15,11 @@ import org.apiguardian.api.API;
  * @param phrase completes the sentence "The trials ran ...": "on local processes"
  * @param setup sentences that say how the nodes ran and what added the latency between them
  * @param limitations what the figures do not show because of this backend, one item each
+ * @param packets whether the emulated links carried IP packets, so that the nodes' own TCP saw every fault
  */
 @API(status = API.Status.INTERNAL)
-public record BackendDescription(Kind kind, String label, String phrase, String setup, List<String> limitations) {
+public record BackendDescription(Kind kind, String label, String phrase, String setup, List<String> limitations,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean packets) {
     /** How a backend provides time and links. */
     public enum Kind {
         /** Longhaul starts real nodes on one host, and emulates the links between them. */
@@ -31,6 +34,11 @@ public record BackendDescription(Kind kind, String label, String phrase, String 
         limitations = List.copyOf(limitations);
     }
 
+    /** A backend without packet links. */
+    public BackendDescription(Kind kind, String label, String phrase, String setup, List<String> limitations) {
+        this(kind, label, phrase, setup, limitations, false);
+    }
+
     /**
      * Returns the description of a backend that supplied none, as in the run directories of earlier versions.
      *
@@ -43,7 +51,12 @@ public record BackendDescription(Kind kind, String label, String phrase, String 
     /** Returns this description of how nodes run, extended by the network that connects the nodes. */
     public BackendDescription withNetwork(String networkSetup, List<String> networkLimitations) {
         return new BackendDescription(kind, label, phrase, setup + " " + networkSetup,
-                Stream.concat(limitations.stream(), networkLimitations.stream()).toList());
+                Stream.concat(limitations.stream(), networkLimitations.stream()).toList(), packets);
+    }
+
+    /** Returns this description, marked as one whose links carried packets. */
+    public BackendDescription withPackets() {
+        return new BackendDescription(kind, label, phrase, setup, limitations, true);
     }
 
     /** Returns whether the trials ran in simulated time. */

@@ -80,6 +80,9 @@ final class OlderLines {
             if (type == RunHeader.class && !older.has(BACKEND_DESCRIPTION)) {
                 older.set(BACKEND_DESCRIPTION, RunFormat.MAPPER.valueToTree(backend(older)));
             }
+            if (older.path(BACKEND_DESCRIPTION) instanceof ObjectNode backend) {
+                backend.putIfAbsent("packets", backend.booleanNode(false));
+            }
         }
         return header;
     }

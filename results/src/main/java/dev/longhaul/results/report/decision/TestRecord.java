@@ -83,7 +83,7 @@ final class TestRecord {
         RunHeader run = facts.header();
         section.text(Prose.of("The ").link("full report", Report.PAGE)
                 .text(" has every confidence interval and the source of every RTT."));
-        Table systems = new Table("Product", "Version", "License", "Image", "Proxy");
+        Table systems = new Table("Product", "Version", "License", "Image", "Links");
         boolean existing = facts.backend().existingCluster();
         run.systems().forEach(system -> systems.row(existing ? system.title() : new ChoiceNames(run).of(system),
                 system.version(), system.licence(), system.image(), existing ? "none" : system.links()));

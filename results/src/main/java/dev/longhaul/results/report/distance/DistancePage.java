@@ -11,6 +11,7 @@ import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.LinkNotes;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Setting;
@@ -48,6 +49,8 @@ public final class DistancePage {
             page.top().warning(Prose.of("The simulation is incomplete: " + simulated.cells().size() + " of " + planned
                     + " configurations have finished."));
         }
+        runs.values().stream().flatMap(run -> LinkNotes.fallback(run.run().header()).stream()).findFirst()
+                .ifPresent(note -> page.top().warning(Prose.of(note)));
         summary.addTo(page.top());
         if (systems.size() > 1) {
             page.section("side-by-side", "Comparison").chart(RttCharts.comparison(systems));

@@ -30,7 +30,9 @@ public final class Backends {
             case "kernel" -> "kernel of the nodes";
             case "links_image" -> "proxy image";
             case "toxiproxy_image" -> "Toxiproxy image";
-            case "overhead_of_links" -> "proxy overhead";
+            case "packets_image" -> "packet router image";
+            case "why_no_packets" -> "reason for using a proxy";
+            case "overhead_of_links" -> "link overhead";
             case "added_by_client_programs" -> "client program overhead";
             case "os" -> "OS";
             case "java" -> "Java";

@@ -1,0 +1,36 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.RunHeader;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** Warns the reader where the kind of links affects the figures. The console and the pages use the same text. */
+@API(status = API.Status.INTERNAL)
+public final class LinkNotes {
+    private static final String PROXY_EFFECTS = "A proxy acknowledges TCP segments during a partition, so recovery"
+            + " after a partition looks too fast, connect and TCP timeouts do not fire, and TCP sysctls have no"
+            + " effect. A proxy only models packet loss.";
+
+    private LinkNotes() {
+    }
+
+    /** Returns why the run used a proxy in place of packet links, and what that affects; empty if it did not. */
+    public static Optional<String> fallback(RunHeader run) {
+        return Optional.ofNullable(run.backendFacts().get(LinkKind.FALLBACK_FACT))
+                .map(why -> "This run uses the embedded proxy, because packet links are unavailable: "
+                        + why.replaceFirst("[.]?$", ". ") + PROXY_EFFECTS);
+    }
+
+    /** Returns a warning if two runs of real nodes had different kinds of links. */
+    public static Optional<String> difference(RunHeader first, RunHeader second) {
+        return LinkKind.of(first).flatMap(one -> LinkKind.of(second).filter(other -> other != one)
+                .map(other -> "The first run used " + one.label() + " and the second run used " + other.label()
+                        + ", so the links may explain a difference."
+                        + (isProxyAndPackets(one, other) || isProxyAndPackets(other, one) ? " " + PROXY_EFFECTS : "")));
+    }
+
+    private static boolean isProxyAndPackets(LinkKind proxy, LinkKind packets) {
+        return proxy != LinkKind.NONE && packets == LinkKind.PACKETS;
+    }
+}
