@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.cluster.Ground;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +16,10 @@ import javax.net.ssl.SSLContext;
  * @param secrets what the cluster's set-up has agreed until it is asked, by name
  * @param trust of nodes that are asked over TLS; empty: they are asked without
  * @param lists the values of the descriptor's lists, by name, as the first node sees them
+ * @param ground the cluster's addresses and containers, which only a client program inside a region needs
  */
 public record Contact(SystemDescriptor system, List<InetSocketAddress> nodes, Supplier<Map<String, String>> secrets,
-        Optional<SSLContext> trust, Supplier<Map<String, String>> lists) {
+        Optional<SSLContext> trust, Supplier<Map<String, String>> lists, Optional<Ground> ground) {
     public Contact {
         nodes = List.copyOf(nodes);
     }
@@ -25,7 +27,7 @@ public record Contact(SystemDescriptor system, List<InetSocketAddress> nodes, Su
     /** For a descriptor whose client program uses no lists. */
     public Contact(SystemDescriptor system, List<InetSocketAddress> nodes, Supplier<Map<String, String>> secrets,
             Optional<SSLContext> trust) {
-        this(system, nodes, secrets, trust, Map::of);
+        this(system, nodes, secrets, trust, Map::of, Optional.empty());
     }
 
     /** What the descriptor says as {@code connect}, for a node's address. */

@@ -41,7 +41,8 @@ abstract class DescribedNodes implements Deployment {
         ground = names.ground();
         nodes = IntStream.range(0, ground.size())
                 .mapToObj(node -> ground.reached(node, system.nodes().clientPort())).toList();
-        connector = new Connectors(new Contact(system, nodes, names::secrets, trust, () -> names.lists(0)));
+        connector = new Connectors(new Contact(system, nodes, names::secrets, trust, () -> names.lists(0),
+                Optional.of(ground)));
         setUp = new ClusterSetUp(system, names, nodes, connector);
     }
 

@@ -11,7 +11,11 @@ import java.util.Set;
 final class ProgramForms {
     private static final String COMMAND = "command";
     private static final String ENVIRONMENT = "environment";
+    private static final String IMAGES = "images";
+    private static final String COPY = "copy";
+    static final String[] KEYS = {COMMAND, ENVIRONMENT, IMAGES, COPY};
     private static final int MOST_WORDS = 100;
+    private static final int MOST_IMAGES = 10;
 
     private final Fields program;
     private final Set<String> secrets;
@@ -23,7 +27,8 @@ final class ProgramForms {
         this.lists = lists;
     }
 
-    ClientProgram read(Spots spots) {
+    /** @param packets whether the descriptor asks for links that carry packets */
+    ClientProgram read(Spots spots, boolean packets) {
         Set<String> known = new HashSet<>(secrets);
         known.addAll(lists.keySet());
         List<String> command = program.texts(COMMAND, 1, MOST_WORDS);
@@ -40,7 +45,37 @@ final class ProgramForms {
         }
         Map<String, Template> environment = Forms.templatesByName(program, ENVIRONMENT, known);
         environment.forEach((name, text) -> refuseListsOfOneNode(program.fields(ENVIRONMENT), name, text));
-        return new ClientProgram(command, environment, Optional.empty(), spots.at("clients.program.command"));
+        return new ClientProgram(command, environment, Optional.empty(), spots.at("clients.program.command"),
+                images(packets), copy());
+    }
+
+    private List<String> images(boolean packets) {
+        if (!program.has(IMAGES)) {
+            return List.of();
+        }
+        if (!packets) {
+            throw program.error(IMAGES, "a program can run inside its region only if the links carry packets. Add"
+                    + " 'links: packets' at the top level, or remove 'images' to run the program on the host.");
+        }
+        return program.texts(IMAGES, 1, MOST_IMAGES);
+    }
+
+    private List<String> copy() {
+        if (!program.has(COPY)) {
+            return List.of();
+        }
+        if (!program.has(IMAGES)) {
+            throw program.error(COPY, "this key applies only to a program in a container. Add 'images', or remove"
+                    + " 'copy'.");
+        }
+        List<String> names = program.texts(COPY, 1, MOST_WORDS);
+        for (String name : names) {
+            if (name.startsWith("/") || name.contains("\0") || List.of(name.split("/")).contains("..")) {
+                throw program.errorAt(COPY, name, "'" + name + "' is not in the descriptor's directory. Use a relative"
+                        + " path without '..'.");
+            }
+        }
+        return names;
     }
 
     private boolean hasSecret(String name) {

@@ -112,7 +112,7 @@ public record SystemDescriptor(String name, String title, String version, String
     SystemDescriptor installed(String as, String another, String itsVersion, String itsLicence) {
         return new SystemDescriptor(as, another, itsVersion, itsLicence, tried, processes, lists, secrets, timing,
                 ready, setUp, new RoleSources(roles.log(), roles.polls(), true, roles.leaderless()), operations, tokens,
-                connect, program, requirements.toAsk(), List.of(), stay, spots);
+                connect, program.map(ClientProgram::onHost), requirements.toAsk(), List.of(), stay, spots);
     }
 
     /** In which clients ask. */
@@ -171,6 +171,14 @@ public record SystemDescriptor(String name, String title, String version, String
     /** The processes that stand in the nodes' place. */
     public ProcessKind nodes() {
         return processes.get(0);
+    }
+
+    /** The process types, and then the client program if it runs in a container: everything that needs an image. */
+    public List<ProcessKind> containers() {
+        return Stream.concat(processes.stream(), program.filter(ClientProgram::inRegion)
+                .map(client -> new ProcessKind("the client program", client.images(), Optional.empty(),
+                        Optional.empty(), List.of(), List.of(), List.of(), Map.of(), Map.of(), Optional.empty()))
+                .stream()).toList();
     }
 
     /** The kind of processes of this name. */

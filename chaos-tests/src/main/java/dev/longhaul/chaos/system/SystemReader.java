@@ -169,7 +169,7 @@ final class SystemReader {
     private Optional<ClientProgram> program() {
         Fields clients = fields.fields("clients", CLIENTS);
         return Forms.optional(clients, "program", key -> new ProgramForms(
-                clients.fields(key, "command", "environment"), secrets, lists).read(spots));
+                clients.fields(key, ProgramForms.KEYS), secrets, lists).read(spots, fields.has("links")));
     }
 
     private OptionalLong stay() {

@@ -35,6 +35,17 @@ final class JavaSource {
                 .findFirst();
     }
 
+    /** The source file that the command passes to {@code java}, if any. */
+    static Optional<String> named(ClientProgram program) {
+        return program.command().stream().filter(word -> program.command().get(0).matches("(.*/)?java"))
+                .filter(word -> word.endsWith(".java")).findFirst();
+    }
+
+    /** Where that source file is on the host, after unpacking it if it is a shipped one. */
+    static Path file(ClientProgram program, String source, Path cache) {
+        return program.file(unpacked(program, cache).command().get(program.command().indexOf(source)));
+    }
+
     /** A shipped client runs on Longhaul's own JDK, since the {@code java} in PATH may be older or absent. */
     static ClientProgram onOwnJdk(ClientProgram program) {
         return shipped(program).isPresent() && hasCompiler() ? replaced(program, "java", OWN_JAVA) : program;
@@ -75,8 +86,12 @@ final class JavaSource {
      */
     static Optional<String> needsJdk(ClientProgram program, Path java, boolean hasCompiler) {
         return program.command().stream().filter(word -> word.endsWith(".java") && !hasCompiler && isOwn(java))
-                .findFirst().map(source -> source + " runs from source, but the Java in " + OWN_JAVA.getParent()
-                        + " has no compiler. Install a JDK 17 or later, and point JAVA_HOME at it");
+                .findFirst().map(JavaSource::noCompiler);
+    }
+
+    static String noCompiler(String source) {
+        return source + " runs from source, but the Java in " + OWN_JAVA.getParent()
+                + " has no compiler. Install a JDK 17 or later, and point JAVA_HOME at it";
     }
 
     private static boolean isOwn(Path java) {

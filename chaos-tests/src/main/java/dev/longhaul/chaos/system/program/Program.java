@@ -82,12 +82,18 @@ public final class Program implements Protocol {
     /** Before anything is started for it: a command that is not there would else be told after the start of all nodes. */
     @Override
     public Optional<String> missing(SystemDescriptor system) {
-        ClientProgram program = JavaSource.onOwnJdk(system.program().orElseThrow());
+        ClientProgram program = system.program().orElseThrow();
+        return (program.inRegion()
+                ? ProgramFiles.missing(program, JavaSource.hasCompiler())
+                : missingOnHost(JavaSource.onOwnJdk(program)))
+                .map(problem -> "cannot be tested: " + program.place() + ": " + problem);
+    }
+
+    private static Optional<String> missingOnHost(ClientProgram program) {
         Optional<Path> found = find(program, Optional.ofNullable(System.getenv("PATH")).orElse(""));
         return found.isPresent()
                 ? JavaSource.needsJdk(program, found.get(), JavaSource.hasCompiler())
-                        .map(problem -> "cannot be tested: " + program.place() + ": " + problem)
-                : Optional.of("cannot be tested: " + program.place() + ": the client program '"
+                : Optional.of("the client program '"
                         + program.command().get(0) + "' was not found " + (program.command().get(0).contains("/")
                                 ? "relative to " + program.folder().orElse(Path.of("")).toAbsolutePath()
                                 : "in PATH")
@@ -103,7 +109,7 @@ public final class Program implements Protocol {
     static Optional<Path> find(ClientProgram program, String path) {
         String word = program.command().get(0);
         Stream<Path> places = word.contains("/")
-                ? Stream.of(program.folder().orElse(Path.of("")).toAbsolutePath().resolve(word))
+                ? Stream.of(program.file(word))
                 : Stream.of(path.split(File.pathSeparator)).filter(folder -> !folder.isEmpty())
                         .map(folder -> Path.of(folder).resolve(word));
         return places.filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system.program;
 import dev.longhaul.chaos.cluster.ShortText;
 import dev.longhaul.chaos.system.program.ProgramReply.NoReply;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -49,7 +50,7 @@ final class ProgramProcess implements AutoCloseable {
     }
 
     private Thread begin(String what, Runnable work) {
-        Thread thread = new Thread(work, "longhaul-program-" + what + "-" + process.pid());
+        Thread thread = new Thread(work, "longhaul-program-" + what);
         thread.setDaemon(true);
         thread.start();
         return thread;
@@ -84,8 +85,8 @@ final class ProgramProcess implements AutoCloseable {
 
     private void readAnswers() {
         String why;
-        try {
-            ShortLines lines = new ShortLines(process.getInputStream(), MOST_ANSWER);
+        try (InputStream answered = process.getInputStream()) {
+            ShortLines lines = new ShortLines(answered, MOST_ANSWER);
             long answers = 0;
             for (String line = lines.next(); line != null; line = lines.next()) {
                 if (line.length() >= MOST_ANSWER) {
@@ -134,8 +135,8 @@ final class ProgramProcess implements AutoCloseable {
     }
 
     private void readErrors() {
-        try {
-            ShortLines lines = new ShortLines(process.getErrorStream(), MOST_PRINTED);
+        try (InputStream logged = process.getErrorStream()) {
+            ShortLines lines = new ShortLines(logged, MOST_PRINTED);
             for (String line = lines.next(); line != null; line = lines.next()) {
                 printed.accept(line);
                 synchronized (lastWords) {
