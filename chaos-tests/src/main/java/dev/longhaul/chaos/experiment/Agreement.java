@@ -6,6 +6,7 @@ import dev.longhaul.results.measure.Difference;
 import dev.longhaul.results.measure.Difference.Answer;
 import dev.longhaul.results.measure.Difference.Figure;
 import dev.longhaul.results.measure.Distance;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -19,13 +20,15 @@ public final class Agreement {
     private Agreement() {
     }
 
-    /** A line for each time-to-leader that both runs have, and for each rate. */
+    /** A line for each time to leader, recovery time and rate that both runs have. */
     public static String told(Comparison comparison) {
         StringBuilder text = new StringBuilder();
         for (CellComparison cell : comparison.cells()) {
             for (Difference difference : cell.differences()) {
                 if (TIMES.contains(difference.figure()) || RATES.contains(difference.figure())) {
                     text.append(told(cell, difference)).append(System.lineSeparator());
+                } else if (difference.figure().stage().isPresent()) {
+                    text.append(recovery(comparison, cell, difference)).append(System.lineSeparator());
                 }
             }
             for (Distance distance : cell.distances()) {
@@ -51,6 +54,14 @@ public final class Agreement {
                 }, value(difference, difference.before()), value(difference, difference.after()),
                 ratio, difference.nBefore(), difference.nAfter(),
                 difference.answer().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+    }
+
+    private static String recovery(Comparison comparison, CellComparison cell, Difference difference) {
+        return String.format(Locale.ROOT, "%-32s %s, median recovery of %s  %s  %s  n=%d/%d  %s", cell.cell().label(),
+                difference.about(), RecoveryText.key(difference.figure().stage().orElseThrow()),
+                RecoveryText.compared(comparison.before(), cell.cell(), difference),
+                RecoveryText.compared(comparison.after(), cell.cell(), difference), difference.nBefore(),
+                difference.nAfter(), difference.answer().name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }
 
     private static String value(Difference difference, double value) {

@@ -3,18 +3,24 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Rate;
+import dev.longhaul.results.measure.RecoveryTimes;
+import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.KernelAdvice;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,11 +48,12 @@ final class FigureTables {
                     FigureTables::twoLeaders),
             new Column("Lost\nwrites", "", FigureTables::lostWrites));
 
+    private final Facts facts;
     private final List<KeyFigures> all;
     private final List<Column> main;
 
     FigureTables(Analysis analysis) {
-        Facts facts = new Facts(analysis);
+        facts = new Facts(analysis);
         all = analysis.cells().stream().map(result -> facts.figures(result.cell())).toList();
         // As on the pages, a product is judged against the RTO and RPO, and a timeout setting against its objectives.
         Column verdict = new Column("Verdict", "", figures -> verdict(
@@ -73,6 +80,30 @@ final class FigureTables {
                 figures -> !figures.result().cell().system().equals(Cell.OWN)
                         || !figures.writeDowntime(TrialKind.REGION_LOSS).isEmpty());
         return wanted && !measured(columns).isEmpty() ? table("Median write downtime", columns) + leaderlessNote() : "";
+    }
+
+    /** Recovery by partition length, or else the headline of each product and recommended setting; then any advice. */
+    String recovery() {
+        List<List<String>> rows = new ArrayList<>();
+        for (KeyFigures figures : all) {
+            Cell cell = figures.result().cell();
+            Optional<RecoveryTimes> headline = figures.recovery(Stage.SERVICE)
+                    .filter(any -> facts.products() || facts.isRecommended(cell));
+            figures.recoveries().stream().filter(times -> times.fixedLength() || headline.equals(Optional.of(times)))
+                    .forEach(times -> rows.add(List.of("  " + cell.world() + " " + name(cell),
+                            RecoveryText.fault(times, figures.result().leaderless()), median(times.service()),
+                            median(times.redundancy()) + (times.caughtUp() ? "" : "*"))));
+        }
+        Stream<String> notes = rows.isEmpty()
+                ? Stream.empty()
+                : Stream.of(RecoveryText.DEFINITION,
+                        rows.stream().anyMatch(row -> row.get(3).endsWith("*")) ? "* Catch-up not checked." : "");
+        rows.add(0, List.of(RecoveryText.marked("Median recovery", facts.header()), "Fault", "Service", "Redundancy"));
+        return (rows.size() == 1 ? "" : TerminalText.table(rows, TerminalText.WIDTH))
+                + Stream.concat(notes, new KernelAdvice(facts).paragraphs().stream().map(Prose::plain))
+                        .filter(note -> !note.isEmpty())
+                        .map(note -> TerminalText.paragraph(note) + System.lineSeparator())
+                        .collect(Collectors.joining());
     }
 
     private String leaderlessNote() {

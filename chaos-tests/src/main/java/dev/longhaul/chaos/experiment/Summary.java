@@ -33,7 +33,7 @@ public final class Summary {
         // Schedules measure no setting, so its verdict would always be "Not enough data".
         String main = ScenarioFigures.onlySchedules(analysis) ? "" : figures.main() + missingLeaders(analysis);
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
-        return Stream.of(main, figures.downtime(), schedules(Schedules.of(analysis)),
+        return Stream.of(main, figures.downtime(), figures.recovery(), schedules(Schedules.of(analysis)),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), table(ServedTable.of(analysis.run())),
                 table(ScenarioTables.clientRegions(scenarios)))
                 .filter(table -> !table.isEmpty())

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record Documented(String name, String source, Map<String, String> figures) {
     /** What more there is to say on running it. */
-    public static final List<String> MORE = List.of("steps", "traffic");
+    public static final List<String> MORE = List.of("steps", "traffic", "recovery", "redundancy");
     /** The sentence on what it costs. */
     public static final String COST = "cost";
     /** What can be said: an answer to each {@link Question}, and more. */

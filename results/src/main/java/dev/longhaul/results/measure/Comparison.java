@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import dev.longhaul.results.measure.Difference.Figure;
 import dev.longhaul.results.record.Cell;
@@ -35,7 +36,8 @@ public record Comparison(Analysis before, Analysis after, List<CellComparison> c
             Optional<CellResult> first = before.cell(cell);
             Optional<CellResult> second = after.cell(cell);
             List<Difference> differences = first.isPresent() && second.isPresent()
-                    ? differences(first.get(), second.get(), before.run().header().seed())
+                    ? Stream.concat(differences(first.get(), second.get(), before.run().header().seed()).stream(),
+                            recoveries(before, after, cell).stream()).toList()
                     : List.of();
             List<Distance> distances = first.isPresent() && second.isPresent()
                     ? distances(first.get(), second.get())
@@ -43,6 +45,22 @@ public record Comparison(Analysis before, Analysis after, List<CellComparison> c
             compared.add(new CellComparison(cell, first, second, differences, distances));
         }
         return new Comparison(before, after, List.copyOf(compared));
+    }
+
+    /** Only partitions of the same length are comparable. */
+    private static List<Difference> recoveries(Analysis before, Analysis after, Cell cell) {
+        List<Difference> all = new ArrayList<>();
+        List<RecoveryTimes> later = RecoveryTimes.of(after, cell);
+        long seed = before.run().header().seed();
+        for (RecoveryTimes first : RecoveryTimes.of(before, cell)) {
+            first.sameLength(later).ifPresent(second -> {
+                Difference.medians(Figure.SERVICE_RECOVERY, first.label(), first.service(), second.service(), seed)
+                        .ifPresent(all::add);
+                Difference.medians(Figure.REDUNDANCY_RECOVERY, first.label(), first.redundancy(), second.redundancy(),
+                        seed).ifPresent(all::add);
+            });
+        }
+        return all;
     }
 
     private static List<Distance> distances(CellResult before, CellResult after) {

@@ -3,6 +3,7 @@ package dev.longhaul.results.measure;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import org.apiguardian.api.API;
 
 /**
  * One figure of a cell in two runs. A bootstrap of few values gives an interval that is too narrow, and two runs of one cell would be called
@@ -39,7 +40,21 @@ public record Difference(Figure figure, String about, double before, double afte
         /** Elections per hour; exact for the ratio of two Poisson rates. */
         ELECTIONS,
         /** Campaigns per hour; exact for the ratio of two Poisson rates. */
-        CAMPAIGNS
+        CAMPAIGNS,
+        /** Median time from the heal of a partition until the returned region is served, ns; bootstrap. */
+        SERVICE_RECOVERY,
+        /** Median time from the heal of a partition until the cluster can survive another failure, ns; bootstrap. */
+        REDUNDANCY_RECOVERY;
+
+        /** Returns the stage of recovery that the figure measures, if it is a recovery time. */
+        @API(status = API.Status.INTERNAL)
+        public Optional<RecoveryTimes.Stage> stage() {
+            return switch (this) {
+                case SERVICE_RECOVERY -> Optional.of(RecoveryTimes.Stage.SERVICE);
+                case REDUNDANCY_RECOVERY -> Optional.of(RecoveryTimes.Stage.REDUNDANCY);
+                default -> Optional.empty();
+            };
+        }
     }
 
     /** What the interval says. */

@@ -47,7 +47,7 @@ final class Ranks {
     }
 
     /** In how many orders of n and m values U is 0, 1, ... nm: the coefficients of the Gaussian binomial. */
-    private static double[] ways(int n, int m) {
+    static double[] ways(int n, int m) {
         double[] ways = new double[n * m + 1];
         ways[0] = 1;
         for (int i = 1; i <= m; i++) {

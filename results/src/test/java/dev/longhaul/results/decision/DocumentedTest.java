@@ -11,7 +11,7 @@ class DocumentedTest {
     void eachColumnHasTheKeyByWhichFilesFillIt() {
         assertEquals(
                 List.of("dies", "region", "cut_off", "lost", "withdrawn", "two_active", "write", "machines", "steps",
-                        "traffic", "cost"),
+                        "traffic", "recovery", "redundancy", "cost"),
                 Documented.FIGURES);
     }
 }

@@ -9,6 +9,7 @@ import dev.longhaul.results.record.LateStretch;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
@@ -55,6 +56,7 @@ public final class Drill {
     private final List<LeftOut> leftOut = new ArrayList<>();
     private String trial = "";
     private long version;
+    private boolean packets;
 
     public Drill() {
         this("wide");
@@ -91,6 +93,29 @@ public final class Drill {
     /** It ran already, and all clients stood at one place. */
     public Drill installation() {
         backend = "installation";
+        return this;
+    }
+
+    /** The links carried packets. */
+    public Drill packets() {
+        packets = true;
+        return this;
+    }
+
+    /** The latest system is the one descriptor of this run, with these sysctls. */
+    public Drill sysctls(Map<String, String> set) {
+        systems.add(systems.remove(systems.size() - 1).withSysctls("store.yaml", set).withKernel(
+                Map.of("version", "6.1.0", "tcp_retries2", set.getOrDefault("tcp_retries2", "15"))));
+        return this;
+    }
+
+    /** The latest trial recovered after a fault of this length. A negative time is a lower bound. */
+    public Drill recovered(long length, long served, long redundant, boolean caughtUp) {
+        long heal = at(HEALING);
+        RecoveryRecord seen = new RecoveryRecord(length * MS, heal, served < 0 ? 0 : heal + served * MS,
+                redundant < 0 ? 0 : heal + redundant * MS, heal + Math.max(Math.abs(served), Math.abs(redundant)) * MS,
+                caughtUp);
+        trials.add(trials.remove(trials.size() - 1).withRecovery(seen));
         return this;
     }
 
@@ -237,6 +262,12 @@ public final class Drill {
                 systems, cells.stream().map(one -> new PlannedCell(one, planned, leftOut)).toList(), objectives,
                 Map.of(), Map.of(), "complete", 0, 1,
                 1);
+        if (packets) {
+            header = new RunHeader(header.format(), header.id(), header.startedAt(), header.command(), 1, backend, "",
+                    Map.of(), header.worlds(), systems, header.cells(), objectives, Map.of(), Map.of(), "complete", 0,
+                    1,
+                    1, List.of(), List.of(), header.backendDescription().withPackets(), Map.of());
+        }
         return Run.of(Path.of("drill"), header).withTrials(trials).withEvents(events).withFaults(faults)
                 .withOperations(operations).withAccesses(accesses).withSteps(steps).withLate(late);
     }

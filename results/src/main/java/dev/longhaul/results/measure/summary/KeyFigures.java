@@ -8,6 +8,7 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Recovery;
+import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.Twin;
@@ -38,6 +39,7 @@ public final class KeyFigures {
     private final Analysis analysis;
     private final CellResult result;
     private final Interruptions interruptions;
+    private final List<RecoveryTimes> recoveries;
 
     /**
      * The periods in which two nodes claimed leadership.
@@ -63,6 +65,7 @@ public final class KeyFigures {
         this.analysis = analysis;
         this.result = result;
         this.interruptions = interruptions;
+        recoveries = RecoveryTimes.of(analysis, result.cell());
     }
 
     /** Returns the figures of each configuration, in the order of the run. */
@@ -110,6 +113,16 @@ public final class KeyFigures {
     /** Returns the read downtime after a fault: see {@link Interruptions#downtime}. */
     public Sample readDowntime(TrialKind fault) {
         return interruptions.downtime(fault, false, result.leaderless());
+    }
+
+    /** Returns the recovery times after each kind of fault and each length of partition. */
+    public List<RecoveryTimes> recoveries() {
+        return recoveries;
+    }
+
+    /** Returns the recovery times that stand for the configuration: see {@link RecoveryTimes#headline}. */
+    public Optional<RecoveryTimes> recovery(RecoveryTimes.Stage stage) {
+        return RecoveryTimes.headline(recoveries, stage);
     }
 
     /** Returns the write latency of each pair of client region and leader region, by rising median. */

@@ -26,6 +26,7 @@ import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -81,6 +82,7 @@ public final class ComparisonPage {
             summary(page.top());
         }
         verdicts(page.section("verdicts", "Verdicts"));
+        RecoveryComparison.write(page.section("recovery", "Recovery"), first, second);
         page.section("differences", "Ratios").charts(comparison.cells().stream()
                 .filter(cell -> !cell.differences().isEmpty()).map(this::chart).toList());
         Section method = page.section("method", "Method");
@@ -109,8 +111,8 @@ public final class ComparisonPage {
         for (Change change : changes.stream().limit(FIRST_SCREEN_ROWS).toList()) {
             Difference one = change.difference();
             grid.row(List.of(Value.of(name(one)).note(Words.cell(change.cell())).link(id(change.cell())),
-                    Value.of(value(one, one.before()).text()).note("n = " + Numbers.count(one.nBefore())),
-                    Value.of(value(one, one.after()).text()).note("n = " + Numbers.count(one.nAfter())),
+                    Value.of(value(first, change, one.before()).text()).note("n = " + Numbers.count(one.nBefore())),
+                    Value.of(value(second, change, one.after()).text()).note("n = " + Numbers.count(one.nAfter())),
                     Value.of(ratio(change)).note(one.ratio().bounded() ? "CI " + interval(one) : ""),
                     change.differs() ? Value.of(answer(one.answer())) : Value.missing(answer(one.answer()))));
         }
@@ -147,7 +149,7 @@ public final class ComparisonPage {
         for (Difference one : cell.differences()) {
             Change change = new Change(cell.cell(), one);
             boolean bounded = one.ratio().bounded();
-            data.row(name(one), value(one, one.before()), value(one, one.after()),
+            data.row(name(one), value(first, change, one.before()), value(second, change, one.after()),
                     Numbers.count(one.nBefore()) + " / " + Numbers.count(one.nAfter()),
                     Table.Cell.of(ratio(change), change.ratio()), bounded ? interval(one) : "–", answer(one.answer()));
             if (DRAWN.contains(one.figure())) {
@@ -219,6 +221,8 @@ public final class ComparisonPage {
             case MEAN_TIME_TO_LEADER -> "Mean time to leader, " + fault(one.about());
             case TIME_TO_FIRST_WRITE -> "Median time to first write, " + fault(one.about());
             case WRITE_LATENCY -> "Median write latency from " + one.about();
+            case SERVICE_RECOVERY, REDUNDANCY_RECOVERY ->
+                "Median recovery of " + RecoveryText.key(one.figure().stage().orElseThrow()) + ", " + one.about();
             case ELECTIONS -> "Election frequency";
             case CAMPAIGNS -> "Campaign frequency";
         };
@@ -230,7 +234,11 @@ public final class ComparisonPage {
         return Words.kind(TrialKind.valueOf(kind.toUpperCase(Locale.ROOT))) + about.substring(kind.length());
     }
 
-    private static Table.Cell value(Difference one, double value) {
+    private static Table.Cell value(Facts run, Change change, double value) {
+        Difference one = change.difference();
+        if (one.figure().stage().isPresent()) {
+            return Table.Cell.of(RecoveryText.compared(run.analysis, change.cell(), one), value);
+        }
         if (one.figure() == Figure.ELECTIONS || one.figure() == Figure.CAMPAIGNS) {
             return Table.Cell.of(Numbers.significant(value) + " per hour", value);
         }

@@ -19,6 +19,7 @@ final class Answer {
     private final List<String> details = new ArrayList<>();
     private String brief = "";
     private String figure = "";
+    private String condition = "";
     private Status status;
 
     private Answer(String text, boolean known) {
@@ -51,6 +52,12 @@ final class Answer {
         return this;
     }
 
+    /** Sets what the figure must never be shown without, even where there is no room for other notes. */
+    Answer condition(String note) {
+        condition = note;
+        return this;
+    }
+
     Answer figure(String name) {
         figure = name;
         return this;
@@ -63,7 +70,7 @@ final class Answer {
     }
 
     Value terse(Cell cell) {
-        return text.equals(NOT_MEASURED) ? Value.missing("–") : bare(cell);
+        return text.equals(NOT_MEASURED) ? Value.missing("–") : bare(cell).note(condition);
     }
 
     private Value bare(Cell cell) {

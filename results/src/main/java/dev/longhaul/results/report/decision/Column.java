@@ -1,7 +1,11 @@
 package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.decision.Question;
+import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.function.Function;
 
 /** The figures by which products are compared, each with the section that explains it. */
@@ -9,6 +13,9 @@ enum Column {
     KILL(Question.DIES, "downtime", product -> product.downtime(TrialKind.KILL)),
     REGION_LOSS(Question.REGION, "downtime", product -> product.downtime(TrialKind.REGION_LOSS)),
     PARTITION(Question.CUT_OFF, "downtime", product -> product.downtime(TrialKind.CUT_OFF)),
+    RECOVERY("recovery", RecoveryText.name(Stage.SERVICE), "recovery", product -> product.recovery(Stage.SERVICE)),
+    REDUNDANCY("redundancy", RecoveryText.name(Stage.REDUNDANCY), "recovery",
+            product -> product.recovery(Stage.REDUNDANCY)),
     LATENCY(Question.WRITE, "cost", Product::writeLatency),
     LOST_WRITES(Question.LOST, "safety", Product::lostWrites),
     REVOCATION(Question.WITHDRAWN, "safety", Product::revocation),
@@ -32,6 +39,16 @@ enum Column {
         this.head = head;
         this.section = section;
         this.answer = answer;
+    }
+
+    /** Returns the heading, with the mark that recovery figures need if the run's links make them optimistic. */
+    Value heading(Facts facts) {
+        return Value.of(head(facts.nobodyLeads()))
+                .note(isRecovery() ? RecoveryText.mark(facts.header()) : "");
+    }
+
+    boolean isRecovery() {
+        return this == RECOVERY || this == REDUNDANCY;
     }
 
     String head(boolean leaderless) {

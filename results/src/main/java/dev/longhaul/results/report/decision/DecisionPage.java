@@ -11,6 +11,7 @@ import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.recovery.RecoverySection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +68,7 @@ public final class DecisionPage {
                 + "the median of the trials. If the trials form two groups, one fast and one much slower, the table "
                 + "replaces the median with the shortest and longest downtime. The RTO applies to the longest write or "
                 + "read downtime, not to the median.");
+        recovery(page.section("recovery", "Recovery"));
         page.section("safety", "Safety").grid(figures("safety")).note("Revocation delay is how long any region still "
                 + "accepted a revoked token or served the old value of a rotated secret. A local read returns one "
                 + "node’s own, possibly stale, data. Clients that choose local reads accept stale data, so the "
@@ -79,6 +81,14 @@ public final class DecisionPage {
         TestRecord.limits(page.section("limits", "Limits"), facts, products.stream());
         TestRecord.method(page.section("method", "Test record"), facts);
         return page;
+    }
+
+    private void recovery(Section section) {
+        RecoverySection details = new RecoverySection(facts);
+        if (details.measured() || !documented.isEmpty()) {
+            section.grid(figures("recovery"));
+        }
+        details.write(section);
     }
 
     private void verdicts(Section section) {
@@ -105,7 +115,7 @@ public final class DecisionPage {
     private Grid figures(String section) {
         List<Column> columns = Stream.of(Column.values()).filter(column -> column.section.equals(section)).toList();
         Grid grid = new Grid(
-                FirstScreen.line(Value.of("Product"), columns, column -> Value.of(column.head(facts.nobodyLeads()))));
+                FirstScreen.line(Value.of("Product"), columns, column -> column.heading(facts)));
         products.forEach(product -> grid.row(figures(product, columns)));
         documented.forEach(one -> grid.row(FirstScreen.line(label(one), columns,
                 column -> Value.missing(one.figures().getOrDefault(column.key, "Not documented")))));

@@ -9,7 +9,9 @@ import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -27,6 +29,10 @@ public final class DecisionTitle {
 
     /** Returns which product to choose and why, in one line. */
     public static String of(Facts facts) {
+        Optional<String> recovery = RecoveryText.title(facts);
+        if (recovery.isPresent() && facts.analysis.safety().violations().isEmpty()) {
+            return recovery.get();
+        }
         DecisionTitle title = new DecisionTitle(facts.header());
         List<Ranking> rankings = Ranking.of(facts.header(), facts.decision());
         return rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings);

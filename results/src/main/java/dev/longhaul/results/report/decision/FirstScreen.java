@@ -16,12 +16,15 @@ import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.KernelAdvice;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.IntSummaryStatistics;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,12 +50,15 @@ final class FirstScreen {
     void write(Section top, int more, List<Documented> documented) {
         RunNotes.addWarnings(top, facts);
         top.text(objectives(facts.decision().goals())).warning(confidence());
+        new KernelAdvice(facts).paragraphs().forEach(top::text);
         DowntimeChart.of(facts, "write-downtime", products).ifPresent(top::chart);
         List<Column> columns = new ArrayList<>();
-        List<String> unmeasured = new ArrayList<>();
+        Set<String> unmeasured = new LinkedHashSet<>();
         for (Column column : EnumSet.range(Column.KILL, Column.STEPS)) {
             if (products.stream().allMatch(product -> column.answer.apply(product).text.equals(Answer.NOT_MEASURED))) {
-                unmeasured.add(column.head(facts.nobodyLeads()).toLowerCase(Locale.ROOT).replace(",", " after a"));
+                unmeasured.add(column.isRecovery()
+                        ? "recovery"
+                        : column.head(facts.nobodyLeads()).toLowerCase(Locale.ROOT).replace(",", " after a"));
             } else {
                 columns.add(column);
             }
@@ -133,7 +139,7 @@ final class FirstScreen {
     }
 
     private Grid productColumns(List<Column> columns) {
-        Grid grid = new Grid(line(Value.of("Figure").note("downtime and latency are medians"), products,
+        Grid grid = new Grid(line(Value.of("Figure").note("downtime, recovery and latency are medians"), products,
                 product -> name(product).note(
                         (product.best() && products.size() > 1 ? "Recommended · " : "") + product.status().label())))
                 .compact();
@@ -163,14 +169,14 @@ final class FirstScreen {
                 .collect(Collectors.groupingBy(one -> one.cell().world(),
                         Collectors.mapping(Product::leaderRegions, Collectors.toSet())))
                 .values().stream().anyMatch(placements -> placements.size() > 1);
-        return Value.of(column.head(facts.nobodyLeads())).note(unlike ? "not comparable: leader regions differ" : "");
+        return column.heading(facts).note(unlike ? "not comparable: leader regions differ" : "");
     }
 
     private String legend() {
         return products.stream().map(Product::status).distinct().sorted().map(Status::text)
                 .collect(
                         Collectors.joining(" · ", "",
-                                " · – Not measured. Downtime and latency are medians for the slowest region."));
+                                " · – Not measured. Downtime, recovery and latency are medians for the slowest region."));
     }
 
     static <T> List<Value> line(Value label, List<T> items, Function<T, Value> value) {

@@ -8,6 +8,7 @@ import dev.longhaul.results.decision.Lost;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.measure.ClientView;
+import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
@@ -20,6 +21,7 @@ import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -88,9 +90,11 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             choice().interruptions().worst(fault, false).filter(reads -> !worst.get().equals(reads.nodes()))
                     .ifPresent(reads -> notes.add("Worst for reads: " + nodes(reads.nodes())));
         }
-        if (fault == TrialKind.REGION_LOSS && !facts.backend().existingCluster()) {
-            choice().returned(true).ifPresent(gap -> notes.add("Clients in the lost region could write "
-                    + Answer.typical(gap.writes()) + " after the region returned"));
+        // Older runs and simulated region losses recorded no recovery, but their clients tell this much.
+        if (fault == TrialKind.REGION_LOSS && !facts.backend().existingCluster()
+                && figures().recoveries().stream().noneMatch(times -> times.kind() == fault)) {
+            choice().returned(true).ifPresent(gap -> notes.add(RecoveryText.marked("Clients in the lost region could "
+                    + "write " + Answer.typical(gap.writes()) + " after the region returned", facts.header())));
         }
         if (assessment.lateness(fault) > 0) {
             notes.add("Longhaul’s clients ran late, so the downtime may be up to "
@@ -116,6 +120,21 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             case MISSED -> name + " missed" + (missed == 0 ? "" : " in " + missed + " of " + all);
             case OPEN -> trials == 0 ? "" : name + " neither met nor missed: the observation was too short";
         };
+    }
+
+    Answer recovery(Stage stage) {
+        return figures().recovery(stage).map(times -> {
+            Sample sample = times.times(stage);
+            String n = "n = " + Words.n(sample);
+            String fault = RecoveryText.headlineFault(figures(), times);
+            String doubt = RecoveryText.doubt(times, stage);
+            String more = doubt.isEmpty() ? "" : " · " + doubt;
+            return Answer.of(Words.middle(sample)).figure("recovery-" + RecoveryText.key(stage))
+                    .condition(RecoveryText.fault(times, choice().cell().leaderless()) + more)
+                    .brief(n + " · " + fault + more)
+                    .detail(n + (sample.n() > 1 ? " · max " + Words.longest(sample) : "") + more)
+                    .detail(Words.sentence(fault));
+        }).orElseGet(() -> Answer.missing(Answer.NOT_MEASURED));
     }
 
     Answer lostWrites() {

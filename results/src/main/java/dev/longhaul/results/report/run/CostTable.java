@@ -2,6 +2,7 @@ package dev.longhaul.results.report.run;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.summary.KeyFigures;
@@ -11,6 +12,7 @@ import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,6 +62,10 @@ final class CostTable {
         columns.add(new Column(Value.of("Write downtime").note("after " + Words.kind(fault, facts.nobodyLeads())),
                 figures -> median(figures, figures.writeDowntime(fault), true,
                         "write-downtime-" + fault.name().toLowerCase(Locale.ROOT)).map(v -> v.link("downtime"))));
+        for (Stage stage : Stage.values()) {
+            columns.add(new Column(Value.of(RecoveryText.name(stage)).note(RecoveryText.mark(facts.header())),
+                    figures -> recovery(figures, stage)));
+        }
         columns.add(new Column(Value.of("Write latency").note(partial ? "slowest region measured" : "slowest region"),
                 figures -> median(figures, figures.writeLatency(), false, "write-latency")
                         .map(value -> value.link("latency"))));
@@ -93,6 +99,12 @@ final class CostTable {
                 .orElse("");
         return median(figures, figures.timeToLeader(), true, "time-to-leader")
                 .map(value -> value.note(tail).link("failover"));
+    }
+
+    private Optional<Value> recovery(KeyFigures figures, Stage stage) {
+        return figures.recovery(stage).map(times -> RecoveryText.median(times, stage).link("recovery")
+                .note(RecoveryText.headlineFault(figures, times))
+                .figure("recovery-" + RecoveryText.key(stage), figures.result().cell()));
     }
 
     private Optional<Value> spuriousElections(KeyFigures figures) {

@@ -11,6 +11,7 @@ import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.Setting;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -47,7 +48,7 @@ public final class Headline {
         if (ScenarioFigures.onlySchedules(facts.analysis)) {
             return new ScenarioSummary(facts).title();
         }
-        return facts.products() ? DecisionTitle.of(facts) : settings(facts);
+        return facts.products() ? DecisionTitle.of(facts) : RecoveryText.title(facts).orElseGet(() -> settings(facts));
     }
 
     private static String unsafeProducts(Facts facts) {

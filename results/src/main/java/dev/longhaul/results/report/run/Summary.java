@@ -17,6 +17,7 @@ import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.KernelAdvice;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,7 @@ final class Summary {
             costs(top);
             verdicts(top);
         }
+        new KernelAdvice(facts).paragraphs().forEach(top::text);
         top.strip(SafetySummary.checks(facts));
         if (!top.isEmpty() && facts.analysis.cells().stream().anyMatch(result -> !result.trials().isEmpty())) {
             top.note(legend());

@@ -15,6 +15,7 @@ import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,9 +54,11 @@ record DowntimeSection(Configurations run) {
                 + "acknowledged in it and a client was kept waiting by a failed or unusually slow write. Availability "
                 + "is the percentage of windows that were available. A write gap runs from the last acknowledged write "
                 + "before an outage to the first one after it.", availability());
-        Tables.collapsed(section, "healing-table", "Recovery after healing", "Recovery runs from the moment the fault "
-                + "is healed until a new write is acknowledged. Longhaul stops measuring as soon as one region can "
-                + "write again. Clients in other regions may have recovered later than the table shows.", healing());
+        Tables.collapsed(section, "healing-table",
+                RecoveryText.marked("First write after the heal", run.facts().header()),
+                "These trials did not measure recovery. They ended as soon as any region could write again, so the "
+                        + "returned region may have been served much later than the table shows.",
+                healing());
     }
 
     private Grid grid() {
@@ -154,7 +157,10 @@ record DowntimeSection(Configurations run) {
         for (CellResult one : run.all()) {
             for (Healing healing : run.facts().analysis.clients(one.cell()).map(CellClients::healings)
                     .orElse(List.of())) {
-                Map<String, Sample> regions = new LinkedHashMap<>(Map.of("first to recover", healing.live()));
+                if (run.figures(one).recoveries().stream().anyMatch(times -> times.kind() == healing.kind())) {
+                    continue;
+                }
+                Map<String, Sample> regions = new LinkedHashMap<>(Map.of("any", healing.live()));
                 regions.putAll(healing.firstWrite());
                 regions.forEach((region, sample) -> table.row(run.name(one.cell()),
                         Words.kind(healing.kind(), one.leaderless()), region, Tables.size(sample),

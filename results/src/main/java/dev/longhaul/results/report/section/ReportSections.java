@@ -3,6 +3,7 @@ package dev.longhaul.results.report.section;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.recovery.RecoverySection;
 import org.apiguardian.api.API;
 
 /** Adds the sections of a run's report that follow its first screen. A section without data is left out. */
@@ -16,6 +17,7 @@ public final class ReportSections {
         Configurations run = new Configurations(facts);
         new FailoverSection(run).write(page.section("failover", "Failover"));
         new DowntimeSection(run).write(page.section("downtime", "Write downtime"));
+        new RecoverySection(facts).write(page.section("recovery", "Recovery"));
         new LatencySection(run).write(page.section("latency", "Write latency"));
         new ElectionsSection(run).write(page.section("elections", "Elections"));
         new SplitBrainSection(run).write(page.section("split-brain", "Split-brain"));

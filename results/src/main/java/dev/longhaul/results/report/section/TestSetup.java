@@ -11,6 +11,7 @@ import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.Backends;
+import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ImitatedTimers;
 import dev.longhaul.results.report.page.Prose;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +40,8 @@ record TestSetup(Facts facts, boolean service) {
         method.details("limits", "Limitations").list(limitations().stream().map(Prose::of).toList());
         method.details("backend", "Host, images and versions")
                 .text(facts.backend().setup() + " " + Backends.clocks(facts.analysis)).facts(environment());
+        Tables.collapsed(method, "kernel", "Kernel and TCP settings", "Longhaul read these values in a node’s network "
+                + "namespace. They decide how long TCP waits during and after a partition.", kernels());
         Map<String, String> summary = new LinkedHashMap<>();
         summary.put("Seed", Long.toString(run.seed()));
         summary.put("Started", run.startedAt());
@@ -113,6 +117,20 @@ record TestSetup(Facts facts, boolean service) {
                         : " The proxy adds some delay of its own, which counts toward the target RTT. Measured proxy "
                                 + "overhead: " + overhead + "."),
                 table);
+    }
+
+    private Table kernels() {
+        Table table = new Table("System", "Setting", "Value", "Note");
+        for (SystemRecord system : facts.header().systems()) {
+            Map<String, String> values = new TreeMap<>(system.sysctls());
+            values.putAll(system.kernel());
+            String name = new ChoiceNames(facts.header()).of(system);
+            Optional.ofNullable(values.remove("version"))
+                    .ifPresent(version -> table.row(name, "kernel version", version, ""));
+            values.forEach((key, value) -> table.row(name, key, value,
+                    system.sysctls().containsKey(key) ? "set for this system" : ""));
+        }
+        return table;
     }
 
     private static Table.Cell signed(long nanos) {

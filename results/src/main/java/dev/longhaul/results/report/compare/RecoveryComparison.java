@@ -1,0 +1,49 @@
+package dev.longhaul.results.report.compare;
+
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.RecoveryTimes;
+import dev.longhaul.results.measure.RecoveryTimes.Stage;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.RecoveryText;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The headline recovery figures of two runs, side by side. The Ratios section compares each partition length. */
+final class RecoveryComparison {
+    private RecoveryComparison() {
+    }
+
+    static void write(Section section, Facts first, Facts second) {
+        Grid grid = new Grid(List.of(Value.of("Median"), Value.of("First run").note(RecoveryText.mark(first.header())),
+                Value.of("Second run").note(RecoveryText.mark(second.header()))));
+        List<Cell> cells = Stream.of(first, second).flatMap(run -> run.analysis.cells().stream()).map(CellResult::cell)
+                .distinct().toList();
+        for (Cell cell : cells) {
+            for (Stage stage : Stage.values()) {
+                Optional<Value> before = value(first, cell, stage);
+                Optional<Value> after = value(second, cell, stage);
+                if (before.isPresent() || after.isPresent()) {
+                    grid.row(List.of(Value.of(RecoveryText.name(stage)).note(Words.cell(cell)),
+                            before.orElse(Value.missing("Not measured")), after.orElse(Value.missing("Not measured"))));
+                }
+            }
+        }
+        section.grid(grid).note(grid.isEmpty()
+                ? ""
+                : RecoveryText.DEFINITION + " Only partitions of the same length are comparable.");
+    }
+
+    private static Optional<Value> value(Facts run, Cell cell, Stage stage) {
+        KeyFigures figures = run.figures(cell);
+        Optional<RecoveryTimes> headline = figures == null ? Optional.empty() : figures.recovery(stage);
+        return headline
+                .map(times -> RecoveryText.median(times, stage).note(RecoveryText.headlineFault(figures, times)));
+    }
+}

@@ -1,0 +1,113 @@
+package dev.longhaul.results.report.recovery;
+
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.BackOff;
+import dev.longhaul.results.measure.summary.SysctlEffect;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** What a run shows about kernel settings: which setting shortens a recovery or a failover, or which one to try. */
+@API(status = API.Status.INTERNAL)
+public final class KernelAdvice {
+    private static final String RETRIES = "tcp_retries2";
+    private static final String SUGGESTED = RETRIES + "=5";
+
+    private final Facts facts;
+    private final RunHeader run;
+    private final List<Cell> cells;
+    private final List<SysctlEffect> effects = new ArrayList<>();
+
+    public KernelAdvice(Facts facts) {
+        this.facts = facts;
+        run = facts.header();
+        cells = facts.analysis.cells().stream().map(CellResult::cell).toList();
+        cells.forEach(fast -> rivals(fast)
+                .forEach(slow -> effects.addAll(SysctlEffect.of(facts.figures(fast), facts.figures(slow)))));
+    }
+
+    private Stream<Cell> rivals(Cell cell) {
+        return cells.stream().filter(other -> run.differOnlyInSysctls(cell, other));
+    }
+
+    /** Returns the findings and then the suggestion, one paragraph each. Most runs have neither. */
+    public List<Prose> paragraphs() {
+        return Stream.concat(effects.stream().map(this::finding), suggestion().stream()).toList();
+    }
+
+    /** Returns the first proven finding in one line. */
+    Optional<String> title() {
+        return effects.stream().filter(SysctlEffect::proven).findFirst()
+                .map(effect -> settings(effect.fast(), effect.slow()) + " shortens the " + figure(effect) + " from "
+                        + Words.middle(effect.times().slow()) + " to " + Words.middle(effect.times().fast())
+                        + " after a " + fault(effect));
+    }
+
+    private Prose finding(SysctlEffect effect) {
+        String claim = settings(effect.fast(), effect.slow()) + (effect.proven() ? " shortens" : " may shorten")
+                + " the " + figure(effect);
+        String name = RecoveryText.configuration(facts, effect.slow());
+        String slow = settings(effect.slow(), effect.fast());
+        return new Prose().strong((effect.stage().isPresent() ? RecoveryText.marked(claim, run) : claim) + ".")
+                .text(" After a " + fault(effect) + ", the median is " + median(effect.times().fast()) + ", against "
+                        + median(effect.times().slow()) + " for " + name
+                        + (name.contains(slow) ? "" : " with " + slow) + "."
+                        + (effect.proven() ? "" : " The trials do not rule out chance; add more with -Dadd."));
+    }
+
+    private static String median(Sample times) {
+        return Words.middle(times) + " (n = " + Words.n(times) + ")";
+    }
+
+    private static String figure(SysctlEffect effect) {
+        return effect.stage().map(stage -> RecoveryText.name(stage).toLowerCase(Locale.ROOT)).orElse("write downtime");
+    }
+
+    private String fault(SysctlEffect effect) {
+        return effect.stage().isPresent()
+                ? RecoveryText.partition(effect.length())
+                : Words.kind(effect.fault(), run.leaderless(effect.fast()));
+    }
+
+    /** Returns a configuration's values of the settings in which it differs from another one. */
+    private String settings(Cell cell, Cell other) {
+        Map<String, String> own = sysctls(cell);
+        Map<String, String> others = sysctls(other);
+        return Words.list(Stream.concat(own.keySet().stream(), others.keySet().stream()).distinct().sorted()
+                .filter(key -> !Objects.equals(own.get(key), others.get(key)))
+                .map(key -> value(cell, key).map(value -> key + "=" + value).orElse("the default " + key)).toList());
+    }
+
+    private Map<String, String> sysctls(Cell cell) {
+        return run.system(cell).map(SystemRecord::sysctls).orElse(Map.of());
+    }
+
+    private Optional<String> value(Cell cell, String key) {
+        return run.system(cell).map(system -> system.sysctls().getOrDefault(key, system.kernel().get(key)));
+    }
+
+    private Optional<Prose> suggestion() {
+        List<String> slow = cells.stream()
+                .filter(cell -> run.backendDescription().packets() && !cell.yardstick()
+                        && rivals(cell).findAny().isEmpty()
+                        && !sysctls(cell).containsKey(RETRIES) && BackOff.fits(facts.figures(cell).recoveries()))
+                .map(cell -> RecoveryText.configuration(facts, cell)).toList();
+        String command = run.command().replaceAll(" -D(seed|add|sysctls)=.*?(?= -D|$)", "") + " -Dsysctls=default,"
+                + SUGGESTED;
+        return Optional.of(new Prose().strong("Suggestion, not tested:").text(" the slow recovery of "
+                + Words.list(slow) + " fits TCP’s retransmission back-off. To test whether " + SUGGESTED
+                + " shortens it, run ").code(command)).filter(any -> !slow.isEmpty());
+    }
+}

@@ -1,0 +1,127 @@
+package dev.longhaul.results.report.recovery;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.RecoveryChart;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.RecoveryTimes;
+import dev.longhaul.results.measure.RecoveryTimes.Stage;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** The Recovery section of the report and of the decision page: recovery by partition length, and by other faults. */
+@API(status = API.Status.INTERNAL)
+public record RecoverySection(Facts facts) {
+    private static final double SECOND = 1e9;
+
+    /** Returns whether the run measured any recovery. */
+    public boolean measured() {
+        return cells().anyMatch(cell -> !facts.figures(cell).recoveries().isEmpty());
+    }
+
+    /** Adds the charts and tables, if the run measured any recovery. */
+    public void write(Section section) {
+        if (!measured()) {
+            return;
+        }
+        section.warning(Prose.of(RecoveryText.whyOptimistic(facts.header())));
+        facts.worlds().forEach(topology -> section.charts(
+                Stream.of(Stage.values()).flatMap(stage -> chart(topology, stage)).toList()));
+        section.text(RecoveryText.DEFINITION + " “Over” marks a lower bound: the trial ended first." + catchUp());
+        Table lengths = table(cells().toList(), RecoveryTimes::fixedLength, Stage.values());
+        section.table("Recovery by partition length", lengths);
+        Table others = table(cells().toList(), times -> !times.fixedLength(), Stage.values());
+        if (!others.rows().isEmpty()) {
+            boolean alone = lengths.rows().isEmpty();
+            (alone ? section : section.details("recovery-table", "Recovery after the other faults"))
+                    .text("These faults were healed soon after the failover, so their lengths vary. Recovery can be "
+                            + "much slower after a longer partition."
+                            + (alone ? " The Recovery suite tests that: -Dsuites=Recovery." : ""))
+                    .table("Recovery by fault", others);
+        }
+    }
+
+    private String catchUp() {
+        return cells().flatMap(cell -> facts.figures(cell).recoveries().stream()).allMatch(RecoveryTimes::caughtUp)
+                ? ""
+                : " Where catch-up was not checked, the nodes only showed that they follow the leader, so redundancy "
+                        + "may have recovered later.";
+    }
+
+    private Stream<Cell> cells() {
+        return facts.worlds().stream().flatMap(topology -> facts.cells(topology).stream()).map(CellResult::cell);
+    }
+
+    private Stream<Picture> chart(String topology, Stage stage) {
+        List<Cell> cells = facts.cells(topology).stream().map(CellResult::cell).toList();
+        List<RecoveryChart.Series> series = cells.stream()
+                .map(cell -> new RecoveryChart.Series(RecoveryText.withinTopology(facts, cell),
+                        facts.figures(cell).recoveries().stream().filter(RecoveryTimes::fixedLength)
+                                .map(times -> point(times, stage)).toList()))
+                .filter(one -> !one.points().isEmpty()).toList();
+        if (series.isEmpty()) {
+            return Stream.empty();
+        }
+        String id = "recovery-" + RecoveryText.key(stage) + "-" + facts.worlds().indexOf(topology);
+        String title = RecoveryText.marked(
+                RecoveryText.name(stage) + (facts.worlds().size() > 1 ? " in " + topology : ""), facts.header());
+        String description = "Each mark is one trial, and a line joins the medians of one configuration. TCP backs off "
+                + "in steps, so recovery after an untested length may lie far from the line.";
+        return Stream.of(new Picture(id, title, description, RecoveryChart.draw(id, title, description,
+                RecoveryText.marked("Time after the heal, s", facts.header()), series), false,
+                table(cells, RecoveryTimes::fixedLength, stage)));
+    }
+
+    private static RecoveryChart.Point point(RecoveryTimes times, Stage stage) {
+        return new RecoveryChart.Point(times.length() / SECOND, times.median(stage) / SECOND,
+                seconds(times.times(stage).observed()), seconds(times.times(stage).censored()));
+    }
+
+    private static List<Double> seconds(LongStream nanos) {
+        return nanos.mapToObj(time -> time / SECOND).toList();
+    }
+
+    private Table table(List<Cell> cells, Predicate<RecoveryTimes> wanted, Stage... stages) {
+        List<String> head = new ArrayList<>(List.of("Configuration", "Fault", "n"));
+        Stream.of(stages).forEach(stage -> head.addAll(List.of(
+                Words.sentence(RecoveryText.key(stage)) + ", median (95% CI)",
+                Words.sentence(RecoveryText.key(stage)) + ", longest")));
+        head.add("Notes");
+        Table table = new Table(head, new ArrayList<>());
+        for (Cell cell : cells) {
+            facts.figures(cell).recoveries().stream().filter(wanted)
+                    .forEach(times -> table.row(row(cell, times, stages).toArray()));
+        }
+        return table;
+    }
+
+    private List<Object> row(Cell cell, RecoveryTimes times, Stage... stages) {
+        int n = times.lengths().n();
+        List<Object> row = new ArrayList<>(List.of(RecoveryText.configuration(facts, cell),
+                Table.Cell.of(RecoveryText.fault(times, facts.header().leaderless(cell)), times.length()),
+                Table.Cell.of(Numbers.count(n), n)));
+        List<String> notes = new ArrayList<>(List.of(RecoveryText.mark(facts.header())));
+        for (Stage stage : stages) {
+            Sample sample = times.times(stage);
+            row.add(Table.Cell.of(Words.median(sample), times.median(stage)));
+            row.add(Table.Cell.of(Words.longest(sample), sample.longest()));
+            notes.add(sample.censoredCount() == 0
+                    ? ""
+                    : RecoveryText.key(stage) + " timed out in " + sample.censoredCount() + " of " + n);
+            notes.add(RecoveryText.doubt(times, stage));
+        }
+        row.add(String.join("; ", notes.stream().filter(note -> !note.isEmpty()).toList()));
+        return row;
+    }
+}
