@@ -96,7 +96,11 @@ final class ProcessForms {
     /** The same, lists left out. */
     private Set<String> known(String kind) {
         Set<String> known = new LinkedHashSet<>(
-                List.of("node", "number", "nodes", VOTERS, "nonVoters", "role", "run", "data", ClusterNames.IP));
+                List.of("node", "number", "nodes", VOTERS, "nonVoters", "role", "run", "data"));
+        // Traffic to a process's own address would bypass a proxy.
+        if (fields.has("links")) {
+            known.add(ClusterNames.IP);
+        }
         for (Port port : ports.get(kind)) {
             known.addAll(List.of("listen." + port.name(), "port." + port.name()));
             if (port.isDialled()) {

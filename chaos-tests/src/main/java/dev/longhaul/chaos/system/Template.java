@@ -52,6 +52,10 @@ public record Template(String text, List<Part> parts) {
     }
 
     private static String known(String name, Collection<String> known) {
+        if (!known.contains(name) && name.equals(ClusterNames.IP)) {
+            throw new IllegalArgumentException("${ip} needs 'links: packets' at the top level, and is available only"
+                    + " under 'processes', 'lists', 'nodeRoles' and 'steps'. With a proxy, use ${at.PORT}.");
+        }
         if (!known.contains(name)) {
             throw new IllegalArgumentException("unknown variable ${" + name + "}" + Nearest.hint(name, known)
                     + (known.isEmpty()

@@ -1,7 +1,10 @@
 package dev.longhaul.chaos.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.Yaml;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +18,7 @@ class NodeAddressTest {
             title: Store
             version: 1
             licence: none
+            links: packets
             processes:
               node: {images: [none], ports: {db: [nodes, clients]}, command: [/node, "${ip}", "${peers}"]}
             lists:
@@ -49,9 +53,18 @@ class NodeAddressTest {
 
     @Test
     void aListThatIsCalledIpKeepsItsMeaning() {
-        String text = SYSTEM.replace("${ip}:${port.db}", "${node}").replace("${peers}", "-").replace("peers:", "ip:");
+        String text = SYSTEM.replace("${ip}:${port.db}", "${node}").replace("${peers}", "-").replace("peers:", "ip:")
+                .replace("links: packets\n", "");
 
         assertEquals(List.of("n0,n2", "-"), arguments(names(text)));
+    }
+
+    @Test
+    void theAddressIsRefusedWithoutPacketLinks() {
+        String error = assertThrows(ProfileException.class, () -> names(SYSTEM.replace("links: packets\n", "")))
+                .getMessage();
+
+        assertTrue(error.startsWith("store.yaml:7:") && error.contains("${ip} needs 'links: packets'"), error);
     }
 
     @ParameterizedTest
