@@ -92,6 +92,16 @@ public interface Cluster extends AutoCloseable {
         return true;
     }
 
+    /** Whether a partition drops real packets, so that TCP backs off and a recovery takes longer after a long fault. */
+    default boolean dropsPackets() {
+        return false;
+    }
+
+    /** Whether a TCP connection between two nodes is known to be waiting for its retransmission timer. */
+    default boolean retransmits() {
+        return false;
+    }
+
     /** Asks whoever leads to hand its leadership to a node; whether anybody was asked. Await what comes of it. */
     default boolean handOver(int node) {
         return false;

@@ -11,6 +11,7 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
@@ -165,6 +166,7 @@ final class ClusterRecorder implements RunSink {
                 case WRITES -> writes(trial, own);
                 case QUIET -> quiet(result);
                 case WITHDRAWAL -> withdrawn(result);
+                case RECOVERY -> trial.recovery().map(ClusterRecorder::recovery).orElse("no recovery measured");
                 case BRIDGE -> result.elections().size() + " elections";
                 case SCHEDULE -> faults + " faults, " + result.elections().size() + " elections";
                 default -> trial.kind().takesTheLeader() || trial.kind() == TrialKind.COLD_START
@@ -185,6 +187,18 @@ final class ClusterRecorder implements RunSink {
         return isLeaderless(result.trial())
                 ? served(result, own)
                 : result.takeover().map(ClusterRecorder::takeover).orElse("no failover") + error(result);
+    }
+
+    private static String recovery(RecoveryRecord recovery) {
+        return Console.time(recovery.length()) + " partition: region served after "
+                + sinceHeal(recovery, recovery.served()) + ", redundancy restored after "
+                + sinceHeal(recovery, recovery.redundant());
+    }
+
+    private static String sinceHeal(RecoveryRecord recovery, long instant) {
+        return instant == 0
+                ? "more than " + Console.time(recovery.until() - recovery.from())
+                : Console.time(instant - recovery.from());
     }
 
     /** What was honoured for longest. */

@@ -49,7 +49,8 @@ final class ProgressLines {
      */
     synchronized void trial(TrialRecord trial, String kind, String result, boolean imprecise) {
         Tally tally = tally(trial.cell());
-        boolean unrecovered = trial.valid() && UNRECOVERED.contains(trial.outcome());
+        boolean unrecovered = trial.valid() && (UNRECOVERED.contains(trial.outcome())
+                || trial.recovery().filter(recovery -> recovery.redundant() == 0).isPresent());
         tally.trials++;
         tally.discarded += trial.valid() ? 0 : 1;
         tally.untimed += trial.valid() && imprecise ? 1 : 0;

@@ -23,13 +23,14 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The trials that one configuration has yet to run. Several clusters can take trials from one queue at once.
  *
- * <p>The order is cold start, faults in rotation, steady state, operations, schedules and write latency. A write
- * latency trial moves up when a fault has produced a new leader, which saves moving the leader there later.
+ * <p>The order is cold start, faults in rotation, steady state, operations, schedules, write latency and recovery.
+ * A write latency trial moves up when a fault has produced a new leader, which saves moving the leader there later.
  */
 final class TrialQueue {
     /** The built-in node runs its asymmetric partitions after this many rounds of failovers; products run them last. */
@@ -49,6 +50,7 @@ final class TrialQueue {
     /** The counters of one trial type. */
     private static final class Lane {
         private final TrialType type;
+        private final Trials trials;
         private final int planned;
         /** How many trials are likely to run. If no election can succeed, the first one shows it. */
         private final int likely;
@@ -68,6 +70,14 @@ final class TrialQueue {
             // Endless schedules claim a large and equal amount of time in every configuration.
             this.likely = trials.likely(type.kind(), Short.MAX_VALUE);
             this.duration = is(Stage.STEADY_STATE) ? Trials.LEAST_QUIET : type.estimate(trials);
+            this.trials = trials;
+        }
+
+        /** Returns the expected nanoseconds of the next {@code count} trials. */
+        long next(int count) {
+            return is(Stage.RECOVERY)
+                    ? IntStream.range(taken, taken + count).mapToLong(trials::estimateRecovery).sum()
+                    : count * duration;
         }
 
         boolean is(Stage stage) {
@@ -137,7 +147,7 @@ final class TrialQueue {
     private Optional<Lane> next(Allowance time) {
         List<Lane> order = new ArrayList<>(pending(Stage.START).toList());
         nextFault().ifPresent(order::add);
-        Stream.of(Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.WRITE_LATENCY)
+        Stream.of(Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.WRITE_LATENCY, Stage.RECOVERY)
                 .forEach(stage -> pending(stage).forEach(order::add));
         return order.stream().filter(lane -> fits(lane, time)).findFirst();
     }
@@ -150,7 +160,7 @@ final class TrialQueue {
 
     private boolean fits(Lane lane, Allowance time) {
         Priority priority = priority(lane);
-        long duration = schedule(lane).map(trials::estimate).orElse(lane.duration);
+        long duration = schedule(lane).map(trials::estimate).orElse(lane.next(1));
         return time.fits(priority, priority == Priority.REQUIRED ? duration : duration + demand().required());
     }
 
@@ -166,7 +176,7 @@ final class TrialQueue {
     /** Returns how many of a lane's pending trials a verdict needs. */
     private int required(Lane lane) {
         int quota = switch (lane.type.stage()) {
-            case START, FAILOVER, STEADY_STATE, WRITE_LATENCY -> 1;
+            case START, FAILOVER, STEADY_STATE, WRITE_LATENCY, RECOVERY -> 1;
             case ASYMMETRIC -> 0;
             case OPERATION -> REQUIRED;
             case SCHEDULE -> plan.rounds().isNamed(0) || failoverTypes() == 0 ? 1 : 0;
@@ -282,10 +292,10 @@ final class TrialQueue {
         long required = 0;
         long regular = 0;
         for (Lane lane : lanes) {
-            required += required(lane) * lane.duration;
+            required += lane.next(required(lane));
             regular += isExtra(lane)
                     ? 0
-                    : Math.max(0, Math.min(lane.pending, lane.likely) - required(lane)) * lane.duration;
+                    : Math.max(0, lane.next(Math.min(lane.pending, lane.likely)) - lane.next(required(lane)));
         }
         return new Demand(required, regular);
     }

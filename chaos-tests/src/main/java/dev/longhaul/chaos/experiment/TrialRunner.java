@@ -63,7 +63,7 @@ final class TrialRunner {
         this.revocation = revocation;
     }
 
-    /** Returns when no trial of the queue fits the slot's allowance. */
+    /** Returns when no trial of the queue fits the slot's allowance, or when the cluster has not recovered. */
     void run() {
         if (!cell.own() && !cluster.await(cluster.now() + trials.leaderWait(), Service.of(cluster)::isSeen)) {
             log.notMeasured(queue, "no leader was detected within "
@@ -84,8 +84,12 @@ final class TrialRunner {
             if (entry.type().stage() == Stage.WRITE_LATENCY && !canMoveLeader && leader.isEmpty()) {
                 queue.putBack(entry);
                 log.skip(queue, entry.type()::equals, "the cluster did not serve clients");
-            } else {
-                run(entry, time);
+            } else if (!run(entry, time)) {
+                // The scheduler opens a new cluster for the remaining trials. An existing cluster has no substitute.
+                if (!cluster.faultsAreCheap()) {
+                    log.skip(queue, "the cluster did not recover from the previous fault");
+                }
+                return;
             }
             afterElection = ELECTIONS.contains(entry.type().stage());
         }
@@ -98,13 +102,16 @@ final class TrialRunner {
                 : OptionalInt.empty();
     }
 
-    private void run(Entry entry, Allowance time) {
+    /** Runs one trial, and returns whether the cluster is fit for another. */
+    private boolean run(Entry entry, Allowance time) {
         TrialType type = entry.type();
         String name = log.nextName();
         Streams streams = random.named(type.kind() + "-" + started++);
-        long deadline = type.stage() == Stage.STEADY_STATE
-                ? time.spareEnd()
-                : Math.max(time.shareEnd(), time.spareEnd());
+        long deadline = switch (type.stage()) {
+            case STEADY_STATE -> time.spareEnd();
+            case RECOVERY -> time.hardEnd();
+            default -> Math.max(time.shareEnd(), time.spareEnd());
+        };
         TrialResult result;
         try {
             entry.schedule().ifPresent(log::playing);
@@ -120,6 +127,7 @@ final class TrialRunner {
         }
         account(entry, name, streams.seed(), result);
         requireAllNodes(result);
+        return result.reusable();
     }
 
     /** A product's events count only after its first failover has shown that Longhaul detects the right leader. */
@@ -127,6 +135,10 @@ final class TrialRunner {
         if (!sawFailover && type.stage() == Stage.FAILOVER) {
             cluster.compareLeaders();
             sawFailover = !endedWithoutLeader(result);
+            recorder.release();
+        } else if (!sawFailover && type.stage() == Stage.RECOVERY) {
+            // A short partition may end without a failover, so every such trial is checked.
+            cluster.compareLeaders();
             recorder.release();
         }
     }

@@ -117,7 +117,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
     }
 
     private void breakAndMend(Cluster cluster, TrialSteps course) {
-        Optional<ClusterView> before = course.inject(fault.apply(aim(cluster)));
+        Optional<ClusterView> before = course.inject(fault.apply(aim(cluster, kind, trials, index)));
         if (kind == TrialKind.BRIDGE) {
             // With PreVote and stickiness nothing is to happen here: watch for as long as an election would take.
             cluster.advanceTo(cluster.now() + Math.max(trials.settle(), 1_000_000_000L));
@@ -169,7 +169,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
     }
 
     /** Some systems are partitioned together with the leader's whole region. */
-    private Target aim(Cluster cluster) {
+    static Target aim(Cluster cluster, TrialKind kind, Trials trials, int index) {
         Target target = target(kind, trials, index);
         if (kind != TrialKind.CUT_OFF || !trials.traits().isCutByRegion()) {
             return target;

@@ -58,6 +58,9 @@ final class RunConfigReader {
         if (values.has(Settings.TRIALS)) {
             values.defaultTo(Settings.BUDGET, Setting.UNSET);
         }
+        if (values.has(Settings.PARTITIONS) && !values.get(Settings.SUITES).contains(Suite.RECOVERY)) {
+            values.set(Settings.SUITES, values.text(Settings.SUITES) + "," + Suite.RECOVERY.text());
+        }
         values.find(Settings.INSTALLATION).ifPresentOrElse(this::readExistingCluster, this::readNewCluster);
         return config(freshSeed, rounds());
     }

@@ -30,6 +30,11 @@ public final class SchedulePlayer {
 
         /** Heals a fault. */
         void heal(int number);
+
+        /** Waits until the cluster has recovered from the healed faults, and returns whether it has. */
+        default boolean awaitRecovery() {
+            return true;
+        }
     }
 
     /** A fault in effect, or that should be. */
@@ -49,6 +54,13 @@ public final class SchedulePlayer {
         while (!due.isEmpty() || !open.isEmpty()) {
             boolean begins = open.isEmpty() || !due.isEmpty() && due.peek().at() < open.peek().end();
             cluster.advanceTo(begun + (begins ? due.peek().at() : open.peek().end()));
+            if (begins && open.isEmpty() && schedule.waitsForRecovery()) {
+                long waiting = cluster.now();
+                if (!hands.awaitRecovery()) {
+                    return;
+                }
+                begun += cluster.now() - waiting;
+            }
             if (begins) {
                 Due next = due.remove();
                 int number = hands.apply(next.fault(), begun + next.at());

@@ -31,6 +31,7 @@ record ScheduleTrial(Trials trials, Schedule schedule, String name) implements T
                 course.end();
                 if (course.heal()) {
                     course.live();
+                    course.awaitRecovery();
                 }
             }
         } finally {

@@ -123,7 +123,7 @@ public final class Settings {
             .help("[Faults](faults.md) to inject: names, `each`, `random` or schedule files."));
     public static final Setting<Set<Suite>> SUITES = add(Setting.of(TRIAL, "suites", "NAMES", Settings::suites)
             .byDefault(DEFAULT_SUITES)
-            .defaultIn(DECISION, "TimeToLeader,SplitBrain,WriteLatency,ElectionFrequency,Revocation")
+            .defaultIn(DECISION, "TimeToLeader,SplitBrain,WriteLatency,ElectionFrequency,Revocation,Recovery")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO).listing(Settings::suiteNames)
             .help("[What to measure](#suites). Besides the default suites, you can choose " + suiteNames().stream()
                     .filter(suite -> !DEFAULT_SUITES.contains(suite)).collect(Collectors.joining(", ")) + "."));
@@ -131,6 +131,11 @@ public final class Settings {
             .shownDefault("10").refusedIn(CHAOS, NOT_IN_CHAOS)
             .help("Number of trials for each kind of leader failure in each configuration. With products, the default"
                     + " is 6. Setting this property removes the default time budget."));
+    public static final Setting<List<Long>> PARTITIONS = add(Setting
+            .of(TRIAL, "partitions", "TIMES", RecoveryTrial::parse).byDefault("10s,30s,60s,120s")
+            .defaultIn(DECISION, "30s").refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
+            .help("Partition lengths of the [Recovery suite](#suites), 1s to 1h each. Setting this property adds that"
+                    + " suite."));
     public static final Setting<Long> BUDGET = add(Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
             .byDefault("290s").defaultIn(DECISION, "17m").defaultIn(Mode.WITH_PRODUCTS, "10m")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)

@@ -21,7 +21,9 @@ public enum Suite {
     /** What does each region see of the loss of a region, and of its return? Schedules that lose regions and do nothing else; by name alone. */
     REGION_LOSS("RegionLoss"),
     /** For how long does what was withdrawn in one region still open doors in another? By name, and of the decision page. */
-    REVOCATION("Revocation");
+    REVOCATION("Revocation"),
+    /** How long does a cluster take to recover from partitions of several lengths? */
+    RECOVERY("Recovery");
 
     private final String text;
 

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.results.measure.TrialError;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -24,10 +25,18 @@ import java.util.Optional;
  *
  * @param begun start of the trial, ns since the run's origin
  * @param effects the faults, in the order in which they were asked for
+ * @param reusable false if the cluster has not recovered, so that it must get no further fault
  */
 public record TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, String reason, int leader,
         List<PairProbe> before,
-        List<PairProbe> after, List<Traffic> traffic, List<Effect> effects) {
+        List<PairProbe> after, List<Traffic> traffic, List<Effect> effects, Optional<RecoveryRecord> recovery,
+        boolean reusable) {
+    /** A result without a measured recovery. */
+    public TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, String reason, int leader,
+            List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic, List<Effect> effects) {
+        this(begun, phases, outcome, valid, reason, leader, before, after, traffic, effects, Optional.empty(), true);
+    }
+
     /**
      * As the run directory keeps it.
      *
@@ -39,7 +48,7 @@ public record TrialResult(long begun, Phases phases, Outcome outcome, boolean va
     public TrialRecord record(Cluster cluster, String name, Cell cell, TrialKind kind, List<String> suites, long seed,
             long cap) {
         return new TrialRecord(begun, cluster.id(), name, cell, cluster.backend().name(), kind, suites, seed, cap,
-                phases, outcome, valid, reason, leader, before, after, traffic);
+                phases, outcome, valid, reason, leader, before, after, traffic, recovery);
     }
 
     /** The faults as the run directory keeps them: those that took effect. */

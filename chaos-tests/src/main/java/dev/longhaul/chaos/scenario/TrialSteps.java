@@ -24,6 +24,9 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private final Trials trials;
     private final long begun;
     private final Service service;
+    private final RecoveryWatch recovery;
+    /** Whether the cluster is fit for another fault. */
+    private boolean reusable = true;
     /** Clients at work; empty before they are started, and where there are none. */
     private Optional<Load> clients = Optional.empty();
     /** What clients began before does not show that they are served. */
@@ -45,6 +48,8 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private long to;
     private long healed;
     private long live;
+    /** Whether {@link #live} has waited in vain. */
+    private boolean lifeless;
 
     /** Creates the steps of a trial that began at {@code begun}, without probing the links first. */
     TrialSteps(Cluster cluster, Trials trials, long begun) {
@@ -52,6 +57,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         this.trials = trials;
         this.begun = begun;
         service = Service.of(cluster);
+        recovery = new RecoveryWatch(cluster, trials);
     }
 
     /** Starts a trial now, and probes the latency of its links. */
@@ -62,12 +68,36 @@ final class TrialSteps implements SchedulePlayer.Hands {
         return steps;
     }
 
-    /** Probes the links again while the clients complete their last operations, and returns the result. */
+    /** Probes the links again while the clients and the recovery finish, and returns the result. */
     TrialResult finish() {
+        if (cluster.dropsPackets()) {
+            // A connection in backoff would not answer the latency probe.
+            awaitRecovery();
+        }
         clients.ifPresent(Load::finish);
         after = calibrate("after");
+        awaitRecovery();
         stopClients();
         return result();
+    }
+
+    /** After {@link #heal()}: waits until the cluster can take another fault, and returns whether it can. */
+    @Override
+    public boolean awaitRecovery() {
+        // A cluster that does not serve gets no fault from the next trial either, so it need not be replaced.
+        boolean failed = outcome == Outcome.NOT_HEALED || lifeless;
+        recovery.await(healed == 0 ? cluster.now() : healed, !failed).ifPresent(missing -> {
+            reusable &= failed && !cluster.dropsPackets();
+            if (!failed) {
+                reason(missing);
+            }
+        });
+        return reusable;
+    }
+
+    /** See {@link RecoveryWatch#expectPartition}. */
+    void expectPartition(long length, long end) {
+        recovery.expectPartition(length, end);
     }
 
     /** Stops the clients, if there are any. A trial with clients calls this in a {@code finally} block. */
@@ -180,6 +210,10 @@ final class TrialSteps implements SchedulePlayer.Hands {
         begin(cluster.now());
     }
 
+    long windowBegin() {
+        return from;
+    }
+
     void begin(long at) {
         from = at;
         trafficAtFrom = cluster.traffic();
@@ -199,6 +233,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
             invalid("the fault did not take effect: " + injected.proof());
             return Optional.empty();
         }
+        recovery.faultBegan(injected);
         leader = cluster.aimedAt().leader();
         from = injected.inEffect();
         return Optional.of(cluster.aimedAt());
@@ -249,7 +284,9 @@ final class TrialSteps implements SchedulePlayer.Hands {
     public int apply(Fault fault, long planned) {
         Effect applied = cluster.apply(fault).planned(planned);
         effects.add(applied);
-        if (!applied.tookEffect()) {
+        if (applied.tookEffect()) {
+            recovery.faultBegan(applied);
+        } else {
             invalid(fault.kind().text() + " did not take effect: " + applied.proof());
         }
         return effects.size() - 1;
@@ -264,9 +301,16 @@ final class TrialSteps implements SchedulePlayer.Hands {
     @Override
     public void heal(int number) {
         Effect effect = effects.get(number);
-        if (effect.tookEffect() && effect.healed() == 0) {
+        if (isActive(effect)) {
+            if (effects.stream().filter(TrialSteps::isActive).count() == 1) {
+                recovery.healBegins(clients);
+            }
             effects.set(number, cluster.heal(effect));
         }
+    }
+
+    private static boolean isActive(Effect effect) {
+        return effect.tookEffect() && effect.healed() == 0;
     }
 
     /** Heals what is left, the latest first, and waits until every node is up again. */
@@ -275,7 +319,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
             heal(number);
         }
         boolean up = cluster.await(cluster.now() + trials.leaderWait(), view -> view.allUp());
-        List<Effect> left = effects.stream().filter(effect -> effect.tookEffect() && effect.healed() == 0).toList();
+        List<Effect> left = effects.stream().filter(TrialSteps::isActive).toList();
         if (up && left.isEmpty()) {
             healed = cluster.now();
             return true;
@@ -290,14 +334,19 @@ final class TrialSteps implements SchedulePlayer.Hands {
     void attend(ManualStep.Purpose purpose) {
         for (Effect effect : effects) {
             if (effect.tookEffect()) {
-                cluster.attend(effect, purpose).ifPresent(this::reason);
+                long begin = cluster.now();
+                Optional<String> undone = cluster.attend(effect, purpose);
+                undone.ifPresent(this::reason);
+                if (purpose == ManualStep.Purpose.RETURN) {
+                    recovery.restoreEnded(begin, undone.isEmpty());
+                }
             }
         }
     }
 
     /** After {@link #live()}: gives every client the time to be served, those of a region that has returned too. How long they wait is a figure. */
     void everybodyServed() {
-        cluster.await(healed + trials.leaderWait(), view -> clients().everyClientAcknowledgedSince(healed));
+        cluster.await(healed + recovery.limit(), view -> clients().everyClientAcknowledgedSince(healed));
     }
 
     /** After healing, waits until the system serves again and has acknowledged a write of the trial's clients. */
@@ -307,16 +356,20 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     /** Like {@link #live()} for other clients. Without clients, it also gives every node some time to follow. */
     void live(Optional<Load> load) {
-        long deadline = healed + trials.leaderWait();
+        long deadline = healed + recovery.limit();
         if (cluster.await(deadline, view -> service.isThere(view, load, healed))
                 && (load.isEmpty() || cluster.await(deadline, view -> load.get().acknowledgedSince(healed)))) {
             if (load.isEmpty()) {
                 awaitFollowers();
             }
             live = cluster.now();
-        } else if (outcome == Outcome.OK) {
-            fail(Outcome.NOT_RECOVERED, "after the fault was healed, there was " + service.wanting()
-                    + (load.isEmpty() ? "" : " or no acknowledged write"));
+            return;
+        }
+        lifeless = true;
+        if (outcome == Outcome.OK) {
+            outcome = Outcome.NOT_RECOVERED;
+            reason("after the fault was healed, there was " + service.wanting()
+                    + (load.isEmpty() ? "" : " or no acknowledged write") + " within " + seconds(deadline - healed));
         }
     }
 
@@ -328,7 +381,8 @@ final class TrialSteps implements SchedulePlayer.Hands {
     TrialResult result() {
         return new TrialResult(begun, new Phases(calibrated, warm, from, to, healed, live, cluster.now()), outcome,
                 valid,
-                String.join("; ", reasons), leader, before, after, traffic, List.copyOf(effects));
+                String.join("; ", reasons), leader, before, after, traffic, List.copyOf(effects), recovery.measured(),
+                reusable);
     }
 
     /** Says what keeps a figure from being measured, or why the outcome is what it is. */
@@ -356,7 +410,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         return difference;
     }
 
-    private static String seconds(long nanos) {
+    static String seconds(long nanos) {
         return nanos < 1_000_000_000L ? Math.round(nanos / 1e5) / 10.0 + " ms" : Math.round(nanos / 1e8) / 10.0 + " s";
     }
 }

@@ -42,7 +42,9 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
         /** Any other trial. Each type runs its planned number of trials in order. */
         OPERATION,
         /** Fault schedules, which {@link Rounds} counts. */
-        SCHEDULE
+        SCHEDULE,
+        /** Long partitions. They run last, and each has its own length. */
+        RECOVERY
     }
 
     /** A precondition of a trial type. {@link Plan} reports the first one that a configuration does not meet. */
@@ -88,8 +90,8 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
      * The input for creating one trial. Instants are nanoseconds since the run's origin.
      *
      * @param name the trial's name, which also keeps its keys apart from those of other trials
-     * @param index for a fault, the number of valid trials of this kind so far; for an operation, its ordinal from 0;
-     * for write latency, the node that must lead
+     * @param index for a fault, the number of valid trials of this kind so far; for an operation or a recovery, its
+     * ordinal; for write latency, the node that must lead
      * @param deadline when the trial should end, if it can shorten itself
      * @param opened when the cluster's first node was started
      * @param lastUp when the cluster's last node first answered

@@ -10,7 +10,7 @@ public final class TrialTypes {
     private static final List<TrialType> ALL = List.of(ColdStartTrial.TYPE, LeaderFault.KILL, LeaderFault.CUT_OFF,
             LeaderFault.REGION_LOSS, WritesTrial.TYPE, QuietTrial.TYPE, WithdrawalTrial.TYPE, LeaderFault.DEAF,
             LeaderFault.MUTE, LeaderFault.BRIDGE, LeaderFault.PAUSE, LeaderFault.POWER_CUT, LeaderFault.REFUSE,
-            ScheduleTrial.TYPE);
+            ScheduleTrial.TYPE, RecoveryTrial.TYPE);
 
     private TrialTypes() {
     }

@@ -13,6 +13,7 @@ import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * What all trials of one configuration share. Each {@link TrialType} creates its trials and estimates their duration
@@ -188,6 +189,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** What a trial of {@code schedule} takes when all goes well, in nanoseconds. */
     public long estimate(Schedule schedule) {
         return OVERHEAD + schedule.length();
+    }
+
+    /** Returns the nanoseconds that the recovery trial with this ordinal takes if all goes well. */
+    @API(status = API.Status.INTERNAL)
+    public long estimateRecovery(int index) {
+        return RecoveryTrial.estimate(this, index);
     }
 
     /** Whether writes take much the same time whoever leads. */

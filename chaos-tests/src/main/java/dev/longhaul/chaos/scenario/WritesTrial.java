@@ -136,7 +136,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
         if (cut) {
             await(cluster, term);
         }
-        return course.heal() && cut;
+        return course.heal() && course.awaitRecovery() && cut;
     }
 
     private boolean await(Cluster cluster, long term) {

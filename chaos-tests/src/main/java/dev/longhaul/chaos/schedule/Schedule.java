@@ -52,6 +52,11 @@ public record Schedule(String name, String title, long length, List<Step> steps,
         steps = List.copyOf(steps);
     }
 
+    /** Whether each step waits until the cluster has recovered from the one before. Other schedules keep their times. */
+    public boolean waitsForRecovery() {
+        return name.startsWith(Usual.EACH_REGION);
+    }
+
     /**
      * The steps in the order of their begin; the same draws give the same steps on every backend.
      *

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -16,6 +17,9 @@ import java.util.stream.IntStream;
 public final class ClientGroup {
     private final List<Client> clients = new ArrayList<>();
     private final List<ClientTally> tallies = new ArrayList<>();
+    private final Map<Integer, Transport> spares = new HashMap<>();
+    private final Workload workload;
+    private final Transport.Maker transports;
     private final boolean writes;
     private final boolean ownKeys;
 
@@ -28,6 +32,8 @@ public final class ClientGroup {
      */
     public ClientGroup(String name, LoadSite site, Workload workload, IntFunction<RandomGenerator> random,
             Transport.Maker transports) {
+        this.workload = workload;
+        this.transports = transports;
         writes = workload.mix().writes();
         ownKeys = workload.distribution().isOwn();
         Map<String, Long> newest = new HashMap<>();
@@ -93,6 +99,12 @@ public final class ClientGroup {
     /** Gives up what is under way, which stays UNKNOWN, and closes the connections. */
     public void end() {
         clients.forEach(Client::end);
+        spares.values().forEach(Transport::end);
+    }
+
+    /** See {@link Load#alongside}. */
+    public void alongside(BiConsumer<Workload, IntFunction<Transport>> task) {
+        task.accept(workload, client -> spares.computeIfAbsent(client, first -> transports.of(client, node -> {})));
     }
 
     /** See {@link Load#acknowledgedSince}. */

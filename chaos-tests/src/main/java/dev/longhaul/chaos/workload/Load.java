@@ -1,6 +1,8 @@
 package dev.longhaul.chaos.workload;
 
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 
 /** A running {@link Workload}. */
 public interface Load extends AutoCloseable {
@@ -19,6 +21,16 @@ public interface Load extends AutoCloseable {
      */
     default boolean everyClientAcknowledgedSince(long time, Set<String> without) {
         return everyClientAcknowledgedSince(time);
+    }
+
+    /**
+     * Runs a task on the clients' thread. The task gets the workload and, by client number, transports with connections
+     * of their own. Those transports end with the load, and their requests stay out of the history.
+     *
+     * @return false if the task will not run, because the load has stopped
+     */
+    default boolean alongside(BiConsumer<Workload, IntFunction<Transport>> task) {
+        return false;
     }
 
     /** What was done up to now. */

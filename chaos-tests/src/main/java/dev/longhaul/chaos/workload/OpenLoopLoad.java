@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
@@ -81,6 +82,14 @@ public final class OpenLoopLoad implements Load {
     @Override
     public boolean everyClientAcknowledgedSince(long time, Set<String> without) {
         return clients.everyClientAcknowledgedSince(time, without);
+    }
+
+    @Override
+    public boolean alongside(BiConsumer<Workload, IntFunction<Transport>> task) {
+        if (!closed) {
+            loop.execute(() -> clients.alongside(task));
+        }
+        return !closed;
     }
 
     @Override

@@ -99,6 +99,11 @@ final class InstalledCluster extends RealTimeCluster {
     }
 
     @Override
+    public boolean dropsPackets() {
+        return true;
+    }
+
+    @Override
     protected Deployment deployment() {
         return deployment;
     }

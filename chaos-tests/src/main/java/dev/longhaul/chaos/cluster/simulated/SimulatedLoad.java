@@ -6,8 +6,10 @@ import dev.longhaul.chaos.workload.ClientGroup;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadReport;
 import dev.longhaul.chaos.workload.LoadSite;
+import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Workload;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
@@ -48,6 +50,14 @@ final class SimulatedLoad implements Load {
     @Override
     public boolean everyClientAcknowledgedSince(long time, Set<String> without) {
         return clients.everyClientAcknowledgedSince(time, without);
+    }
+
+    @Override
+    public boolean alongside(BiConsumer<Workload, IntFunction<Transport>> task) {
+        if (!closed) {
+            clients.alongside(task);
+        }
+        return !closed;
     }
 
     @Override

@@ -1,0 +1,104 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.TcpBackoff;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.TrialType.Configuration;
+import dev.longhaul.chaos.scenario.TrialType.Need;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.TrialKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Partitions the leader for one of the lengths in {@code -Dpartitions}, and measures the recovery after the heal. The
+ * partition lasts that long whether or not another leader is elected.
+ *
+ * @param index the trial's ordinal, which selects the length
+ * @param deadline when the run aborts unfinished trials, in nanoseconds since the run's origin
+ */
+record RecoveryTrial(Trials trials, String name, int index, long deadline) implements Trial {
+    static final TrialType TYPE = new TrialType(TrialKind.RECOVERY, Stage.RECOVERY, Set.of(Suite.RECOVERY),
+            Optional.empty(), Set.of(Need.CLIENTS, Need.NETWORK_FAULTS), RecoveryTrial::count,
+            trials -> (long) IntStream.range(0, lengths(trials).size()).mapToLong(index -> estimate(trials, index))
+                    .average().orElseThrow(),
+            request -> new RecoveryTrial(request.trials(), request.name(), request.index(), request.deadline()));
+
+    private static final long LONGEST = 3600 * Trials.SECOND;
+    private static final int MAX_LENGTHS = 100;
+    /** The time to record a lower bound before the run is aborted. */
+    private static final long WRAP_UP = 10 * Trials.SECOND;
+
+    /** Parses {@code -Dpartitions} into nanoseconds. */
+    static List<Long> parse(String name, String text) {
+        List<Long> lengths = Parsers.words(name, text).stream().map(word -> Parsers.duration(name, word)).toList();
+        if (lengths.isEmpty() || lengths.size() > MAX_LENGTHS
+                || lengths.stream().anyMatch(length -> length < Trials.SECOND || length > LONGEST)) {
+            throw new BadChoice(name, text, "invalid partition lengths. List 1 to " + MAX_LENGTHS
+                    + " durations between 1s and 1h, such as 10s,30s.");
+        }
+        return lengths;
+    }
+
+    /**
+     * Recovery hardly depends on the election timeout, so only one of the default timeouts gets these long trials. An
+     * existing cluster gets them only on request.
+     */
+    private static int count(Configuration configuration) {
+        RunConfig config = configuration.config();
+        boolean wanted = config.installation().isPresent()
+                ? config.values().has(Settings.SUITES) && config.faults().contains(TrialKind.CUT_OFF)
+                : configuration.middle() || config.values().has(Settings.TIMEOUTS);
+        int rounds = config.suites().equals(TYPE.suites()) ? config.trials().orElse(1) : 1;
+        return wanted ? rounds * config.get(Settings.PARTITIONS).size() : 0;
+    }
+
+    private static List<Long> lengths(Trials trials) {
+        return trials.settings().get(Settings.PARTITIONS);
+    }
+
+    private static long length(Trials trials, int index) {
+        return lengths(trials).get(index % lengths(trials).size());
+    }
+
+    /** Estimates one trial in nanoseconds. A product may wait for TCP, whereas the built-in node reconnects. */
+    static long estimate(Trials trials, int index) {
+        long length = length(trials, index);
+        boolean builtIn = trials.traits().equals(Traits.OWN) || trials.traits().equals(Traits.OWN_BY_LAST_CONTACT);
+        return Trials.OVERHEAD + length + (builtIn ? trials.settle() : TcpBackoff.after(length));
+    }
+
+    @Override
+    public TrialResult run(Cluster cluster, Streams random) {
+        TrialSteps course = TrialSteps.start(cluster, trials);
+        try {
+            if (course.warm(trials.workload().withKeyPrefix(name + "-")) && course.allVote() && course.stillServes()) {
+                partitionAndHeal(cluster, course);
+            }
+            return course.finish();
+        } finally {
+            course.stopClients();
+        }
+    }
+
+    private void partitionAndHeal(Cluster cluster, TrialSteps course) {
+        long length = length(trials, index);
+        course.expectPartition(length, deadline - WRAP_UP);
+        if (course.inject(new Fault.CutOff(FaultTrial.aim(cluster, TrialKind.CUT_OFF, trials, index))).isEmpty()) {
+            return;
+        }
+        long end = course.windowBegin() + length;
+        course.attend(ManualStep.Purpose.RECOVERY);
+        cluster.advanceTo(end);
+        course.end();
+        if (course.heal()) {
+            course.attend(ManualStep.Purpose.RETURN);
+            course.live();
+            course.awaitRecovery();
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.Service;
+import dev.longhaul.chaos.cluster.TcpBackoff;
+import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.results.record.RecoveryRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Waits until a cluster has recovered from a trial's faults, and measures the recovery if clients are running. One per
+ * trial, on the trial's thread. Instants are nanoseconds since the run's origin.
+ */
+final class RecoveryWatch {
+    private static final long POLL = 5_000_000;
+    /** A wait this short only confirms a state. */
+    private static final long PROMPT = Trials.SECOND;
+
+    private final Cluster cluster;
+    private final Trials trials;
+    /** The faults since the previous heal. */
+    private final List<Effect> faults = new ArrayList<>();
+    private boolean followersReport;
+    /** The chosen length of a recovery trial's partition; 0 in other trials. */
+    private long chosenLength;
+    private long latestEnd = Long.MAX_VALUE;
+    private int heals;
+    /** When the last active fault began to heal; 0 while a fault is active, and after {@link #await}. */
+    private long from;
+    private long length;
+    private long backoffEnd;
+    private long restored;
+    private long restoreFailed;
+    private Optional<RecoveryProbe> probe = Optional.empty();
+    private Optional<RecoveryRecord> measured = Optional.empty();
+
+    RecoveryWatch(Cluster cluster, Trials trials) {
+        this.cluster = cluster;
+        this.trials = trials;
+    }
+
+    /** Makes this the watch of a recovery trial, whose wait must be over by {@code end}. */
+    void expectPartition(long partitionLength, long end) {
+        chosenLength = partitionLength;
+        latestEnd = end;
+    }
+
+    /** A fault has taken effect, which ends the observation of an earlier heal. */
+    void faultBegan(Effect effect) {
+        if (from != 0) {
+            reset();
+        }
+        faults.add(effect);
+        ClusterView before = cluster.aimedAt();
+        followersReport |= before.enough() > 1 || before.allFollow();
+    }
+
+    private void reset() {
+        probe.ifPresent(RecoveryProbe::stop);
+        probe = Optional.empty();
+        faults.clear();
+        from = 0;
+    }
+
+    /**
+     * The last active fault is about to be healed. The simulation watches only recovery trials: its links recover at
+     * once, and a probe would change the results of every released seed.
+     *
+     * @param load the clients, if they are running
+     */
+    void healBegins(Optional<Load> load) {
+        if (from != 0 || chosenLength == 0 && cluster.backend().name().equals(Backend.SIMULATED)) {
+            return;
+        }
+        from = cluster.now();
+        length = from - faults.get(0).inEffect();
+        length = length < chosenLength + PROMPT && chosenLength > 0 ? chosenLength : length;
+        backoffEnd = Math.max(backoffEnd, from + TcpBackoff.after(length));
+        String name = "heal" + ++heals;
+        RecoveryProbe next = new RecoveryProbe(cluster, followersReport, trials.traits().readsLocally());
+        probe = load.filter(clients -> clients.alongside((workload, ways) -> next.start(name, workload, ways)))
+                .map(clients -> next);
+    }
+
+    /** The system's return steps and checks, which began at {@code begun}, have just ended. */
+    void restoreEnded(long begun, boolean complete) {
+        restored = cluster.now() - begun > PROMPT ? cluster.now() : restored;
+        restoreFailed = complete ? restoreFailed : cluster.now();
+    }
+
+    /** Returns the time limit for each wait after a heal. It allows for one retransmission that fails. */
+    long limit() {
+        boolean grows = from != 0 && (chosenLength > 0 || cluster.dropsPackets());
+        return trials.leaderWait() + (grows ? 2 * (backoffEnd - from) : 0);
+    }
+
+    /**
+     * Waits until the cluster is ready for another fault. Returns at once if no heal is being watched.
+     *
+     * @param healed when the heal was verified
+     * @param mayWait false if the trial has already waited in vain for the cluster to serve
+     * @return what has not recovered; empty if the cluster has
+     */
+    Optional<String> await(long healed, boolean mayWait) {
+        if (from == 0) {
+            return Optional.empty();
+        }
+        long deadline = mayWait ? Math.min(latestEnd, Math.max(healed, restored) + limit()) : 0;
+        Optional<String> missing = probe.isPresent() ? measure(probe.get(), deadline) : awaitFollowers(deadline);
+        if (missing.isEmpty()) {
+            // No request shows whether two followers can reach each other, but the next election depends on it.
+            TcpBackoff.await(cluster, Math.min(latestEnd, backoffEnd));
+        }
+        long waited = cluster.now() - from;
+        reset();
+        return missing.map(what -> what + " within " + TrialSteps.seconds(waited) + " of the heal");
+    }
+
+    private Optional<String> awaitFollowers(long deadline) {
+        Service service = Service.of(cluster);
+        return cluster.await(deadline, followersReport && !cluster.view().isLeaderless()
+                ? ClusterView::allFollow
+                : service::isWhole) && restoreFailed == 0
+                        ? Optional.empty()
+                        : Optional.of("not every node rejoined");
+    }
+
+    private Optional<String> measure(RecoveryProbe running, long deadline) {
+        while (!absent(running).isEmpty() && cluster.now() < deadline) {
+            cluster.advanceTo(Math.min(deadline, cluster.now() + POLL));
+        }
+        running.stop();
+        List<Integer> hit = faults.stream().flatMap(fault -> fault.nodes().stream()).distinct().toList();
+        List<Integer> returned = hit.isEmpty() ? allNodes().boxed().toList() : hit;
+        long voters = last(cluster.world().votingNodes(), running::rejoined);
+        long redundant = voters == 0 || restoreFailed != 0 ? 0 : Math.max(voters, restored);
+        measured = Optional.of(new RecoveryRecord(length, from, last(returned, running::served), redundant,
+                restoreFailed == 0 ? cluster.now() : restoreFailed,
+                redundant != 0 && returned.stream().allMatch(running::caughtUp)));
+        List<String> absent = absent(running);
+        return absent.isEmpty()
+                ? Optional.of("the cluster was not restored").filter(text -> restoreFailed != 0)
+                : Optional.of(String.join(", ", absent) + " did not rejoin");
+    }
+
+    private List<String> absent(RecoveryProbe running) {
+        return allNodes().filter(node -> running.rejoined(node) == 0).mapToObj(node -> "n" + node).toList();
+    }
+
+    private IntStream allNodes() {
+        return IntStream.range(0, cluster.world().nodes().size());
+    }
+
+    /** Returns the latest instant of these nodes, or 0 if one of them has none. */
+    private static long last(List<Integer> nodes, IntToLongFunction instant) {
+        long[] instants = nodes.stream().mapToLong(instant::applyAsLong).sorted().toArray();
+        return instants[0] == 0 ? 0 : instants[instants.length - 1];
+    }
+
+    /** Returns the last recovery that was measured. */
+    Optional<RecoveryRecord> measured() {
+        return measured;
+    }
+}
