@@ -119,6 +119,11 @@ public interface Backend extends AutoCloseable {
     /** What it is and how nodes start there. */
     Map<String, String> facts();
 
+    /** Returns the kernel version and TCP settings of a system's nodes; empty unless they have run in containers. */
+    default Map<String, String> kernel(String system) {
+        return Map.of();
+    }
+
     /** Before its first cluster: where files of the run go that are not its lines. */
     default void keepIn(Path directory) {
     }

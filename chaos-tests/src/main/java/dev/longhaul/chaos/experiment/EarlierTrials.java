@@ -15,6 +15,7 @@ import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -139,9 +141,25 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
                 : (header.insideTrials() * header.wall() + later.insideTrials() * (later.wall() - end)) / later.wall();
         return new RunHeader(later.format(), later.id(), later.startedAt(), later.command(), later.seed(),
                 later.backend(), later.backendReason(), later.backendFacts(), header.worlds(),
-                header.systems().isEmpty() ? later.systems() : header.systems(), cells, later.objectives(),
+                systems(later), cells, later.objectives(),
                 later.machine(), later.versions(), later.status(), later.exitCode(), later.wall(), inside, runs,
                 later.harnessFailures(), later.backendDescription(), later.settings());
+    }
+
+    private List<SystemRecord> systems(RunHeader later) {
+        return header.systems().isEmpty()
+                ? later.systems()
+                : header.systems().stream().map(before -> later.systems().stream()
+                        .filter(now -> now.name().equals(before.name())).findFirst()
+                        .map(now -> both(before, now)).orElse(before)).toList();
+    }
+
+    /** Keeps both values where the kernel has changed between the runs. */
+    private static SystemRecord both(SystemRecord before, SystemRecord now) {
+        Map<String, String> kernel = new TreeMap<>(before.kernel());
+        now.kernel().forEach((key, value) -> kernel.merge(key, value,
+                (known, added) -> List.of(known.split(", ")).contains(added) ? known : known + ", " + added));
+        return before.withKernel(kernel);
     }
 
     private static PlannedCell both(PlannedCell before, PlannedCell now) {

@@ -103,8 +103,10 @@ final class Header {
                 .map(cell -> new PlannedCell(cell.cell(), cell.trials(), Stream.concat(cell.never().stream(),
                         leftOut.getOrDefault(cell.cell(), List.of()).stream()).toList()))
                 .toList();
+        List<SystemRecord> withKernels = systems.stream()
+                .map(system -> system.withKernel(backend.kernel(system.name()))).toList();
         RunHeader own = new RunHeader(RunHeader.FORMAT, id, startedAt, config.command(), config.seed(),
-                backend.name(), backend.reason(), backend.facts(), worlds, systems, cells, config.objectives(),
+                backend.name(), backend.reason(), backend.facts(), worlds, withKernels, cells, config.objectives(),
                 Machine.facts(), Machine.versions(), status, exitCode, wall, insideTrials, List.of(), failures,
                 backend.description(), config.settings());
         return earlier.map(before -> before.with(own)).orElse(own);
@@ -133,7 +135,7 @@ final class Header {
                     cell -> lines.add("  planned: " + cell.cell().label() + ": " + TrialWords.byKind(cell.trials())));
         }
         earlier.ifPresent(before -> lines.add(before.told()));
-        LinkNotes.fallback(running()).map(TerminalText::paragraph).ifPresent(lines::add);
+        LinkNotes.warning(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         ImitatedTimers.notice(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         lines.addAll(ImitatedTimers.settings(running()));
         return String.join(System.lineSeparator(), lines);

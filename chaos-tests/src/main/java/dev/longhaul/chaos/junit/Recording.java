@@ -94,7 +94,8 @@ final class Recording implements RunSink, Closeable {
     void header(String status, ExitCode exit) throws IOException {
         writer.header(new RunHeader(running.format(), running.id(), running.startedAt(), running.command(),
                 running.seed(), running.backend(), running.backendReason(), system.facts(backend), running.worlds(),
-                running.systems(), running.cells(), running.objectives(), running.machine(), running.versions(), status,
+                running.systems().stream().map(one -> one.withKernel(backend.kernel(one.name()))).toList(),
+                running.cells(), running.objectives(), running.machine(), running.versions(), status,
                 exit.code(), backend.now(), 1, List.of(), List.of(), backend.description(), Map.of()));
     }
 }

@@ -4,6 +4,9 @@ import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
 import dev.longhaul.links.embedded.Settings;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -16,6 +19,17 @@ import org.apiguardian.api.API;
 public record ClusterSpec(String name, Layout layout, SystemUnderTest system, Settings proxySettings) {
     boolean hasBuiltInNodes() {
         return system.rest().isPresent();
+    }
+
+    /** Returns the sysctls of each process that has any. */
+    Map<Integer, Map<String, String>> sysctls() {
+        Map<Integer, Map<String, String>> all = new HashMap<>();
+        for (int process = 0; process < layout.size(); process++) {
+            all.put(process,
+                    system.sysctls(layout.isNode(process) ? Optional.empty() : Optional.of(layout.companion(process))));
+        }
+        all.values().removeIf(Map::isEmpty);
+        return all;
     }
 
     ToxiproxyNetwork.Cluster links() {

@@ -109,6 +109,10 @@ public final class ProcessProvider implements RuntimeProvider {
 
     @Override
     public NodeRuntime create(ClusterSpec cluster) {
+        if (!cluster.sysctls().isEmpty()) {
+            throw new ClusterFailure(cluster.system().name() + " sets sysctls, but local processes share the host's"
+                    + " kernel settings. Use the 'containers' backend.");
+        }
         return new ProcessRuntime(cluster, folder.folder(cluster.name()), spawner, builtInNode(), spares);
     }
 

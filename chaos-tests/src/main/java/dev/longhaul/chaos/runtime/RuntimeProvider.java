@@ -49,6 +49,11 @@ public interface RuntimeProvider extends AutoCloseable {
     /** Versions, images, and how nodes were started and killed so far, for {@code run.json}. */
     Map<String, String> facts();
 
+    /** See {@link Backend#kernel}. */
+    default Map<String, String> kernel(String system) {
+        return Map.of();
+    }
+
     /** The {@link Network#description()} of clusters of built-in nodes, or of other systems. */
     String networkDescription(boolean builtInNodes);
 
@@ -65,7 +70,10 @@ public interface RuntimeProvider extends AutoCloseable {
     default void expectKills() {
     }
 
-    /** Returns the runtime of a cluster. Nothing is started before {@link NodeRuntime#prepare()}. */
+    /**
+     * Returns the runtime of a cluster. Nothing is started before {@link NodeRuntime#prepare()}. A provider that cannot
+     * apply the cluster's sysctls must refuse the cluster.
+     */
     NodeRuntime create(ClusterSpec cluster);
 
     /** Removes what the clusters shared. Close all runtimes first. */

@@ -91,6 +91,10 @@ final class SystemChoices {
                         + " imitates only configurable Raft election timers, such as those of etcd, openbao and vault."
                         + " Use -Dcluster=containers.");
             }
+            if (system.described().filter(product -> !product.descriptor().sysctls().isEmpty()).isPresent()) {
+                throw new BadChoice("cluster", Backend.SIMULATED, system.name() + " sets sysctls, but the simulation"
+                        + " has no kernel. Use -Dcluster=containers.");
+            }
             String name = system.simulated().name();
             if (!system.isOwnNode() && systems.stream().anyMatch(one -> one.isOwnNode() && one.name().equals(name))) {
                 throw new BadChoice(PROPERTY, name, "the simulation of " + system.name() + " has the same name as"

@@ -80,6 +80,11 @@ public final class InstallationFile {
         SystemDescriptor descriptor = SystemFiles.load(UserPaths.isPath(like)
                 ? ProfileException.told(() -> UserPaths.find(like, Optional.of(folder))).toString()
                 : like);
+        if (!descriptor.sysctls().isEmpty()) {
+            throw fields.error("like",
+                    "'" + like + "' sets sysctls, which Longhaul cannot apply to an existing cluster."
+                            + " Set them on the cluster's hosts, and use a descriptor without them.");
+        }
         DescribedSystem installed = new DescribedSystem(descriptor.installed(name, fields.text("title"),
                 fields.text("version"), fields.has("licence") ? fields.text("licence") : descriptor.licence()),
                 List.of());

@@ -16,6 +16,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.LinkNotes;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -33,7 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SysctlsTest {
     private static final Backend BACKEND = (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(),
             new Class<?>[]{Backend.class}, (backend, method, arguments) -> switch (method.getName()) {
-                case "facts", "kernel" -> Map.of();
+                case "facts" -> Map.of();
+                case "kernel" -> Map.of("version", "6.1");
                 case "image" -> new Image("any", "sha256:0123456789abcdef", List.of());
                 case "description" -> BackendDescription.implied(Backend.CONTAINERS, Map.of());
                 default -> Backend.CONTAINERS;
@@ -114,6 +116,31 @@ class SysctlsTest {
                 .contains("sysctl setting was default and is {tcp_retries2=5} now");
     }
 
+    @Test
+    void addedTrialsKeepEachKernelOnRecord() {
+        RunHeader later = header("systems", "etcd");
+        RunHeader first = withKernel(later, Map.of("version", "5.15", "tcp_retries2", "15"));
+
+        RunHeader both = new EarlierTrials(folder, first, 0, 0, 0).with(later);
+        RunHeader three = new EarlierTrials(folder, both, 0, 0, 0).with(later);
+
+        assertThat(three.systems().get(0).kernel()).isEqualTo(Map.of("version", "5.15, 6.1", "tcp_retries2", "15"));
+    }
+
+    private static RunHeader withKernel(RunHeader run, Map<String, String> kernel) {
+        return new RunHeader(run.format(), run.id(), run.startedAt(), run.command(), run.seed(), run.backend(),
+                run.backendReason(), run.backendFacts(), run.worlds(), List.of(run.systems().get(0).withKernel(kernel)),
+                run.cells(), run.objectives(), run.machine(), run.versions(), run.status(), run.exitCode(), run.wall(),
+                run.insideTrials(), run.earlierRuns(), run.harnessFailures(), run.backendDescription(), run.settings());
+    }
+
+    @Test
+    void sysctlsBehindAProxyGetAWarning() {
+        assertThat(LinkNotes.warning(header("sysctls", "tcp_retries2=5")).orElseThrow())
+                .startsWith("This run sets sysctls, but uses ").endsWith("Use -Dlinks=packets.");
+        assertThat(LinkNotes.warning(header("sysctls", "default"))).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
             "net.ipv4.ip_forward=1 | is not a sysctl that Longhaul can set",
@@ -138,6 +165,12 @@ class SysctlsTest {
                 .hasMessageContaining("the simulation has no kernel");
         String paxos = file("paxos", "system: longhaul-paxos\nsysctls: {tcp_sack: 0}");
         assertThatThrownBy(() -> header("options", paxos)).hasMessageContaining("does not apply to the built-in node");
+        String tuned = file("tuned", "like: etcd\nprocesses: {etcd: {sysctls: {tcp_sack: 0}}}");
+        assertThatThrownBy(() -> header("systems", tuned, "cluster", "simulated"))
+                .hasMessageContaining("tuned sets sysctls, but the simulation has no kernel");
+        String running = file("running", "like: tuned.yaml");
+        assertThatThrownBy(() -> new RunProperties(Map.of("installation", running)).decision(1))
+                .hasMessageContaining("cannot apply to an existing cluster");
     }
 
     @Test

@@ -110,6 +110,11 @@ public final class RealBackend extends RealTimeBackend<RealCluster> {
     }
 
     @Override
+    public Map<String, String> kernel(String system) {
+        return provider.kernel(system);
+    }
+
+    @Override
     public boolean endAt(long time) {
         CompletableFuture.delayedExecutor(time - now(), TimeUnit.NANOSECONDS, Runnable::run).execute(() -> {
             late = true;

@@ -22,6 +22,15 @@ public final class LinkNotes {
                         + why.replaceFirst("[.]?$", ". ") + PROXY_EFFECTS);
     }
 
+    /** Returns the {@link #fallback} note, or else a warning if the run sets sysctls behind a proxy. */
+    public static Optional<String> warning(RunHeader run) {
+        boolean setsSysctls = run.systems().stream().anyMatch(system -> !system.sysctls().isEmpty());
+        return fallback(run).or(() -> LinkKind.of(run)
+                .filter(links -> setsSysctls && links != LinkKind.PACKETS && links != LinkKind.NONE)
+                .map(proxy -> "This run sets sysctls, but uses " + proxy.label() + ". " + PROXY_EFFECTS
+                        + " Use -Dlinks=packets."));
+    }
+
     /** Returns a warning if two runs of real nodes had different kinds of links. */
     public static Optional<String> difference(RunHeader first, RunHeader second) {
         return LinkKind.of(first).flatMap(one -> LinkKind.of(second).filter(other -> other != one)

@@ -47,7 +47,7 @@ public final class RunNotes {
     public static void addWarnings(Section top, Facts facts) {
         top.error(Prose.of(unfinished(facts.header())));
         ImitatedTimers.addTo(top, facts.header());
-        LinkNotes.fallback(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
+        LinkNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
         if (facts.analysis.trials().isEmpty() && HarnessNotes.title(facts.header()).isEmpty()) {
             facts.header().cells().stream()
