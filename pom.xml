@@ -49,6 +49,7 @@
     <xchart.version>4.0.3</xchart.version>
     <jfreesvg.version>5.0.7</jfreesvg.version>
     <commons-statistics.version>1.3</commons-statistics.version>
+    <jna.version>5.18.1</jna.version>
     <apiguardian.version>1.1.2</apiguardian.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>

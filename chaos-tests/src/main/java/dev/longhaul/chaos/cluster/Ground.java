@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
@@ -37,6 +38,11 @@ public interface Ground {
 
     /** Where the harness reaches a port that is for clients, over no link. */
     InetSocketAddress reached(int node, String port);
+
+    /** The hosts that the regions' clients dial to reach the nodes over their links. */
+    default Set<String> clientHosts() {
+        return Set.of();
+    }
 
     /** The node that a text names, such as the address by which another calls it; empty where nodes are called n0, n1 and so on. */
     default Optional<ToIntFunction<String>> names() {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 enum BuiltImage {
     NODE("node", NodeJar.MAIN, NodeJar.NAME),
     LINKS("links", "dev.longhaul.links.embedded.Main", "longhaul-links.jar"),
+    PACKETS("packets", "", ""),
     PATRONI("patroni", "", "");
 
     /** Each Dockerfile sets this label to the kind of its image. */
@@ -97,6 +98,9 @@ enum BuiltImage {
             } else {
                 files.put("Dockerfile", resource(DOCKERFILES + kind + ".Dockerfile"));
             }
+            if (this == PACKETS) {
+                files.put(RouterJar.NAME, RouterJar.bytes());
+            }
             if (!jar.isEmpty()) {
                 files.put(jar, Files.readAllBytes(NodeJar.whole(main, jar).orElseThrow(this::noJar)));
             }
@@ -113,7 +117,7 @@ enum BuiltImage {
                 + (this == NODE ? Images.NODE_ELSEWHERE : "use Toxiproxy with -Dlinks=toxiproxy"));
     }
 
-    /** A shell script that runs in the node's image. */
+    /** A shell script that runs in one of these images. */
     static String script(String name) {
         return new String(EngineException.translating("reading " + name, () -> resource(DOCKERFILES + name)),
                 StandardCharsets.UTF_8);
@@ -177,8 +181,8 @@ enum BuiltImage {
         return switch (this) {
             case NODE -> "choose another base image with -Dimage.jre=, or a complete node image with -Dimage.node=";
             case LINKS -> "choose another base image with -Dimage.jre=, or use Toxiproxy with -Dlinks=toxiproxy";
-            case PATRONI ->
-                "the build downloads Debian and Python packages, so check that containers can reach the network";
+            case PATRONI, PACKETS ->
+                "the build downloads packages, so check that containers can reach the network";
         };
     }
 

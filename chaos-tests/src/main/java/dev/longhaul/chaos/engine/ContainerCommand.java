@@ -2,7 +2,9 @@ package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Frame;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +31,22 @@ final class ContainerCommand extends ResultCallback.Adapter<Frame> {
                         running.printed.toString());
             }
         });
+    }
+
+    /** Runs a new container that removes itself when it exits, and returns its output. */
+    static String runOnce(DockerClient client, CreateContainerCmd create, Duration within)
+            throws IOException, InterruptedException {
+        create.getHostConfig().withAutoRemove(true);
+        String id = create.exec().getId();
+        try (ContainerCommand running = client.attachContainerCmd(id).withStdOut(true).withStdErr(true)
+                .withFollowStream(true).exec(new ContainerCommand())) {
+            running.awaitStarted(within.toNanos(), TimeUnit.NANOSECONDS);
+            client.startContainerCmd(id).exec();
+            running.awaitCompletion(within.toNanos(), TimeUnit.NANOSECONDS);
+            return running.printed.toString();
+        } finally {
+            Sweep.containers(client, List.of(id));
+        }
     }
 
     @Override

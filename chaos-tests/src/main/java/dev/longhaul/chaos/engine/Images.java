@@ -73,6 +73,9 @@ public record Images(Image node, Image toxiproxy) {
     }
 
     static Image between(DockerClient client, ImageNames names, Image toxiproxy) {
+        if (asksForPackets(names)) {
+            return BuiltImage.PACKETS.on(client, jre(client, names).get(cure("image.jre")));
+        }
         if (asksForOwnLinks(names)) {
             return earlierLinks(client, names)
                     .orElseGet(() -> BuiltImage.LINKS.on(client, jre(client, names).get(cure("image.jre"))));
@@ -86,7 +89,11 @@ public record Images(Image node, Image toxiproxy) {
     }
 
     private static boolean asksForOwnLinks(ImageNames names) {
-        return names.links().filter(links -> links != LinkServer.TOXIPROXY).isPresent();
+        return names.links().filter(links -> links == LinkServer.LONGHAUL || links == LinkServer.NONE).isPresent();
+    }
+
+    private static boolean asksForPackets(ImageNames names) {
+        return names.links().equals(Optional.of(LinkServer.PACKETS));
     }
 
     /** An image of the link server from any version, where the jar or the base for one of this version is missing. */
@@ -116,6 +123,9 @@ public record Images(Image node, Image toxiproxy) {
         if (asksForOwnLinks(names) && (names.node().isEmpty() && BuiltImage.LINKS.buildable()
                 || earlierLinks(client, names).isEmpty())) {
             steps.addAll(jre(client, names).stepsToBuild(BuiltImage.LINKS));
+        }
+        if (asksForPackets(names)) {
+            steps.addAll(jre(client, names).stepsToBuild(BuiltImage.PACKETS));
         }
         return steps.stream().distinct().toList();
     }

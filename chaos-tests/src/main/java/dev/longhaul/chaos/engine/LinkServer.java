@@ -10,7 +10,9 @@ public enum LinkServer {
     /** Longhaul's own, which dials nobody while a link is cut: other products then fail over as on a network that loses packets. */
     LONGHAUL("longhaul"),
     /** Nothing: nodes reach each other directly. Clients still have Longhaul's own. */
-    NONE("none");
+    NONE("none"),
+    /** Longhaul's packet router, which carries IP packets instead of TCP streams. */
+    PACKETS("packets");
 
     private final String text;
 

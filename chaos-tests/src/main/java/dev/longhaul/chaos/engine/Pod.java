@@ -25,17 +25,22 @@ public final class Pod {
     /** A spare process may be suspended while it warms up, so it must not become the node yet. */
     private volatile boolean spareWarmingUp;
 
-    /** Starts the idle container. It runs the helper if the node's image has a shell, or else an unused proxy. */
-    Pod(Owner owner, Images images, int node, PodNetwork network, List<Integer> published,
+    /** Starts the idle container. It runs the helper if its image has a shell, or else an unused proxy. */
+    Pod(Owner owner, Images images, PodShape shape, int node, PodNetwork network, List<Integer> published,
             BooleanSupplier processesVisible) {
         this.owner = owner;
         this.images = images;
         this.node = node;
         this.processesVisible = processesVisible;
-        boolean hasShell = !images.node().supervisable().isEmpty();
-        holder = hasShell
-                ? new UnreapedContainer(owner, images.node().name()).withCreateContainerCmdModifier(PodHelper::runIn)
-                : new UnreapedContainer(owner, images.toxiproxy().name()).withCommand("-host=127.0.0.1");
+        boolean hasShell = shape.carriesPackets() || !images.node().supervisable().isEmpty();
+        if (shape.carriesPackets()) {
+            holder = PacketPods.forNode(owner, shape.gateway(), network);
+        } else if (hasShell) {
+            holder = new UnreapedContainer(owner, images.node().name())
+                    .withCreateContainerCmdModifier(create -> PodHelper.runIn(create, ""));
+        } else {
+            holder = new UnreapedContainer(owner, images.toxiproxy().name()).withCommand("-host=127.0.0.1");
+        }
         holder.startIn(network, network.pod(), List.of(PodSet.peerName(node), PodSet.realName(node)), published);
         helper = hasShell ? PodHelper.attach(owner.client(), holder.getContainerId()) : Optional.empty();
     }

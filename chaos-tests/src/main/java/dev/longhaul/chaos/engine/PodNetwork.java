@@ -10,32 +10,37 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The network of one node, which only the gateway shares with it. Its addresses are static, out of the range that RFC 2544 sets aside for
- * benchmarks of networks, which hardly any real network uses.
+ * A container network, as one of its pods sees it. Its addresses are static, from the range that RFC 2544 reserves for
+ * benchmarks, which hardly any real network uses.
  *
- * @param gateway address of the gateway in it
- * @param pod address of the node in it
+ * @param first the offset of the network's first address in that range
+ * @param size the number of addresses, a power of two
+ * @param index the number of the pod in the network
  */
-record PodNetwork(String id, String gateway, String pod) {
-    /** 198.18.0.0/15 in networks of 16 addresses. */
-    private static final int SUBNETS = 1 << 13;
+record PodNetwork(String id, int first, int size, int index) {
+    /** The addresses in 198.18.0.0/15. */
+    private static final int RANGE = 1 << 17;
+    /** The network's own address, the engine's and the gateway's come before the pods. */
+    private static final int FIRST_POD = 3;
+    private static final int MIN_SIZE = 16;
     private static final int TRIES = 64;
 
     /**
-     * Makes one.
+     * Creates a network with room for this many pods.
      *
      * @param name unique within the engine
      * @throws EngineException if the engine refuses, or has no room for it
      */
-    static PodNetwork create(DockerClient client, String name, Map<String, String> labels) {
+    static PodNetwork create(DockerClient client, String name, Map<String, String> labels, int pods) {
+        int size = Math.max(MIN_SIZE, 2 * Integer.highestOneBit(FIRST_POD + pods));
         String refusal = "";
         for (int tries = 0; tries < TRIES; tries++) {
-            int subnet = ThreadLocalRandom.current().nextInt(SUBNETS);
+            PodNetwork drawn = new PodNetwork("", ThreadLocalRandom.current().nextInt(RANGE / size) * size, size, 0);
             try {
                 String id = client.createNetworkCmd().withName(name).withLabels(labels).withCheckDuplicate(true)
-                        .withIpam(new Ipam().withConfig(new Ipam.Config().withSubnet(address(subnet, 0) + "/28")))
+                        .withIpam(new Ipam().withConfig(new Ipam.Config().withSubnet(drawn.subnet())))
                         .exec().getId();
-                return new PodNetwork(id, address(subnet, 2), address(subnet, 3));
+                return new PodNetwork(id, drawn.first(), size, 0);
             } catch (DockerException refused) {
                 refusal = String.valueOf(refused.getMessage()).strip();
                 if (!isTaken(refusal)) {
@@ -47,12 +52,34 @@ record PodNetwork(String id, String gateway, String pod) {
                 + ". Remove unused networks with 'docker network prune'.");
     }
 
+    /** The same network for another of its pods. */
+    PodNetwork forPod(int other) {
+        return new PodNetwork(id, first, size, other);
+    }
+
+    /** The network's addresses in CIDR notation. */
+    String subnet() {
+        return address(0) + "/" + (Integer.SIZE - Integer.numberOfTrailingZeros(size));
+    }
+
+    /** The address of the engine's bridge. */
+    String engine() {
+        return address(1);
+    }
+
+    /** The address of the proxy or packet router. */
+    String gateway() {
+        return address(2);
+    }
+
+    String pod() {
+        return address(FIRST_POD + index);
+    }
+
     /** Whether this machine is in it, as the engine's bridge: it can then dial the containers there. */
     boolean isHere() {
         try {
-            byte[] bridge = InetAddress.getByName(gateway).getAddress();
-            bridge[bridge.length - 1]--;
-            return NetworkInterface.getByInetAddress(InetAddress.getByAddress(bridge)) != null;
+            return NetworkInterface.getByInetAddress(InetAddress.getByName(engine())) != null;
         } catch (IOException unknown) {
             return false;
         }
@@ -63,8 +90,8 @@ record PodNetwork(String id, String gateway, String pod) {
         return refusal.contains("overlap") || refusal.contains("already used");
     }
 
-    private static String address(int subnet, int host) {
-        int last = subnet * 16 + host;
+    private String address(int host) {
+        int last = first + host;
         return "198." + (18 + (last >> 16)) + "." + (last >> 8 & 255) + "." + (last & 255);
     }
 }

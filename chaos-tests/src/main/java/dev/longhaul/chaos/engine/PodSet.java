@@ -1,21 +1,27 @@
 package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.model.ContainerNetwork;
+import dev.longhaul.links.packet.RouterClient;
 import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * The containers and networks of one cluster. Each node has a {@link Pod} in a network of its own. One gateway, which
- * runs the proxy, is in all these networks and is the only route between nodes.
+ * The containers and networks of one cluster. Each node has a {@link Pod}, and one gateway is the only route between
+ * the pods. The gateway is a TCP proxy or the packet router.
  *
- * <p>In network {@code i}, the name {@code n<i>} is the node itself and every other {@code n<j>} is the gateway, where
- * link {@code i-j} listens on the ports of node {@code j}. All nodes can therefore use the same peer addresses. The
- * gateway reaches a node as {@code real-n<j>}.
+ * <p>With a proxy, each pod has a network of its own, and the gateway is in all of them. In network {@code i}, the name
+ * {@code n<i>} is the node itself and every other {@code n<j>} is the gateway, where link {@code i-j} listens on the
+ * ports of node {@code j}. All nodes can therefore use the same peer addresses. The gateway reaches a node as
+ * {@code real-n<j>}.
+ *
+ * <p>With the packet router, all pods share one network, and {@code n<j>} is the real address of node {@code j}. Each
+ * client region has a pod too. {@link PacketPods} routes each pod's traffic through the gateway.
  */
 public final class PodSet implements AutoCloseable {
     /** @deprecated each node has ports of its own, see {@link #port} */
@@ -33,7 +39,8 @@ public final class PodSet implements AutoCloseable {
     private final PodShape shape;
     private List<PodNetwork> networks = List.of();
     private List<Pod> pods = List.of();
-    private ProxyContainer gateway;
+    private List<UnreapedContainer> clientPods = List.of();
+    private UnreapedContainer gateway;
     private boolean processesSeen;
     private boolean networksHere;
 
@@ -51,18 +58,19 @@ public final class PodSet implements AutoCloseable {
     public void open() {
         String name = owner.cluster();
         List<Integer> nodes = IntStream.range(0, shape.nodes()).boxed().toList();
-        CompletableFuture<ProxyContainer> starting = CompletableFuture.completedFuture(null);
+        CompletableFuture<UnreapedContainer> starting = CompletableFuture.completedFuture(null);
         try {
-            networks = EngineException.translating("creating the networks of " + name, () -> EngineCalls.each(nodes,
-                    node -> PodNetwork.create(owner.client(), name + "-n" + node, owner.labels())));
+            networks = EngineException.translating("creating the networks of " + name, () -> createNetworks(nodes));
             starting = EngineCalls.begin(this::startGateway);
             pods = EngineException.translating("starting the pods of " + name,
                     () -> EngineCalls.each(nodes, this::startPod));
-            gateway = EngineException.translating("starting the proxy container of " + name, starting::get);
+            clientPods = EngineException.translating("starting the client pods of " + name, () -> EngineCalls
+                    .each(IntStream.range(0, shape.clientPods().orElse(0)).boxed().toList(), this::startClientPod));
+            gateway = EngineException.translating("starting the gateway of " + name, starting::get);
             boolean sharedHere = !shape.direct()
                     || EngineException.translating("connecting the nodes of " + name, this::connectPods).isHere();
             processesSeen = owner.engine().onThisKernel()
-                    && EngineException.translating("inspecting the proxy container of " + name,
+                    && EngineException.translating("inspecting the gateway of " + name,
                             () -> NodeContainer.seen(owner.client(), gateway.getContainerId(), owner.mark()))
                             .isPresent();
             networksHere = processesSeen && sharedHere && networks.stream().allMatch(PodNetwork::isHere);
@@ -77,21 +85,50 @@ public final class PodSet implements AutoCloseable {
         }
     }
 
-    private ProxyContainer startGateway() {
+    /** Returns the network of each node. */
+    private List<PodNetwork> createNetworks(List<Integer> nodes) {
+        if (shape.carriesPackets()) {
+            PodNetwork shared = PodNetwork.create(owner.client(), owner.cluster(), owner.labels(),
+                    nodes.size() + shape.clientPods().getAsInt());
+            return nodes.stream().map(shared::forPod).toList();
+        }
+        return EngineCalls.each(nodes,
+                node -> PodNetwork.create(owner.client(), owner.cluster() + "-n" + node, owner.labels(), 1));
+    }
+
+    private UnreapedContainer startGateway() {
+        if (shape.carriesPackets()) {
+            RouterContainer router = new RouterContainer(owner, shape.gateway());
+            router.open(networks.get(0));
+            return router;
+        }
         ProxyContainer started = new ProxyContainer(owner, shape, networks);
         started.open();
         return started;
     }
 
     private Pod startPod(int node) {
-        List<Integer> published = shape.published().get(node).stream()
-                .map(port -> port == REST ? REST : port(port, node)).toList();
-        return new Pod(owner, images, node, networks.get(node), published, this::processesSeen);
+        return new Pod(owner, images, shape, node, networks.get(node), published(node), this::processesSeen);
+    }
+
+    private List<Integer> published(int node) {
+        return shape.published().get(node).stream().map(port -> port == REST ? REST : port(port, node)).toList();
+    }
+
+    private UnreapedContainer startClientPod(int region) {
+        Map<Integer, String> nodes = new TreeMap<>();
+        IntStream.range(0, shape.nodes())
+                .forEach(node -> published(node).forEach(port -> nodes.put(port, nodeAddress(node))));
+        return PacketPods.startForClients(owner, shape.gateway(), clientNetwork(region), nodes);
+    }
+
+    private PodNetwork clientNetwork(int region) {
+        return networks.get(0).forPod(shape.nodes() + region);
     }
 
     /** Puts all pods into one more network, in which the nodes reach each other without the gateway. */
     private PodNetwork connectPods() {
-        PodNetwork shared = PodNetwork.create(owner.client(), owner.cluster() + "-shared", owner.labels());
+        PodNetwork shared = PodNetwork.create(owner.client(), owner.cluster() + "-shared", owner.labels(), 1);
         for (int node = 0; node < pods.size(); node++) {
             owner.client().connectToNetworkCmd().withContainerId(pod(node).holder().getContainerId())
                     .withNetworkId(shared.id())
@@ -118,6 +155,31 @@ public final class PodSet implements AutoCloseable {
     /** Where the harness reaches the client link that listens on {@link #clientPort} in the gateway. */
     public InetSocketAddress client(int link) {
         return gateway.published(clientPort(link));
+    }
+
+    /** Controls the packet router. Only pods that {@link PodShape#carriesPackets()} have one. */
+    public RouterClient router() {
+        return ((RouterContainer) gateway).client();
+    }
+
+    /** The id of a client region's pod, whose network namespace a container can join. */
+    public String clientPod(int region) {
+        return clientPods.get(region).getContainerId();
+    }
+
+    /** The address from which the nodes see a client region connect. */
+    public String clientAddress(int region) {
+        return clientNetwork(region).pod();
+    }
+
+    /**
+     * Where the harness reaches a node's published port over the links of a client region. The pod's own address is
+     * better than its published port, where the engine accepts connections even during a partition.
+     */
+    public InetSocketAddress throughClientPod(int region, int port) {
+        return networksHere
+                ? new InetSocketAddress(clientAddress(region), port)
+                : clientPods.get(region).published(port);
     }
 
     /** Whether the harness can reach {@link #gatewayAddress} and {@link #nodeAddress} without a published port. */
@@ -159,7 +221,7 @@ public final class PodSet implements AutoCloseable {
         return networks.get(node).gateway();
     }
 
-    /** A node's address in its own network, which no other node can reach. */
+    /** A node's address. Other nodes can reach it only through the packet router. */
     public String nodeAddress(int node) {
         return networks.get(node).pod();
     }

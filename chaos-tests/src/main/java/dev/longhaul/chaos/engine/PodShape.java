@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.engine;
 
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * What a cluster needs of its pods: with the same shape it can have those of another that is gone.
@@ -9,8 +10,10 @@ import java.util.List;
  * @param clientLinks how many links from clients lead in
  * @param gateway image of what stands between the nodes
  * @param direct whether nodes reach each other without it, and clients alone have it before them
+ * @param clientPods the number of client regions if the gateway is the packet router; empty if it is a proxy
  */
-public record PodShape(List<List<Integer>> published, int clientLinks, String gateway, boolean direct) {
+public record PodShape(List<List<Integer>> published, int clientLinks, String gateway, boolean direct,
+        OptionalInt clientPods) {
     public PodShape {
         published = published.stream().map(List::copyOf).toList();
     }
@@ -18,6 +21,16 @@ public record PodShape(List<List<Integer>> published, int clientLinks, String ga
     /** How many there are. */
     public int nodes() {
         return published.size();
+    }
+
+    /** Whether the gateway is the packet router. */
+    public boolean carriesPackets() {
+        return clientPods.isPresent();
+    }
+
+    /** With a proxy as the gateway. */
+    public PodShape(List<List<Integer>> published, int clientLinks, String gateway, boolean direct) {
+        this(published, clientLinks, gateway, direct, OptionalInt.empty());
     }
 
     /** With the gateway as the only way between nodes. */

@@ -26,7 +26,7 @@ public enum Capability {
     /** What the network that a value of {@code -Dproxy} selects can do between nodes. */
     public static Set<Capability> of(LinkServer network) {
         return switch (network) {
-            case LONGHAUL -> EnumSet.allOf(Capability.class);
+            case LONGHAUL, PACKETS -> EnumSet.allOf(Capability.class);
             // Toxiproxy can crash when a bandwidth limit changes, and hang when the limit is removed. While it dials a
             // dead node, it does not answer a request to refuse connections.
             case TOXIPROXY -> EnumSet.of(DELAY, PARTITION);

@@ -6,16 +6,19 @@ import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.PodSet;
 import dev.longhaul.chaos.engine.PodShape;
 import dev.longhaul.chaos.engine.Sweep;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.network.Capability;
-import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork.Gateway;
+import dev.longhaul.chaos.network.Gateway;
+import dev.longhaul.chaos.network.packet.PacketNetwork;
 import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
 import dev.longhaul.results.record.BackendDescription;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -29,8 +32,9 @@ import org.apiguardian.api.API;
 public final class ContainerProvider implements RuntimeProvider {
     static final Type TYPE = new Type(Backend.CONTAINERS, true, Set.of(FaultKind.values()),
             options -> new ContainerProvider(ContainerSetup.find(options)));
-    /** The client links of three nodes in three regions. With this many, the usual topologies can share pods. */
-    private static final int USUAL_CLIENT_LINKS = 9;
+    /** With room for the clients of this many regions and nodes, the usual topologies can share pods. */
+    private static final int USUAL_REGIONS = 3;
+    private static final int USUAL_CLIENT_LINKS = USUAL_REGIONS * USUAL_REGIONS;
 
     private final ContainerSetup setup;
     private final List<PodSet> idle = new CopyOnWriteArrayList<>();
@@ -70,9 +74,11 @@ public final class ContainerProvider implements RuntimeProvider {
 
     @Override
     public BackendDescription description() {
-        return ToxiproxyNetwork.describe(new BackendDescription(BackendDescription.Kind.EMULATED, "containers",
-                "in containers", "Each node ran in its own container on one host.", List.of()),
-                usesToxiproxy() ? "Toxiproxy" : "Longhaul’s proxy");
+        BackendDescription runtime = new BackendDescription(BackendDescription.Kind.EMULATED, "containers",
+                "in containers", "Each node ran in its own container on one host.", List.of());
+        return setup.gateway(true).server() == LinkServer.PACKETS
+                ? PacketNetwork.describe(runtime)
+                : ToxiproxyNetwork.describe(runtime, usesToxiproxy() ? "Toxiproxy" : "Longhaul’s proxy");
     }
 
     private boolean usesToxiproxy() {
@@ -138,7 +144,10 @@ public final class ContainerProvider implements RuntimeProvider {
                         .toList())
                 .toList();
         int clientLinks = Math.max(layout.world().clientLinks().size(), expectsKills ? USUAL_CLIENT_LINKS : 0);
-        PodShape shape = new PodShape(published, clientLinks, gateway.image().name(), setup.direct());
+        PodShape shape = gateway.server() == LinkServer.PACKETS
+                ? new PodShape(published, 0, gateway.image().name(), false,
+                        OptionalInt.of(Math.max(layout.world().clients().size(), expectsKills ? USUAL_REGIONS : 0)))
+                : new PodShape(published, clientLinks, gateway.image().name(), setup.direct());
         return new ContainerRuntime(this, cluster, shape, gateway, expectsKills && cluster.hasBuiltInNodes());
     }
 

@@ -10,9 +10,10 @@ import dev.longhaul.chaos.engine.PodSet;
 import dev.longhaul.chaos.engine.PodShape;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.engine.SpareStart;
+import dev.longhaul.chaos.network.Gateway;
 import dev.longhaul.chaos.network.Network;
+import dev.longhaul.chaos.network.packet.PacketNetwork;
 import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork;
-import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork.Gateway;
 import dev.longhaul.links.LinkException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** A cluster in the containers of a {@link PodSet}. Its proxy runs in the pods' gateway. */
+/** A cluster in the containers of a {@link PodSet}. Its proxy or packet router runs in the pods' gateway. */
 @API(status = API.Status.INTERNAL)
 public final class ContainerRuntime implements NodeRuntime {
     private static final String DATA = "/data";
@@ -51,7 +52,11 @@ public final class ContainerRuntime implements NodeRuntime {
             requireRemoved(pods.removeNodes());
         }
         // Built-in nodes calibrate their links in every trial, which reveals a gateway that differs from others.
-        network = new GatewayNetwork(pods, gateway, cluster.links(), this::number, reusesContainers ? shape : pods);
+        Object overheadKey = reusesContainers ? shape : pods;
+        network = shape.carriesPackets()
+                ? new PacketNetwork(pods, gateway.description(), this::number, cluster.proxySettings().seed(),
+                        overheadKey)
+                : new GatewayNetwork(pods, gateway, cluster.links(), this::number, overheadKey);
     }
 
     public PodSet pods() {

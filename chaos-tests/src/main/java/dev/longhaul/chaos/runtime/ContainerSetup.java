@@ -5,7 +5,8 @@ import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.LinkServer;
-import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork.Gateway;
+import dev.longhaul.chaos.engine.PacketSupport;
+import dev.longhaul.chaos.network.Gateway;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -29,6 +30,12 @@ public record ContainerSetup(Engine engine, Images images, Images.Image productP
         Engine engine = options.engine().get();
         Images images = Images.of(engine, names);
         Images.Image proxy = Images.between(engine, names, images.toxiproxy());
+        if (PacketSupport.isRouter(proxy)) {
+            PacketSupport.check(engine, proxy).ifPresent(reason -> {
+                throw new EngineException("the container engine cannot run packet links: " + reason
+                        + ". Use -Dlinks=longhaul for a TCP proxy");
+            });
+        }
         return new ContainerSetup(engine, images, proxy, names.links().isPresent() ? proxy : images.toxiproxy(),
                 names.links().equals(Optional.of(LinkServer.NONE)));
     }
@@ -37,6 +44,7 @@ public record ContainerSetup(Engine engine, Images images, Images.Image productP
     Gateway gateway(boolean builtInNodes) {
         Images.Image image = builtInNodes ? builtInProxy : productProxy;
         LinkServer proxy = image.equals(images.toxiproxy()) ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL;
-        return new Gateway(direct ? LinkServer.NONE : proxy, image, builtInNodes);
+        LinkServer server = PacketSupport.isRouter(image) ? LinkServer.PACKETS : proxy;
+        return new Gateway(direct ? LinkServer.NONE : server, image, builtInNodes);
     }
 }

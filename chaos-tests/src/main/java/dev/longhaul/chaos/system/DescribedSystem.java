@@ -169,6 +169,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     /** By which clients and other nodes reach the nodes. */
     private SortedSet<String> hosts(Ground ground) {
         SortedSet<String> hosts = new TreeSet<>(List.of("localhost", "127.0.0.1"));
+        hosts.addAll(ground.clientHosts());
         for (int node = 0; node < ground.size(); node++) {
             hosts.add(ClusterNames.node(node));
             hosts.add(ground.reached(node, descriptor.nodes().clientPort()).getHostString());

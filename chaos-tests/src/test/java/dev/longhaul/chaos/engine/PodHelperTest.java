@@ -15,19 +15,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PodHelperTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private PodHelper helper = new PodHelper(command -> {});
+    private LineChannel channel = new LineChannel("the pod", command -> {});
+    private final PodHelper helper = new PodHelper(channel);
 
     @ParameterizedTest
     @ValueSource(longs = {0, -342_000_000, 3 * SECOND})
     void theEstimateOfAPlantedOffsetIsRightWithinItsError(long planted) {
         long offset = ClockOffset.local().offset() - planted;
-        helper = new PodHelper(command -> {
+        channel = new LineChannel("the pod", command -> {
             long wall = System.nanoTime() - offset;
-            helper.receive(String.format(Locale.ROOT, "%d.%06d yes\n", wall / SECOND, wall % SECOND / 1000));
+            channel.receive(String.format(Locale.ROOT, "%d.%06d yes\n", wall / SECOND, wall % SECOND / 1000));
         });
         long before = System.nanoTime();
 
-        ClockOffset clock = helper.clock();
+        ClockOffset clock = new PodHelper(channel).clock();
 
         assertThat(Math.abs(clock.offset() - offset)).isLessThanOrEqualTo(clock.error());
         assertThat(clock.error()).isLessThan(System.nanoTime() - before + 2_000);
@@ -44,9 +45,9 @@ class PodHelperTest {
         CompletableFuture<Reply> first = helper.send(Signal.STOP);
         CompletableFuture<Reply> second = helper.send(Signal.KILL);
 
-        helper.receive("12.000034 ye");
+        channel.receive("12.000034 ye");
         assertThat(first).isNotDone();
-        helper.receive("s\n13,500000 no\n");
+        channel.receive("s\n13,500000 no\n");
 
         assertThat(first.join()).returns(true, Reply::succeeded).returns(12_000_034_000L, Reply::wall);
         assertThat(second.join()).returns(false, Reply::succeeded).returns(13_500_000_000L, Reply::wall);
@@ -56,7 +57,7 @@ class PodHelperTest {
     void aLostConnectionFailsPendingAndLaterRequests() {
         CompletableFuture<Reply> pending = helper.send(Signal.KILL);
 
-        helper.disconnect();
+        channel.disconnect();
 
         assertThatThrownBy(() -> PodHelper.await(pending)).hasMessageContaining("was lost");
         assertThatThrownBy(helper::nodeAlive).isInstanceOf(EngineException.class).hasMessageContaining("was lost");

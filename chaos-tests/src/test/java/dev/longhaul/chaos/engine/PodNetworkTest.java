@@ -30,7 +30,7 @@ class PodNetworkTest {
     }
 
     private String refusal(String words) {
-        return assertThrows(EngineException.class, () -> PodNetwork.create(refusing(words), "n", Map.of()))
+        return assertThrows(EngineException.class, () -> PodNetwork.create(refusing(words), "n", Map.of(), 1))
                 .getMessage();
     }
 

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.network;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.SharedBackend;
 import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.network.packet.RouterTampering;
 import dev.longhaul.chaos.network.toxiproxy.ProxyTampering;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -11,7 +12,8 @@ import java.util.function.Supplier;
 enum NetworkUnderTest {
     EMBEDDED_PROXY(SharedBackend::ofProcesses, true, ProxyTampering::changeDelay),
     TOXIPROXY_CONTAINER(() -> SharedBackend.ofContainers(LinkServer.TOXIPROXY), false, ProxyTampering::changeDelay),
-    LONGHAUL_CONTAINER(() -> SharedBackend.ofContainers(LinkServer.LONGHAUL), true, ProxyTampering::changeDelay);
+    LONGHAUL_CONTAINER(() -> SharedBackend.ofContainers(LinkServer.LONGHAUL), true, ProxyTampering::changeDelay),
+    PACKETS(() -> SharedBackend.ofContainers(LinkServer.PACKETS), true, RouterTampering::changeDelay);
 
     final Supplier<Backend> backend;
     final boolean countsTraffic;

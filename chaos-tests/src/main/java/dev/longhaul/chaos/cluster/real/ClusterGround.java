@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The addresses of a real cluster, whose links are open.
@@ -71,6 +72,11 @@ record ClusterGround(int size, Optional<Layout> layout, NodeRuntime runtime, Emu
     public InetSocketAddress reached(int node, String port) {
         return runtime.address(node, port).direct().orElseThrow(
                 () -> new ClusterFailure("port '" + port + "' of node " + node + " is not open to clients"));
+    }
+
+    @Override
+    public Set<String> clientHosts() {
+        return links.clientHosts();
     }
 
     @Override

@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Emulates a cluster's topology on any {@link Network}. It merges the topology's scheduled delays and all active faults
@@ -91,6 +93,13 @@ final class EmulatedLinks implements AutoCloseable {
     /** Where the link's sender dials to reach this port. Empty if the sender never dials that port. */
     Optional<String> address(LinkId link, String port) {
         return Optional.ofNullable(addresses.getOrDefault(link, Map.of()).get(port));
+    }
+
+    /** The hosts of the addresses that clients dial. */
+    Set<String> clientHosts() {
+        return addresses.entrySet().stream().filter(link -> !link.getKey().betweenNodes())
+                .flatMap(link -> link.getValue().values().stream())
+                .map(address -> address.substring(0, address.lastIndexOf(':'))).collect(Collectors.toSet());
     }
 
     /**

@@ -2,10 +2,9 @@ package dev.longhaul.chaos.network.toxiproxy;
 
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
-import dev.longhaul.chaos.engine.Images;
-import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.PodSet;
 import dev.longhaul.chaos.network.Capability;
+import dev.longhaul.chaos.network.Gateway;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;
 import java.net.InetSocketAddress;
@@ -28,26 +27,6 @@ public final class GatewayNetwork extends ToxiproxyNetwork {
     private final List<LinkId> clientLinks;
     private final ToIntBiFunction<Integer, String> nodePorts;
     private final Object overheadKey;
-
-    /**
-     * What runs in the gateway container.
-     *
-     * @param builtInNodes whether the nodes are built-in nodes, which can be dialed by any address. A product's
-     *        certificates and clients may accept only its host names and the ports published on this host.
-     */
-    public record Gateway(LinkServer server, Images.Image image, boolean builtInNodes) {
-        /** Names the image, and says whether nodes bypass it. */
-        public String description() {
-            return server == LinkServer.NONE
-                    ? "direct connections between nodes; " + image.text() + " for clients"
-                    : image.text();
-        }
-
-        /** The engine copies every byte of a published port, so the container's own address is faster. */
-        public boolean avoidsPublishedPorts(PodSet pods) {
-            return builtInNodes && pods.networksAreHere();
-        }
-    }
 
     /**
      * Waits until the gateway of these open pods responds.

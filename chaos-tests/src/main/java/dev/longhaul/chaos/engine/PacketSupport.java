@@ -1,0 +1,51 @@
+package dev.longhaul.chaos.engine;
+
+import com.github.dockerjava.api.model.HostConfig;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apiguardian.api.API;
+
+/** Finds out whether a container engine can run the packet router and wire pods to it. */
+@API(status = API.Status.INTERNAL)
+public final class PacketSupport {
+    private static final String PASSED = "passed";
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final List<String> ADDRESSES = List.of("SUBNET=198.18.0.0/28", "ENGINE=198.18.0.1",
+            "ROUTER=198.18.0.2", "OWN=198.18.0.3", "FORWARD=198.18.0.4:7000");
+    private static final Map<String, Optional<String>> CHECKED = new ConcurrentHashMap<>();
+
+    private PacketSupport() {
+    }
+
+    /** Whether this is the image of the packet router. */
+    public static boolean isRouter(Images.Image image) {
+        return image.name().startsWith(BuiltImage.PACKETS.repository() + ":");
+    }
+
+    /** Returns why the engine cannot carry packets, or empty if it can. The first call starts one container. */
+    public static Optional<String> check(Engine engine, Images.Image image) {
+        return CHECKED.computeIfAbsent(image.id(), first -> attempt(engine, image));
+    }
+
+    /** Runs the real scripts. The container has no network and removes itself, so a killed harness leaves nothing. */
+    private static Optional<String> attempt(Engine engine, Images.Image image) {
+        String script = "(" + BuiltImage.script(RouterContainer.SCRIPT) + ") </dev/null\n[ $? = 0 ] || exit\n"
+                + "ip address add $OWN/28 dev tun0\n" + BuiltImage.script(PacketPods.SCRIPT) + "echo " + PASSED;
+        try {
+            String output = EngineException.translating("starting a container with a TUN device",
+                    () -> ContainerCommand.runOnce(engine.client(), engine.client().createContainerCmd(image.name())
+                            .withEntrypoint("/bin/sh", "-c", script).withEnv(ADDRESSES)
+                            .withHostConfig(RouterContainer.permit(HostConfig.newHostConfig()).withNetworkMode("none")),
+                            TIMEOUT));
+            return output.strip().endsWith(PASSED)
+                    ? Optional.empty()
+                    : Optional.of("its kernel needs TUN, policy routing and nftables, but a test of them failed ("
+                            + output.strip().lines().findFirst().orElse("no output") + ")");
+        } catch (EngineException refused) {
+            return Optional.of(refused.getMessage());
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package dev.longhaul.chaos.network.packet;
+
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.engine.PodSet;
+import dev.longhaul.chaos.network.Capability;
+import dev.longhaul.chaos.network.Impairment;
+import dev.longhaul.chaos.network.Network;
+import dev.longhaul.links.LinkException;
+import dev.longhaul.links.packet.LinkProfile;
+import dev.longhaul.links.packet.LinkProfile.Action;
+import dev.longhaul.links.packet.RouterClient;
+import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.Site;
+import dev.longhaul.results.record.BackendDescription;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToIntBiFunction;
+import org.apiguardian.api.API;
+
+/**
+ * A network for nodes in containers that delays and drops IP packets, so that the nodes' own TCP retransmits, backs off
+ * and times out. Nodes dial each other's real addresses, and a link carries all ports and protocols between its ends.
+ */
+@API(status = API.Status.INTERNAL)
+public final class PacketNetwork implements Network {
+    private static final long KILOBYTE = 1000;
+
+    private final PodSet pods;
+    private final RouterClient router;
+    private final String description;
+    private final ToIntBiFunction<Integer, String> nodePorts;
+    private final Object overheadKey;
+    private final Map<LinkId, LinkProfile> applied = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    /**
+     * Takes over the router of these open pods.
+     *
+     * @param nodePorts gives the number of a node's named port
+     * @param seed of the random jitter and loss
+     */
+    public PacketNetwork(PodSet pods, String description, ToIntBiFunction<Integer, String> nodePorts, long seed,
+            Object overheadKey) {
+        this.pods = pods;
+        this.description = description;
+        this.nodePorts = nodePorts;
+        this.overheadKey = overheadKey;
+        router = pods.router();
+        try {
+            router.clear(seed);
+        } catch (LinkException silent) {
+            throw new ClusterFailure(silent.getMessage(), silent);
+        }
+    }
+
+    /** Extends a runtime's description by this network and its limitations. */
+    public static BackendDescription describe(BackendDescription runtime) {
+        return runtime.withNetwork("Longhaul’s packet router added the latency between regions to every IP packet.",
+                List.of("All nodes share one Linux kernel, whose TCP implementation is part of the result.",
+                        "The links carry only IPv4 unicast, and have no competing traffic.",
+                        "Longhaul checks that the latency between nodes matches its target. The latency between clients"
+                                + " and nodes is not checked."));
+    }
+
+    @Override
+    public String connect(LinkId link, String port) {
+        if (!applied.containsKey(link)) {
+            heal(List.of(link, link.reversed()));
+        }
+        int number = nodePorts.applyAsInt(link.to().index(), port);
+        if (link.betweenNodes()) {
+            return PodSet.peerName(link.to().index()) + ":" + number;
+        }
+        InetSocketAddress address = ClusterFailure.ofEngine(() -> pods.throughClientPod(link.from().index(), number));
+        return address.getHostString() + ":" + address.getPort();
+    }
+
+    /** All links change at one instant, between the first call and the last return. */
+    @Override
+    public Moment impair(Map<LinkId, Impairment> impairments) {
+        if (closed) {
+            throw new LinkException("the packet network is closed");
+        }
+        Map<Long, LinkProfile> profiles = new TreeMap<>();
+        boolean partitionsNodes = false;
+        for (Map.Entry<LinkId, Impairment> link : impairments.entrySet()) {
+            LinkProfile after = profile(link.getValue());
+            LinkProfile before = applied.put(link.getKey(), after);
+            profiles.put(key(link.getKey()), after);
+            partitionsNodes |= link.getKey().betweenNodes() && after.action() == Action.DROP
+                    && (before == null || before.action() != Action.DROP);
+        }
+        long firstCall = System.nanoTime();
+        router.set(profiles);
+        long lastReturn = System.nanoTime();
+        return new Moment(firstCall, partitionsNodes ? lastReturn : firstCall, lastReturn);
+    }
+
+    private static LinkProfile profile(Impairment impairment) {
+        Action action = switch (impairment.state()) {
+            case OPEN -> Action.FORWARD;
+            case PARTITIONED -> Action.DROP;
+            case REFUSING -> Action.REJECT;
+        };
+        return new LinkProfile(action, impairment.delay(), impairment.jitter(), impairment.bandwidth() * KILOBYTE,
+                impairment.loss(), 0, 0, 0, 0, false);
+    }
+
+    RouterClient router() {
+        return router;
+    }
+
+    long key(LinkId link) {
+        return RouterClient.link(address(link.from()), address(link.to()));
+    }
+
+    private String address(Site site) {
+        return site.isNode() ? pods.nodeAddress(site.index()) : pods.clientAddress(site.index());
+    }
+
+    @Override
+    public String verify(Collection<LinkId> links) {
+        Map<Long, RouterClient.Status> actual = router.links();
+        for (LinkId link : links) {
+            RouterClient.Status status = actual.get(key(link));
+            if (applied.containsKey(link) && (status == null || !status.profile().equals(applied.get(link)))) {
+                throw new LinkException("the packet router has " + (status == null ? "no settings" : status.profile())
+                        + " for link " + link + ", but should have " + applied.get(link));
+            }
+        }
+        return "settings verified";
+    }
+
+    /** Counts the payload of packets, as proxies do, but includes retransmissions. */
+    @Override
+    public Map<LinkId, Long> traffic() {
+        Map<Long, RouterClient.Status> actual = router.links();
+        Map<LinkId, Long> bytes = new TreeMap<>();
+        applied.keySet().stream().filter(link -> link.betweenNodes() && actual.containsKey(key(link)))
+                .forEach(link -> bytes.put(link, actual.get(key(link)).deliveredBytes()));
+        return bytes;
+    }
+
+    @Override
+    public Set<Capability> supports() {
+        return Capability.of(LinkServer.PACKETS);
+    }
+
+    @Override
+    public String description() {
+        return description;
+    }
+
+    @Override
+    public Object overheadKey() {
+        return overheadKey;
+    }
+
+    /** If this returns normally, the router has no links and can serve another cluster. */
+    @Override
+    public void close() {
+        if (!closed) {
+            closed = true;
+            router.clear(0);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+# Process 1 of the router's container. Every packet that the container would forward goes through tun0 first.
+# ROUTER_USER, if it is set, is the uid:gid to which the router drops once the device exists.
+set -e
+ip tuntap add tun0 mode tun vnet_hdr ${ROUTER_USER:+user "${ROUTER_USER%:*}"}
+ip link set tun0 txqueuelen 10000 up
+ip route add default dev tun0 table 100
+# Without this route, the kernel would forward packets without delay once tun0 is gone.
+ip route add blackhole default table 100 metric 9
+for device in /sys/class/net/eth*; do ip rule add iif "${device##*/}" lookup 100; done
+
+exec ${ROUTER_USER:+setpriv --reuid "${ROUTER_USER%:*}" --regid "${ROUTER_USER#*:}" --clear-groups} \
+    java -Xmx256m -Xmn16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djna.tmpdir=/tmp \
+    -Xlog:disable -Xlog:all=warning:stderr -cp /longhaul-router.jar dev.longhaul.links.packet.Main tun0

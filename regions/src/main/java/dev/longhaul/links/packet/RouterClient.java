@@ -1,0 +1,61 @@
+package dev.longhaul.links.packet;
+
+import dev.longhaul.links.LinkException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.apiguardian.api.API;
+
+/** Controls a running router. A method that fails throws {@link LinkException}. */
+@API(status = API.Status.INTERNAL)
+public final class RouterClient {
+    private final UnaryOperator<String> connection;
+
+    /** What the router reports about one link. */
+    public record Status(LinkProfile profile, long deliveredBytes) {}
+
+    /** @param connection writes a line to the router's standard input, and returns the line that it answers */
+    public RouterClient(UnaryOperator<String> connection) {
+        this.connection = connection;
+    }
+
+    /** The key of the link between two IPv4 addresses in dotted form. */
+    public static long link(String source, String destination) {
+        long key = 0;
+        for (String part : (source + "." + destination).split("\\.")) {
+            key = key << 8 | Integer.parseInt(part);
+        }
+        return key;
+    }
+
+    /** Resets all connections and removes all links. New links draw their random numbers from the seed. */
+    public void clear(long seed) {
+        request("clear " + seed);
+    }
+
+    /** Creates or changes these links at one instant. */
+    public void set(Map<Long, LinkProfile> profiles) {
+        StringBuilder command = new StringBuilder("set");
+        profiles.forEach((link, profile) -> command.append(' ').append(link).append(' ').append(profile.encode()));
+        request(command.toString());
+    }
+
+    /** Reads all links. */
+    public Map<Long, Status> links() {
+        String[] words = request("get");
+        Map<Long, Status> links = new HashMap<>();
+        for (int word = 1; word < words.length; word += 3) {
+            links.put(Long.parseLong(words[word]),
+                    new Status(LinkProfile.decode(words[word + 1]), Long.parseLong(words[word + 2])));
+        }
+        return links;
+    }
+
+    private String[] request(String command) {
+        String answer = connection.apply(command);
+        if (!answer.startsWith("ok")) {
+            throw new LinkException("the packet router refused a command: " + answer);
+        }
+        return answer.split(" ");
+    }
+}
