@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.testcontainers.DockerClientFactory;
 
 /** Containers whose processes only their engine sees, as on another kernel: it alone can kill, pause and start them. */
-@Tag("long")
+@Tag("acceptance")
 class EngineKilledClusterIT extends ClusterContract {
     private static final long SECOND = 1_000_000_000;
     private static final long MILLI = 1_000_000;

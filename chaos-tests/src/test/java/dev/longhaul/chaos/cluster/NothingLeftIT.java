@@ -33,7 +33,7 @@ class NothingLeftIT {
         assertEquals(6, remains.ports().size());
     }
 
-    @Tag("long")
+    @Tag("acceptance")
     @ParameterizedTest
     @ValueSource(strings = {"close", "fail", "TERM", "KILL"})
     void ofProcessesThatEndOtherwise(String end) throws Exception {
@@ -50,7 +50,7 @@ class NothingLeftIT {
     }
 
     /** What ends a harness is the same as with processes; here it is seen that its containers go with it. */
-    @Tag("long")
+    @Tag("acceptance")
     @ParameterizedTest
     @ValueSource(strings = {"close", "INT"})
     void ofContainersThatEndOtherwise(String end) throws Exception {

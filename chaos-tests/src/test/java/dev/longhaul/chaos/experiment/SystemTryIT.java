@@ -48,6 +48,7 @@ class SystemTryIT {
     }
 
     /** With a certificate that was made for the run. */
+    @Tag("acceptance")
     @Test
     void aProductThatIsAskedOverHttpsFits() throws IOException {
         Containers.system("openbao");

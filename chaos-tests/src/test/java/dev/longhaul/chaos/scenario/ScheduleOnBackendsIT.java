@@ -73,7 +73,7 @@ class ScheduleOnBackendsIT {
         }
     }
 
-    @Tag("long")
+    @Tag("acceptance")
     @ParameterizedTest
     @ValueSource(strings = {"processes", "containers"})
     void aFileOfClockAndDiskFaultsIsPlayedOnBothToo(String backend) throws IOException {
