@@ -2,6 +2,7 @@ package dev.longhaul.chaos.engine;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -20,6 +21,7 @@ public final class Pod {
     private final BooleanSupplier processesVisible;
     private final UnreapedContainer holder;
     private final Optional<PodHelper> helper;
+    private final PodKernel kernel;
     private volatile NodeDefinition container;
     private volatile NodeContainer latest;
     /** A spare process may be suspended while it warms up, so it must not become the node yet. */
@@ -41,8 +43,16 @@ public final class Pod {
         } else {
             holder = new UnreapedContainer(owner, images.toxiproxy().name()).withCommand("-host=127.0.0.1");
         }
+        kernel = new PodKernel(owner, holder, hasShell, shape.sysctls().getOrDefault(node, Map.of()));
+        kernel.configure();
         holder.startIn(network, network.pod(), List.of(PodSet.peerName(node), PodSet.realName(node)), published);
         helper = hasShell ? PodHelper.attach(owner.client(), holder.getContainerId()) : Optional.empty();
+        kernel.verify();
+    }
+
+    /** Reads the kernel version and the TCP settings in this pod; empty if the pod has no shell. */
+    public Map<String, String> kernel() {
+        return kernel.read();
     }
 
     UnreapedContainer holder() {
