@@ -96,7 +96,7 @@ final class FigureTables {
         }
         Stream<String> notes = rows.isEmpty()
                 ? Stream.empty()
-                : Stream.of(RecoveryText.DEFINITION,
+                : Stream.of(RecoveryText.DEFINITION, RecoveryText.caveat(facts),
                         rows.stream().anyMatch(row -> row.get(3).endsWith("*")) ? "* Catch-up not checked." : "");
         rows.add(0, List.of(RecoveryText.marked("Median recovery", facts.header()), "Fault", "Service", "Redundancy"));
         return (rows.size() == 1 ? "" : TerminalText.table(rows, TerminalText.WIDTH))

@@ -78,7 +78,7 @@ class RecoveryReportTest {
         Map<String, String> files = DecisionPageTest.files(backingOff());
         for (String page : List.of(Report.PAGE, Report.DECISION)) {
             assertHas(firstScreen(files.get(page)), "partition (" + PROXY + ")", "Recovery of service " + PROXY,
-                    "Recovery of redundancy " + PROXY);
+                    "Recovery of redundancy " + PROXY, "because the TCP proxy hides TCP’s back-off");
         }
         assertHas(files.get("report.md"), PROXY);
         assertHas(files.get("pictures/recovery-service-0.svg"), "Time after the heal, s (" + PROXY + ")");
@@ -110,10 +110,35 @@ class RecoveryReportTest {
     }
 
     @Test
+    void aGoodVerdictNamesASlowRecovery() {
+        Map<String, String> files = DecisionPageTest.files(partitions(passing(), 30, 1000, 2000, 31_000));
+        for (String page : List.of(Report.PAGE, Report.DECISION)) {
+            assertHas(firstScreen(files.get(page)), "provisionally met",
+                    ". Slow recovery: store took up to 31.5 s after a 30 s partition");
+        }
+        assertHas(new ReportParts(files.get(Report.DECISION)).part("verdicts").text(),
+                "No trial missed an objective. Recovery took up to 31.5 s");
+        assertHas(Report.headline(Analysis.of(partitions(passing(), 30, 1000, 1000, -90_000).run())), "took over 90 s");
+        assertFalse(Report.headline(Analysis.of(partitions(passing(), 30, 9000).run())).contains("Slow"));
+    }
+
+    private static Drill passing() {
+        return new Drill().packets().trial(TrialKind.KILL).write("eu", 1100, 2000, Outcome.OK);
+    }
+
+    @Test
+    void aLowerBoundInTheEvidenceStaysALowerBound() {
+        Drill stuck = partitions(new Drill().packets().sysctls(Map.of()), 30, -80_000, -90_000, -90_000);
+        assertHas(advice(partitions(tuned(stuck), 30, 500, 600, 700)),
+                "against over 90 s (n = 3, 3 timed out; range over 80 s to over 90 s)");
+    }
+
+    @Test
     void aSettingThatCuresASlowRecoveryIsNamedOnBothPages() {
         Drill drill = partitions(partitions(tuned(backingOff().packets()), 10, 500, 600), 30, 500, 700);
         String finding = "tcp_retries2=5 shortens the recovery of service. After a 30 s partition, the median is 600 ms"
-                + " (n = 2), against 29 s (n = 3) for store with tcp_retries2=15.";
+                + " (n = 2; range 500 ms to 700 ms), against 29 s (n = 3; range 28 s to 31 s) for store with"
+                + " tcp_retries2=15.";
         assertEquals(finding, advice(drill));
         Map<String, String> files = DecisionPageTest.files(drill);
         for (String page : List.of(Report.PAGE, Report.DECISION)) {
@@ -123,7 +148,8 @@ class RecoveryReportTest {
 
     @Test
     void aFindingNeedsEnoughTrialsALargeEffectAndNoOtherDifference() {
-        assertHas(advice(partitions(tuned(backingOff().packets()), 30, 500, 700)), "may shorten", "rule out chance");
+        assertHas(advice(partitions(tuned(backingOff().packets()), 30, 500, 700)),
+                "Not enough trials to tell whether tcp_retries2=5 shortens", "-Dpartitions=30s -Dtrials=4");
         assertEquals("", advice(partitions(tuned(backingOff().packets()), 30, 20_000, 20_000, 20_000)));
         assertEquals("", advice(partitions(tuned(backingOff().packets()), 30, -500, -500, -500)));
         assertEquals("", advice(partitions(tuned(backingOff().packets()), 20, 500, 500, 500)));
@@ -137,14 +163,15 @@ class RecoveryReportTest {
             (trial == 3 ? tuned(drill) : drill).trial(TrialKind.REGION_LOSS).write("eu", 1100, trial < 3 ? 2000 : 9000,
                     Outcome.OK);
         }
-        assertEquals("tcp_retries2=15 shortens the write downtime. After a region loss, the median is 1 s (n = 3),"
-                + " against 8 s (n = 3) for store with tcp_retries2=5.", advice(drill));
+        assertEquals("tcp_retries2=15 shortens the write downtime. After a region loss, the median is 1 s (n = 3;"
+                + " range 1 s to 1 s), against 8 s (n = 3; range 8 s to 8 s) for store with tcp_retries2=5.",
+                advice(drill));
     }
 
     @Test
     void aComparisonIsSuggestedOnlyWhereBackOffCouldExplainTheRecovery() {
         assertHas(advice(backingOff().packets()), "Suggestion, not tested:",
-                "longhaul run -Dsysctls=default,tcp_retries2=5");
+                "longhaul run -Dsuites=Recovery -Dpartitions=30s -Dtrials=4 -Dsysctls=default,tcp_retries2=5");
         assertEquals("", advice(backingOff()));
         assertEquals("", advice(partitions(new Drill().packets(), 30, 2000)));
         assertEquals("", advice(partitions(new Drill().packets(), 10, 40_000)));

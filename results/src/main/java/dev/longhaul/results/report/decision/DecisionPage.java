@@ -85,7 +85,8 @@ public final class DecisionPage {
 
     private void recovery(Section section) {
         RecoverySection details = new RecoverySection(facts);
-        if (details.measured() || !documented.isEmpty()) {
+        if (details.measured() || Stream.of(Column.values()).filter(Column::isRecovery)
+                .anyMatch(column -> documented.stream().anyMatch(one -> one.figures().containsKey(column.key)))) {
             section.grid(figures("recovery"));
         }
         details.write(section);

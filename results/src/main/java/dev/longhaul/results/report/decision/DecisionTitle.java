@@ -10,6 +10,7 @@ import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
+import dev.longhaul.results.report.recovery.SlowRecovery;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -35,7 +36,8 @@ public final class DecisionTitle {
         }
         DecisionTitle title = new DecisionTitle(facts.header());
         List<Ranking> rankings = Ranking.of(facts.header(), facts.decision());
-        return rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings);
+        return SlowRecovery.append(rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings), facts,
+                rankings.stream().flatMap(ranking -> ranking.best().stream()).map(one -> one.choice().cell().cell()));
     }
 
     /** Returns whether a product meets the objectives. */

@@ -17,6 +17,7 @@ import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.KernelAdvice;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.IntSummaryStatistics;
@@ -69,7 +70,7 @@ final class FirstScreen {
                 product -> new Prose().figure(product.name(), "verdicts").text(": " + Reasons.of(product).get(0)))
                 .toList());
         top.note(Stream
-                .of(few ? "" : legend(), timeoutsDiffer() ? UNEQUAL_TIMEOUTS : "",
+                .of(few ? "" : legend(columns), RecoveryText.caveat(facts), timeoutsDiffer() ? UNEQUAL_TIMEOUTS : "",
                         more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts).",
                         unmeasured.isEmpty() || columns.isEmpty()
                                 ? ""
@@ -139,7 +140,7 @@ final class FirstScreen {
     }
 
     private Grid productColumns(List<Column> columns) {
-        Grid grid = new Grid(line(Value.of("Figure").note("downtime, recovery and latency are medians"), products,
+        Grid grid = new Grid(line(Value.of("Figure").note(medians(columns)), products,
                 product -> name(product).note(
                         (product.best() && products.size() > 1 ? "Recommended · " : "") + product.status().label())))
                 .compact();
@@ -172,11 +173,15 @@ final class FirstScreen {
         return column.heading(facts).note(unlike ? "not comparable: leader regions differ" : "");
     }
 
-    private String legend() {
+    private static String medians(List<Column> columns) {
+        return "downtime" + (columns.contains(Column.RECOVERY) ? ", recovery" : "") + " and latency are medians";
+    }
+
+    private String legend(List<Column> columns) {
         return products.stream().map(Product::status).distinct().sorted().map(Status::text)
                 .collect(
                         Collectors.joining(" · ", "",
-                                " · – Not measured. Downtime, recovery and latency are medians for the slowest region."));
+                                " · – Not measured. " + Words.sentence(medians(columns)) + " for the slowest region."));
     }
 
     static <T> List<Value> line(Value label, List<T> items, Function<T, Value> value) {

@@ -10,8 +10,10 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.SlowRecovery;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The reasons for a product's verdict. */
 final class Reasons {
@@ -36,6 +38,8 @@ final class Reasons {
         if (reasons.isEmpty()) {
             reasons.add(product.assessment().passes() ? "No trial missed an objective." : unknown(product));
         }
+        SlowRecovery.of(product.facts(), Stream.of(product.cell())).ifPresent(
+                slow -> reasons.add("Recovery took " + slow.text() + ". The RTO does not cover recovery."));
         if (!manual.isEmpty()) {
             reasons.add("An operator must act " + Words.list(manual.stream().map(product::after).toList()) + ".");
         }

@@ -1,6 +1,8 @@
 package dev.longhaul.results.report.recovery;
 
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.BackOff;
 import dev.longhaul.results.measure.summary.SysctlEffect;
@@ -10,12 +12,14 @@ import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Words;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -24,6 +28,8 @@ import org.apiguardian.api.API;
 public final class KernelAdvice {
     private static final String RETRIES = "tcp_retries2";
     private static final String SUGGESTED = RETRIES + "=5";
+    /** Three trials of each setting can just prove a difference. The fourth allows for one that is discarded. */
+    private static final int ENOUGH_TRIALS = 4;
 
     private final Facts facts;
     private final RunHeader run;
@@ -56,19 +62,36 @@ public final class KernelAdvice {
     }
 
     private Prose finding(SysctlEffect effect) {
-        String claim = settings(effect.fast(), effect.slow()) + (effect.proven() ? " shortens" : " may shorten")
-                + " the " + figure(effect);
+        String claim = (effect.proven() ? "" : "Not enough trials to tell whether ")
+                + settings(effect.fast(), effect.slow()) + " shortens the " + figure(effect);
         String name = RecoveryText.configuration(facts, effect.slow());
         String slow = settings(effect.slow(), effect.fast());
-        return new Prose().strong((effect.stage().isPresent() ? RecoveryText.marked(claim, run) : claim) + ".")
+        Prose text = new Prose().strong((effect.stage().isPresent() ? RecoveryText.marked(claim, run) : claim) + ".")
                 .text(" After a " + fault(effect) + ", the median is " + median(effect.times().fast()) + ", against "
                         + median(effect.times().slow()) + " for " + name
-                        + (name.contains(slow) ? "" : " with " + slow) + "."
-                        + (effect.proven() ? "" : " The trials do not rule out chance; add more with -Dadd."));
+                        + (name.contains(slow) ? "" : " with " + slow) + ".");
+        if (effect.proven()) {
+            return text;
+        }
+        return effect.stage().isPresent()
+                ? text.text(" To find out, run ").code(repeat(effect.length()))
+                : text.text(" Add trials with -Dadd.");
     }
 
+    /** Returns "29 s (n = 3; range 28 s to 31 s)". */
     private static String median(Sample times) {
-        return Words.middle(times) + " (n = " + Words.n(times) + ")";
+        long least = LongStream.concat(times.observed(), times.censored()).min().orElseThrow();
+        String shortest = (times.observed().anyMatch(time -> time == least) ? "" : "over ") + Numbers.duration(least);
+        return Words.middle(times) + " (n = " + Words.n(times)
+                + (times.n() == 1 ? "" : "; range " + shortest + " to " + Words.longest(times)) + ")";
+    }
+
+    /** Returns this run's command, changed to run only recovery trials, and enough of them to rule out chance. */
+    private String repeat(long length) {
+        return run.command().replaceAll(" -D(seed|add|budget|suites|partitions|trials)=.*?(?= -D|$)", "")
+                + " -Dsuites=Recovery -Dpartitions="
+                + BigDecimal.valueOf(length, 9).stripTrailingZeros().toPlainString()
+                + "s -Dtrials=" + ENOUGH_TRIALS;
     }
 
     private static String figure(SysctlEffect effect) {
@@ -99,15 +122,19 @@ public final class KernelAdvice {
     }
 
     private Optional<Prose> suggestion() {
-        List<String> slow = cells.stream()
+        List<Cell> slow = cells.stream()
                 .filter(cell -> run.backendDescription().packets() && !cell.yardstick()
                         && rivals(cell).findAny().isEmpty()
                         && !sysctls(cell).containsKey(RETRIES) && BackOff.fits(facts.figures(cell).recoveries()))
-                .map(cell -> RecoveryText.configuration(facts, cell)).toList();
-        String command = run.command().replaceAll(" -D(seed|add|sysctls)=.*?(?= -D|$)", "") + " -Dsysctls=default,"
-                + SUGGESTED;
-        return Optional.of(new Prose().strong("Suggestion, not tested:").text(" the slow recovery of "
-                + Words.list(slow) + " fits TCP’s retransmission back-off. To test whether " + SUGGESTED
-                + " shortens it, run ").code(command)).filter(any -> !slow.isEmpty());
+                .toList();
+        return slow.stream().findFirst().flatMap(cell -> facts.figures(cell).recovery(Stage.REDUNDANCY))
+                .map(worst -> new Prose().strong("Suggestion, not tested:")
+                        .text(" the slow recovery of "
+                                + Words.list(
+                                        slow.stream().map(cell -> RecoveryText.configuration(facts, cell)).toList())
+                                + " fits TCP’s retransmission back-off. To test whether " + SUGGESTED
+                                + " shortens it, run ")
+                        .code(repeat(worst.length()).replaceAll(" -Dsysctls=\\S*", "") + " -Dsysctls=default,"
+                                + SUGGESTED));
     }
 }

@@ -73,14 +73,25 @@ public final class RecoveryText {
     }
 
     /** Returns the sentences that explain the run's {@link #mark}, or nothing. */
-    public static String whyOptimistic(RunHeader run) {
+    static String whyOptimistic(RunHeader run) {
         if (!RecoveryTimes.optimistic(run)) {
             return "";
         }
         return "These recovery times are optimistic. On a real network, TCP backs off during a partition, and a "
                 + "connection can stay silent long after the heal. "
-                + (run.backendDescription().simulated() ? "The simulation" : "This run’s TCP proxy")
+                + Words.sentence(links(run))
                 + " has no such back-off. To measure it, run real nodes with -Dlinks=packets.";
+    }
+
+    /** Returns the reason for the run's {@link #mark} in one sentence, or nothing if no figure has the mark. */
+    public static String caveat(Facts facts) {
+        return RecoveryTimes.optimistic(facts.header()) && new RecoverySection(facts).measured()
+                ? "Recovery is optimistic, because " + links(facts.header()) + " hides TCP’s back-off."
+                : "";
+    }
+
+    private static String links(RunHeader run) {
+        return run.backendDescription().simulated() ? "the simulation" : "the TCP proxy";
     }
 
     /** Returns a warning if the figure rests on weaker evidence than its definition asks for, or nothing. */

@@ -12,6 +12,7 @@ import dev.longhaul.results.report.page.Setting;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
+import dev.longhaul.results.report.recovery.SlowRecovery;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -48,7 +49,11 @@ public final class Headline {
         if (ScenarioFigures.onlySchedules(facts.analysis)) {
             return new ScenarioSummary(facts).title();
         }
-        return facts.products() ? DecisionTitle.of(facts) : RecoveryText.title(facts).orElseGet(() -> settings(facts));
+        if (facts.products()) {
+            return DecisionTitle.of(facts);
+        }
+        return RecoveryText.title(facts).orElseGet(() -> SlowRecovery.append(settings(facts), facts,
+                facts.analysis.cells().stream().map(CellResult::cell).filter(facts::isRecommended)));
     }
 
     private static String unsafeProducts(Facts facts) {

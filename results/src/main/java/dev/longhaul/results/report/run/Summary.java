@@ -18,6 +18,7 @@ import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.KernelAdvice;
+import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -134,7 +135,8 @@ final class Summary {
     }
 
     private Prose legend() {
-        Prose legend = Prose.of("Times are medians. CI is the 95% confidence interval.");
+        Prose legend = Prose.of(("Times are medians. CI is the 95% confidence interval. " + RecoveryText.caveat(facts))
+                .strip());
         List<CellResult> shown = facts.products()
                 ? List.of()
                 : facts.worlds().stream().flatMap(topology -> described(topology).stream()).toList();
