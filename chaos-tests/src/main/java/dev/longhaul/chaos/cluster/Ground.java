@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.regions.NodeRole;
 import java.net.InetSocketAddress;
@@ -72,6 +73,15 @@ public interface Ground {
     /** Runs a command on the machine of a process that runs, as somebody does who is logged in there; returns when it has ended, or its time is over. */
     default Ran run(int process, List<String> command, Duration within) throws InterruptedException {
         throw new UnsupportedOperationException("this backend cannot run commands on a node's machine");
+    }
+
+    /**
+     * Starts a client program inside a client region's network. Destroying the process removes its container.
+     *
+     * @param region empty for a place that reaches every process without emulated latency or faults
+     */
+    default Process startClient(String region, ClientLaunch launch) {
+        throw new ClusterFailure("this cluster's network has no place for client programs");
     }
 
     /** The folder in which a node is to keep its data, as it sees it itself. */

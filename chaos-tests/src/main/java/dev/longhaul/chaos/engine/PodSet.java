@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -165,6 +166,16 @@ public final class PodSet implements AutoCloseable {
     /** The id of a client region's pod, whose network namespace a container can join. */
     public String clientPod(int region) {
         return clientPods.get(region).getContainerId();
+    }
+
+    /**
+     * Starts a client program in a client region's pod. Without a region, the program joins the router's network
+     * namespace, whose own packets cross no link.
+     */
+    public Process startClient(OptionalInt region, String image, ClientLaunch launch) {
+        return ClientContainer.start(owner,
+                region.isPresent() ? clientPod(region.getAsInt()) : gateway.getContainerId(),
+                image, launch);
     }
 
     /** The address from which the nodes see a client region connect. */

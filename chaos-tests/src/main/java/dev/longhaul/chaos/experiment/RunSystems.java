@@ -108,7 +108,7 @@ public final class RunSystems {
                 .ifPresent(lacking -> missing.put(of.name(), of.name() + " " + lacking));
         List<Image> images = lacksPackets
                 ? List.of()
-                : of.processes().stream().flatMap(kind -> image(of, kind).stream()).toList();
+                : of.containers().stream().flatMap(kind -> image(of, kind).stream()).toList();
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         records.add(record(system, images.stream().map(Image::text).distinct().collect(Collectors.joining(", ")),
                 backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls()));

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.runtime;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.NodeContainer;
 import dev.longhaul.chaos.engine.Pod;
@@ -19,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.apiguardian.api.API;
 
 /** A cluster in the containers of a {@link PodSet}. Its proxy or packet router runs in the pods' gateway. */
@@ -88,6 +90,11 @@ public final class ContainerRuntime implements NodeRuntime {
         return new Address("0.0.0.0:" + number, PodSet.peerName(node) + ":" + number, direct);
     }
 
+    @Override
+    public Optional<String> ip(int node) {
+        return Optional.of(pods.nodeAddress(node));
+    }
+
     /** A process that an earlier cluster has left must not find that cluster's data. */
     @Override
     public String dataDirectory(int node) {
@@ -118,6 +125,15 @@ public final class ContainerRuntime implements NodeRuntime {
         NodeContainer container = pods.pod(node).latest().orElseThrow(() -> new ClusterFailure("cannot run "
                 + command.get(0) + " on node " + node + " of cluster " + cluster.name() + ": the node is not running"));
         return ClusterFailure.ofEngine(() -> container.run(command, timeout));
+    }
+
+    @Override
+    public Process startClient(OptionalInt region, ClientLaunch launch) {
+        if (!shape.carriesPackets()) {
+            return NodeRuntime.super.startClient(region, launch);
+        }
+        return ClusterFailure.ofEngine(() -> pods.startClient(region,
+                provider.image(launch.images(), "pull the image from a registry").name(), launch));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.runtime;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.network.Network;
@@ -10,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.apiguardian.api.API;
 
 /**
@@ -50,6 +52,15 @@ public interface NodeRuntime extends AutoCloseable {
 
     /** Runs a command on the machine of a running node, and waits until the command exits or times out. */
     Ran exec(int node, List<String> command, Duration timeout) throws InterruptedException;
+
+    /**
+     * Starts a client program inside the network of a client region. The caller must destroy the process.
+     *
+     * @param region the region's index among the topology's clients; empty to bypass the emulated links
+     */
+    default Process startClient(OptionalInt region, ClientLaunch launch) {
+        throw new ClusterFailure("a client program can run inside its region only in containers, with -Dlinks=packets");
+    }
 
     /** The last lines of a node's output, joined by {@code " | "}; empty if the node has never started. */
     String logs(int node);

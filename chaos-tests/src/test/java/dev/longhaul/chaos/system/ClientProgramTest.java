@@ -17,6 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A descriptor whose clients ask through a program. */
 class ClientProgramTest {
@@ -71,11 +72,23 @@ class ClientProgramTest {
                     + " command line",
             "PROGRAM put} | PROGRAM put, body: x} | clients.operations.put.body: PROGRAM requests have a fixed format",
             "PROGRAM put} | PROGRAM start} | clients.operations.put.ask: must be a method",
+            "a b], | a b], images: [i], | clients.program.images: a program can run inside its region only if",
+            "a b], | a b], copy: [f], | clients.program.copy: this key applies only to a program in a container",
             "  program: { | # { | clients: the key 'program' is missing"})
     void whatCannotWorkIsRefusedAtItsPlace(String right, String wrong, String told) {
         String message = assertThrows(ProfileException.class, () -> read(SYSTEM.replace(right, wrong))).getMessage();
 
         assertTrue(message.matches("made-up.yaml:\\d+:\\d+: .*") && message.contains(": " + told), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/file", "vendor/../../file"})
+    void onlyFilesInTheDescriptorsDirectoryAreCopied(String name) {
+        String text = "links: packets\n" + SYSTEM.replace("a b],", "a b], images: [i], copy: [" + name + "],");
+
+        String message = assertThrows(ProfileException.class, () -> read(text)).getMessage();
+
+        assertTrue(message.contains("'" + name + "' is not in the descriptor's directory"), message);
     }
 
     /** It could name a leader, and need not. */

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Companion;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.place.Layout;
+import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.runtime.NodeRuntime;
 import dev.longhaul.regions.LinkId;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -50,6 +52,13 @@ record ClusterGround(int size, Optional<Layout> layout, NodeRuntime runtime, Emu
     @Override
     public Ran run(int process, List<String> command, Duration within) throws InterruptedException {
         return runtime.exec(process, command, within);
+    }
+
+    @Override
+    public Process startClient(String region, ClientLaunch launch) {
+        return runtime.startClient(region.isEmpty()
+                ? OptionalInt.empty()
+                : OptionalInt.of(layout.orElseThrow().world().clients().indexOf(region)), launch);
     }
 
     @Override

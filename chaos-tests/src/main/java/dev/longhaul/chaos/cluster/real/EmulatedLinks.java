@@ -86,7 +86,7 @@ final class EmulatedLinks implements AutoCloseable {
 
     /** Whether the link carries requests or replies. */
     boolean isConnected(LinkId link) {
-        return link.betweenNodes() && network.carriesAllPorts() || addresses.containsKey(link)
+        return network.carriesAllPorts() || addresses.containsKey(link)
                 || addresses.containsKey(link.reversed());
     }
 

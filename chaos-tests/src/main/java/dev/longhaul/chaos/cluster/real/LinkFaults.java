@@ -113,12 +113,11 @@ final class LinkFaults {
 
     /** Where one side of a cut is a part of the world, those to what stands beside its nodes are among them. */
     private List<LinkId> concerned(Fault fault, Aim aim) {
-        if (SiteLinks.of(fault, aim.nodes(), layout.world()).isPresent()) {
+        if (fault.target() instanceof Target.Client || SiteLinks.of(fault, aim.nodes(), layout.world()).isPresent()) {
             return CutLinks.of(fault, aim, layout.whole()).stream().filter(links::isConnected).toList();
         }
         Which which = CutLinks.which(fault);
-        if (which == null || !which.leadsOut() || layout.companions().isEmpty()
-                || fault.target() instanceof Target.Client) {
+        if (which == null || !which.leadsOut() || layout.companions().isEmpty()) {
             return CutLinks.of(fault, aim, layout.world());
         }
         List<Integer> inside = new ArrayList<>(aim.nodes());

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cluster.real;
 
 import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.network.Network;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -118,6 +120,11 @@ final class WarmPool implements NodeRuntime {
     @Override
     public Ran exec(int node, List<String> command, Duration timeout) throws InterruptedException {
         return runtime.exec(node, command, timeout);
+    }
+
+    @Override
+    public Process startClient(OptionalInt region, ClientLaunch launch) {
+        return runtime.startClient(region, launch);
     }
 
     @Override

@@ -7,10 +7,12 @@ import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.system.ClientProgram;
 import dev.longhaul.chaos.system.Connector;
 import dev.longhaul.chaos.system.Contact;
-import dev.longhaul.chaos.system.Dialect;
 import dev.longhaul.chaos.system.DescriptorFailure;
+import dev.longhaul.chaos.system.Dialect;
 import dev.longhaul.chaos.system.HttpAnswer;
 import dev.longhaul.chaos.system.UserCache;
+import dev.longhaul.chaos.system.program.ProgramHost.InRegion;
+import dev.longhaul.chaos.system.program.ProgramHost.OnHost;
 import dev.longhaul.chaos.system.program.StandingProgram.Added;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
@@ -39,15 +41,20 @@ final class ProgramConnector implements Connector {
     private final Contact cluster;
     private final ClientProgram program;
     private final Map<String, String> lists;
-    private final String libraries;
+    private final ProgramHost host;
     private final Map<Place, StandingProgram> programs = new HashMap<>();
     private RunNotes notes = new RunNotes();
 
     ProgramConnector(Contact cluster) {
         this.cluster = cluster;
         lists = cluster.lists().get();
-        program = JavaSource.unpacked(cluster.system().program().orElseThrow().with(lists), UserCache.folder());
-        libraries = cluster.system().requirements().libraries().classPath();
+        ClientProgram described = cluster.system().program().orElseThrow().with(lists);
+        String libraries = cluster.system().requirements().libraries().classPath();
+        program = described.inRegion() ? described : JavaSource.unpacked(described, UserCache.folder());
+        host = program.inRegion()
+                ? new InRegion(program, libraries, cluster.ground().orElseThrow(),
+                        cluster.system().nodes().clientPort())
+                : new OnHost(program, libraries);
     }
 
     @Override
@@ -81,8 +88,8 @@ final class ProgramConnector implements Connector {
             List<Place> before = programs.keySet().stream()
                     .filter(other -> other.region().equals(region) && other.nodes().equals(nodes)).toList();
             before.forEach(old -> programs.remove(old).close());
-            there = new StandingProgram(new StandingProgram.Start(program, place.variables(), start(region, nodes),
-                    name(region), cluster::shown), notes);
+            there = new StandingProgram(new StandingProgram.Start(program, host.starter(region, place.variables()),
+                    start(region, host.addresses(nodes)), name(region), cluster::shown), notes);
             programs.put(place, there);
         }
         return there;
@@ -91,20 +98,16 @@ final class ProgramConnector implements Connector {
     private Map<String, String> variables() {
         Map<String, String> values = new HashMap<>(lists);
         values.putAll(cluster.secrets().get());
-        Map<String, String> variables = program.variables(values);
-        if (!libraries.isEmpty()) {
-            variables.putIfAbsent("CLASSPATH", libraries);
-        }
-        return variables;
+        return program.variables(values);
     }
 
     private String name(String region) {
         return cluster.system().name() + (region.isEmpty() ? "" : " in " + region);
     }
 
-    private static String start(String region, List<InetSocketAddress> nodes) {
+    private static String start(String region, List<String> nodes) {
         ObjectNode start = JSON.createObjectNode().put("region", region);
-        nodes.forEach(node -> start.withArray("nodes").add(node.getHostString() + ":" + node.getPort()));
+        nodes.forEach(start.withArray("nodes")::add);
         return start.toString();
     }
 

@@ -37,7 +37,7 @@ final class ProgramFiles {
     ProgramFiles(ClientProgram program, String libraries, Path cache) {
         this.program = program;
         command = new ArrayList<>(program.command());
-        program.copy().forEach(name -> add(name, program.file(name)));
+        program.copy().forEach(name -> add(name, program.file(name).normalize()));
         JavaSource.named(program).ifPresent(source -> {
             JavaClasses compiled = JavaClasses.compile(program, JavaSource.file(program, source, cache), libraries,
                     cache);

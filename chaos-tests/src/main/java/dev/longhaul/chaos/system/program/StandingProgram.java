@@ -8,7 +8,6 @@ import dev.longhaul.chaos.system.DescriptorFailure;
 import dev.longhaul.chaos.system.program.ProgramRequest.Outcome;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.Map;
@@ -39,12 +38,11 @@ final class StandingProgram implements AutoCloseable {
     /**
      * What is started, and for whom.
      *
-     * @param variables of its environment, beside those of this process
      * @param start what it is told at its start, in braces
      * @param name for people
      * @param shown makes what it prints fit to be read: without secrets
      */
-    record Start(ClientProgram program, Map<String, String> variables, String start, String name,
+    record Start(ClientProgram program, ProgramHost.Starter process, String start, String name,
             UnaryOperator<String> shown) {}
 
     /** What the way to a program and back adds to a request, ns: half of the echoes took no longer, and 99 %. */
@@ -164,7 +162,7 @@ final class StandingProgram implements AutoCloseable {
 
     /** From its start to its end; what it did then. */
     private String live() throws InterruptedException {
-        try (ProgramProcess now = new ProgramProcess(process(), line -> log.add(what.shown().apply(line)),
+        try (ProgramProcess now = new ProgramProcess(what.process().start(), line -> log.add(what.shown().apply(line)),
                 this::wake)) {
             synchronized (this) {
                 life = now;
@@ -195,15 +193,6 @@ final class StandingProgram implements AutoCloseable {
     private static String printed(ProgramProcess life) throws InterruptedException {
         String words = life.lastWords();
         return words.isEmpty() ? "" : ". Last output: " + words;
-    }
-
-    private Process process() throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(what.program().command()));
-        Program.find(what.program(), System.getenv().getOrDefault("PATH", ""))
-                .ifPresent(file -> builder.command().set(0, file.toString()));
-        what.program().folder().ifPresent(folder -> builder.directory(folder.toFile()));
-        builder.environment().putAll(what.variables());
-        return builder.start();
     }
 
     /** Waits for something to ask; null when it has ended, or is to. */

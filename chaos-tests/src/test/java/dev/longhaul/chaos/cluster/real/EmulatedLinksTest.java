@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,13 +85,14 @@ class EmulatedLinksTest {
         }
     }
 
-    /** In openbao-patroni, OpenBao and Patroni's etcd never dial each other. */
+    /** In openbao-patroni, OpenBao and Patroni's etcd never dial each other, and no client dials that etcd. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void processesWithoutADeclaredPortHaveALinkOnlyIfLinksCarryAllPorts(boolean allPorts) {
         Layout layout = new Layout(World.load("us-eu-ap"), DescribedSystem.load("openbao-patroni"));
-        List<LinkId> undeclared = layout.whole().nodeLinks().stream()
-                .filter(link -> layout.dialled(link).isEmpty() && layout.dialled(link.reversed()).isEmpty()).toList();
+        List<LinkId> undeclared = Stream.concat(layout.whole().nodeLinks().stream()
+                .filter(link -> layout.dialled(link).isEmpty() && layout.dialled(link.reversed()).isEmpty()),
+                layout.whole().clientLinks().stream().filter(link -> !layout.isNode(link.to().index()))).toList();
         Remembering network = new Remembering(allPorts, new ConcurrentHashMap<>());
         Journal journal = new Journal(ClusterView.allDown(3), line -> {}, () -> 0, view -> {});
 

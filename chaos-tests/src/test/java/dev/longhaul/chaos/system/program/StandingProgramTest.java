@@ -52,11 +52,11 @@ class StandingProgramTest {
     private StandingProgram start(String script) throws IOException {
         Files.writeString(folder.resolve("client.sh"), script);
         notes.keepIn(folder);
+        ClientProgram program = new ClientProgram(List.of("sh", "client.sh"), Map.of(), Optional.of(folder),
+                "made-up.yaml:7:3");
         return new StandingProgram(
-                new Start(
-                        new ClientProgram(List.of("sh", "client.sh"), Map.of(), Optional.of(folder),
-                                "made-up.yaml:7:3"),
-                        Map.of("PASSWORD", "s3cret"), "{\"nodes\":[\"n\"]}", "made-up",
+                new Start(program, new ProgramHost.OnHost(program, "").starter("", Map.of("PASSWORD", "s3cret")),
+                        "{\"nodes\":[\"n\"]}", "made-up",
                         text -> text.replace("s3cret", "(secret)")),
                 notes);
     }
