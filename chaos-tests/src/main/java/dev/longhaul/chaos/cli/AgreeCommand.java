@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
         "Checks that simulation, processes and containers give the same results.",
         "Exit codes: 0 the results agree, 2 too few trials, 3 the results differ."}, footer = {
                 "  longhaul agree --regions three-az --timeouts 150-300 --trials 200",
-                "  longhaul agree --systems etcd --proxy none,longhaul --trials 50"})
+                "  longhaul agree --systems etcd --links packets,longhaul --trials 50"})
 final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final String BACKEND = "cluster";
     /** Defaults that every proxy, and a run without one, can serve. */
@@ -55,8 +55,8 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
             + " latencies measured there. Default: ${DEFAULT-VALUE}")
     private List<String> backends = List.of();
 
-    @Option(names = "--links", paramLabel = "NAME,...", description = "Compares proxies instead of backends: two or more of none, longhaul and"
-            + " toxiproxy. Shows whether the proxy affects failover. Also: --proxy")
+    @Option(names = "--links", paramLabel = "NAME,...", description = "Compares links instead of backends: two or more of none, packets, longhaul"
+            + " and toxiproxy. Shows whether the links affect failover. Also: --proxy")
     private List<String> links = List.of();
 
     @Option(names = "--done", paramLabel = "DIR,...", description = "Finished runs of the same trials to reuse. Their backends do not run again.")
@@ -180,8 +180,8 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
         if (chosen.size() < 2 || !done.isEmpty()) {
             throw new BadOption("--links", String.join(",", links),
                     done.isEmpty()
-                            ? "list at least two proxies to compare."
-                            : "a comparison of proxies cannot reuse runs. Remove --done.");
+                            ? "list at least two kinds of links to compare."
+                            : "a comparison of links cannot reuse runs. Remove --done.");
         }
         long seed = System.nanoTime();
         Map<String, Experiment> experiments = new LinkedHashMap<>();
@@ -189,7 +189,7 @@ final class AgreeCommand implements Callable<Integer>, Flags.TakesProperties {
             RunConfig config = properties.run(DIRECT, Map.of(BACKEND, Backend.CONTAINERS, "links", name), seed);
             experiments.put(name, new Experiment(config, System.out).showing(display()));
         }
-        return runAndCompare(experiments, new LinkedHashMap<>(), "proxies ");
+        return runAndCompare(experiments, new LinkedHashMap<>(), "links ");
     }
 
     private static ExitCode compare(Finished first, Finished second, String both) throws IOException {

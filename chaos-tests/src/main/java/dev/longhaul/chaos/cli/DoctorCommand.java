@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code longhaul doctor}: whether this machine is ready for a run. */
 @Command(name = "doctor", mixinStandardHelpOptions = true, description = {
-        "Checks Java, the container engine, images, permissions, ports and host load.",
+        "Checks Java, the container engine, images, packet links, permissions, ports and host load.",
         "The exit code is 2 if a check fails. Warnings alone give exit code 0."}, footer = {
                 "  longhaul doctor"})
 final class DoctorCommand implements Callable<Integer> {
@@ -21,9 +21,12 @@ final class DoctorCommand implements Callable<Integer> {
     @Option(names = "--runs", paramLabel = "DIR", description = "Directory to check. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/runs");
 
+    @Option(names = "--build", description = "Builds the packet router's image if it is missing.")
+    private boolean build;
+
     @Override
     public Integer call() throws InterruptedException {
-        boolean ready = Doctor.examine(runs, spec.commandLine().getOut()::println);
+        boolean ready = Doctor.examine(runs, build, spec.commandLine().getOut()::println);
         return (ready ? ExitCode.AS_WANTED : ExitCode.UNKNOWN).code();
     }
 }

@@ -7,6 +7,8 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.experiment.Machine;
 import dev.longhaul.chaos.experiment.SystemTry;
+import dev.longhaul.chaos.runtime.ContainerSetup;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
@@ -61,8 +63,8 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         return List.of(
                 Settings.REGIONS.byDefault("single-zone").help(
                         "The topology for --try. A system that spans regions uses three-az unless you set this."),
-                Settings.LINKS.byDefault("longhaul"), Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY,
-                Settings.IMAGE_JRE);
+                Settings.LINKS.byDefault("packets"), Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY,
+                Settings.IMAGE_JRE, Settings.IMAGE_LINKS, Settings.IMAGE_PACKETS);
     }
 
     @Override
@@ -121,7 +123,10 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
             return Optional.of(noEngine);
         }
         try {
-            Images.between(engine.get(), names, Images.of(engine.get(), names).toxiproxy());
+            ContainerSetup setup = ContainerSetup.find(new NodeRuntimes.Options(names, engine::get));
+            if (system.descriptor().needsPackets() && setup.whyNoPackets().isPresent()) {
+                return setup.whyNoPackets().map(why -> "packet links are unavailable: " + why);
+            }
             products(system).forEach(kind -> Images.anyOf(engine.get(), kind.images(), cure(kind)));
             return Optional.empty();
         } catch (EngineException missing) {
@@ -155,6 +160,9 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
                         + told.timing().filter(timing -> timing.timer() != FollowerTimer.RESET)
                                 .map(timing -> "; " + timing.timer().text(timing.usual())).orElse(""),
                 here(system));
+        if (told.needsPackets()) {
+            System.out.println("    needs packet links: 'longhaul doctor' checks for them");
+        }
         if (!told.toFetch().isEmpty()) {
             System.out.println("    needs libraries: a run fetches " + String.join(", ", told.toFetch()));
         }

@@ -52,7 +52,7 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
     public static final List<Setting<?>> SETTINGS = List.of(SIMULATED_RTTS, MEASURED_RTTS, SYSTEMS, TIMEOUTS,
             Settings.TRIALS, Settings.BUDGET, SEED, Settings.CLIENT_RATE, Settings.CLIENT_KEYS, Settings.CLIENT_TIMEOUT,
             Settings.CLUSTER, Settings.LINKS, Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY, Settings.IMAGE_JRE,
-            Settings.VERBOSE);
+            Settings.IMAGE_LINKS, Settings.IMAGE_PACKETS, Settings.VERBOSE);
     private static final String CLUSTER = "cluster";
     private static final long MILLISECOND = 1_000_000;
     private static final long LONGEST = 2000 * MILLISECOND;

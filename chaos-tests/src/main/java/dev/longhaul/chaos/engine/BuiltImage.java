@@ -142,7 +142,7 @@ enum BuiltImage {
 
     /** Calls the engine directly, because Testcontainers would pull the base under a name of its own choice. */
     private void build(DockerClient client, String name, Images.Image base, Map<String, byte[]> files) {
-        if (this == PATRONI) {
+        if (this == PATRONI || this == PACKETS) {
             System.err.println("building image " + name + " on " + base.name() + ", which may take minutes");
         }
         try {
@@ -159,8 +159,14 @@ enum BuiltImage {
             }
         } catch (IOException | RuntimeException e) {
             throw new EngineException("cannot build the image " + repository() + " from " + base.name() + ": "
-                    + e.getMessage() + "; " + cure(), e);
+                    + reason(e) + "; " + cure(), e);
         }
+    }
+
+    /** The engine quotes the whole command that failed, and the router's Dockerfile has only one. */
+    private String reason(Exception failure) {
+        String message = String.valueOf(failure.getMessage());
+        return this == PACKETS && message.contains("apt-get") ? "apt could not install iproute2 and nftables" : message;
     }
 
     private void fill(Path context, Map<String, byte[]> files) throws IOException {
@@ -181,8 +187,10 @@ enum BuiltImage {
         return switch (this) {
             case NODE -> "choose another base image with -Dimage.jre=, or a complete node image with -Dimage.node=";
             case LINKS -> "choose another base image with -Dimage.jre=, or use Toxiproxy with -Dlinks=toxiproxy";
-            case PATRONI, PACKETS ->
-                "the build downloads packages, so check that containers can reach the network";
+            case PACKETS -> "let containers reach a package mirror, or load the image from another machine and select"
+                    + " it with -Dimage.packets=";
+            case PATRONI ->
+                "the build downloads Debian and Python packages, so check that containers can reach the network";
         };
     }
 

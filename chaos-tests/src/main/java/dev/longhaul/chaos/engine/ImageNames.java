@@ -9,9 +9,12 @@ import java.util.Optional;
  * @param toxiproxy what stands between the nodes
  * @param jre what the node's image is built on
  * @param links what stands between the nodes of every system; not chosen: between Longhaul's own the real Toxiproxy
+ * @param proxy the image of the embedded proxy; not chosen: built from {@code jre}
+ * @param router the image of the packet router; not chosen: built from {@code jre}
+ * @param mayFallBack whether the embedded proxy replaces packet links on an engine that cannot carry packets
  */
 public record ImageNames(Optional<String> node, Optional<String> toxiproxy, Optional<String> jre,
-        Optional<LinkServer> links) {
+        Optional<LinkServer> links, Optional<String> proxy, Optional<String> router, boolean mayFallBack) {
     /** The official Toxiproxy. */
     public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
     /** The official JRE. */
@@ -24,5 +27,21 @@ public record ImageNames(Optional<String> node, Optional<String> toxiproxy, Opti
     /** With the usual links. */
     public ImageNames(Optional<String> node, Optional<String> toxiproxy, Optional<String> jre) {
         this(node, toxiproxy, jre, Optional.empty());
+    }
+
+    /** With exactly these links, from the images that a run builds. */
+    public ImageNames(Optional<String> node, Optional<String> toxiproxy, Optional<String> jre,
+            Optional<LinkServer> links) {
+        this(node, toxiproxy, jre, links, Optional.empty(), Optional.empty(), false);
+    }
+
+    /** Whether the links are packet links, by the user's choice or by default. */
+    public boolean choosesPackets() {
+        return links.equals(Optional.of(LinkServer.PACKETS));
+    }
+
+    /** Returns the same images with exactly these links. */
+    public ImageNames with(LinkServer other) {
+        return new ImageNames(node, toxiproxy, jre, Optional.of(other), proxy, router, false);
     }
 }

@@ -30,11 +30,12 @@ public record Images(Image node, Image toxiproxy) {
      * @param supervisable its entry point, if it is one of this project's node and so has a shell, in which a {@link Supervisor} can start it;
      *        else empty
      * @param substitute whether {@code chaos-tests/images/build} made it, or its base, in place of an official image
+     * @param router whether it is an image of the packet router
      */
-    public record Image(String name, String id, List<String> supervisable, boolean substitute) {
-        /** An image that is no substitute. */
+    public record Image(String name, String id, List<String> supervisable, boolean substitute, boolean router) {
+        /** An image that is neither a substitute nor a router. */
         public Image(String name, String id, List<String> supervisable) {
-            this(name, id, supervisable, false);
+            this(name, id, supervisable, false, false);
         }
 
         /** Both, for the record of a run; empty where there is none. A substitute under a vendor's name is marked. */
@@ -73,11 +74,11 @@ public record Images(Image node, Image toxiproxy) {
     }
 
     static Image between(DockerClient client, ImageNames names, Image toxiproxy) {
-        if (asksForPackets(names)) {
-            return BuiltImage.PACKETS.on(client, jre(client, names).get(cure("image.jre")));
+        if (names.choosesPackets()) {
+            return router(client, names);
         }
         if (asksForOwnLinks(names)) {
-            return earlierLinks(client, names)
+            return names.proxy().map(name -> chosen(client, name, "image.links")).or(() -> earlierLinks(client, names))
                     .orElseGet(() -> BuiltImage.LINKS.on(client, jre(client, names).get(cure("image.jre"))));
         }
         if (names.links().isPresent() || names.toxiproxy().isPresent()) {
@@ -88,12 +89,24 @@ public record Images(Image node, Image toxiproxy) {
                 .orElse(toxiproxy);
     }
 
-    private static boolean asksForOwnLinks(ImageNames names) {
-        return names.links().filter(links -> links == LinkServer.LONGHAUL || links == LinkServer.NONE).isPresent();
+    /** The image of the packet router, which is built if necessary. */
+    static Image router(DockerClient client, ImageNames names) {
+        Image image = names.router().map(name -> chosen(client, name, "image.packets"))
+                .orElseGet(() -> BuiltImage.PACKETS.on(client, jre(client, names).get(cure("image.jre"))));
+        if (!image.router()) {
+            throw new EngineException(image.name() + " is not an image of Longhaul's packet router; remove"
+                    + " -Dimage.packets= so that Longhaul builds the image");
+        }
+        return image;
     }
 
-    private static boolean asksForPackets(ImageNames names) {
-        return names.links().equals(Optional.of(LinkServer.PACKETS));
+    private static Image chosen(DockerClient client, String name, String property) {
+        return BuiltImage.used(new ImageSource(client, List.of(tagged(name)))
+                .get("load the image, or remove -D" + property + "= so that Longhaul builds one"));
+    }
+
+    private static boolean asksForOwnLinks(ImageNames names) {
+        return names.links().filter(links -> links == LinkServer.LONGHAUL || links == LinkServer.NONE).isPresent();
     }
 
     /** An image of the link server from any version, where the jar or the base for one of this version is missing. */
@@ -120,14 +133,22 @@ public record Images(Image node, Image toxiproxy) {
         } else if (newestNode(client, names).isEmpty()) {
             steps.addAll(source(client, names.node(), List.of()).steps());
         }
-        if (asksForOwnLinks(names) && (names.node().isEmpty() && BuiltImage.LINKS.buildable()
+        if (asksForOwnLinks(names) && names.proxy().isPresent()) {
+            steps.addAll(source(client, names.proxy(), List.of()).steps());
+        } else if (asksForOwnLinks(names) && (names.node().isEmpty() && BuiltImage.LINKS.buildable()
                 || earlierLinks(client, names).isEmpty())) {
             steps.addAll(jre(client, names).stepsToBuild(BuiltImage.LINKS));
         }
-        if (asksForPackets(names)) {
-            steps.addAll(jre(client, names).stepsToBuild(BuiltImage.PACKETS));
+        if (names.choosesPackets()) {
+            steps.addAll(routerSteps(client, names));
         }
         return steps.stream().distinct().toList();
+    }
+
+    static List<String> routerSteps(DockerClient client, ImageNames names) {
+        return names.router().isPresent()
+                ? source(client, names.router(), List.of()).steps()
+                : jre(client, names).stepsToBuild(BuiltImage.PACKETS);
     }
 
     /** The first of these images that is there. */
@@ -181,7 +202,7 @@ public record Images(Image node, Image toxiproxy) {
                         : config.getLabels();
                 boolean node = "node".equals(labels.get(BuiltImage.LABEL)) && config.getEntrypoint() != null;
                 return Optional.of(new Image(name, found.getId(), node ? List.of(config.getEntrypoint()) : List.of(),
-                        labels.containsKey(SUBSTITUTE)));
+                        labels.containsKey(SUBSTITUTE), "packets".equals(labels.get(BuiltImage.LABEL))));
             } catch (NotFoundException missing) {
                 return Optional.empty();
             }

@@ -20,9 +20,23 @@ public final class PacketSupport {
     private PacketSupport() {
     }
 
-    /** Whether this is the image of the packet router. */
-    public static boolean isRouter(Images.Image image) {
-        return image.name().startsWith(BuiltImage.PACKETS.repository() + ":");
+    /**
+     * Returns the router's image, which is built if necessary, once the engine has shown that it can carry packets.
+     *
+     * @throws EngineException with the reason and the fix, if packet links are unavailable
+     */
+    public static Images.Image require(Engine engine, ImageNames names) {
+        Images.Image router = Images.router(engine.client(), names);
+        check(engine, router).ifPresent(reason -> {
+            throw new EngineException(reason + "; run 'sudo modprobe -a tun nf_tables' on the engine's host, and let"
+                    + " the engine grant NET_ADMIN");
+        });
+        return router;
+    }
+
+    /** Returns what {@link #require} would have to pull or build first, as {@link Images#steps} does. */
+    public static List<String> steps(Engine engine, ImageNames names) {
+        return Images.routerSteps(engine.client(), names);
     }
 
     /** Returns why the engine cannot carry packets, or empty if it can. The first call starts one container. */
@@ -42,7 +56,7 @@ public final class PacketSupport {
                             TIMEOUT));
             return output.strip().endsWith(PASSED)
                     ? Optional.empty()
-                    : Optional.of("its kernel needs TUN, policy routing and nftables, but a test of them failed ("
+                    : Optional.of("the engine's kernel failed a test of TUN, policy routing and nftables ("
                             + output.strip().lines().findFirst().orElse("no output") + ")");
         } catch (EngineException refused) {
             return Optional.of(refused.getMessage());

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.PacketSupport;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
-/** Checks whether this machine can run Longhaul. It starts no container, and never pulls or builds an image. */
+/** Checks whether this machine can run Longhaul. It pulls and builds images only on request. */
 @API(status = API.Status.INTERNAL)
 public final class Doctor {
     private static final Duration ENGINE_TIMEOUT = Duration.ofSeconds(15);
@@ -45,15 +46,23 @@ public final class Doctor {
         }
     }
 
-    /** Reports each check as one line, and returns whether none of them failed. */
-    public static boolean examine(Path runs, Consumer<String> out) throws InterruptedException {
+    /**
+     * Reports each check as one line, and returns whether none of them failed.
+     *
+     * @param build whether to build the image that the check of packet links needs
+     */
+    public static boolean examine(Path runs, boolean build, Consumer<String> out) throws InterruptedException {
         List<Check> checks = new ArrayList<>();
         Consumer<Check> report = check -> {
             checks.add(check);
             out.accept(check.line());
         };
         report.accept(java(ModuleFinder.ofSystem().find("jdk.compiler").isPresent()));
-        engine(Doctor::findEngine, ENGINE_TIMEOUT).forEach(report);
+        List<Check> engine = engine(Doctor::findEngine, ENGINE_TIMEOUT);
+        engine.forEach(report);
+        report.accept(engine.get(0).status() == Status.OK
+                ? packets(Engine.find(), ImageNames.DEFAULTS, build)
+                : new Check(Status.SKIP, "packets", NO_ENGINE));
         report.accept(directory("runs", runs, "choose another directory with --runs DIR"));
         report.accept(directory("temp", Path.of(System.getProperty("java.io.tmpdir")),
                 "choose another directory with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR"));
@@ -125,6 +134,22 @@ public final class Doctor {
         }
         return new Check(Status.OK, "images", (steps.isEmpty() ? "the default run has its images" : run)
                 + "; 'longhaul systems' checks the images of products");
+    }
+
+    /** The check starts one container from the router's image. */
+    static Check packets(Engine engine, ImageNames names, boolean build) {
+        try {
+            List<String> steps = PacketSupport.steps(engine, names);
+            return build || steps.isEmpty()
+                    ? new Check(Status.OK, "packets",
+                            "products run on packet links, with the image "
+                                    + PacketSupport.require(engine, names).name())
+                    : new Check(Status.SKIP, "packets", "not checked, because the check first "
+                            + String.join(", then ", steps) + "; run 'longhaul doctor --build'");
+        } catch (EngineException unavailable) {
+            return new Check(Status.WARN, "packets",
+                    "products fall back to a TCP proxy: " + unavailable.getMessage());
+        }
     }
 
     static Check directory(String name, Path directory, String fix) {

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Host;
+import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
@@ -38,8 +39,8 @@ import org.apiguardian.api.API;
 
 /** A whole run: plan, trials in all worlds side by side, run directory, report. */
 public final class Experiment {
-    private final RunConfig config;
-    private final Plan plan;
+    private RunConfig config;
+    private Plan plan;
     private final Console console;
     private final Supplier<Backend> backends;
     private final RunWriter.Opener files;
@@ -257,17 +258,43 @@ public final class Experiment {
 
     private Backend backend() {
         try {
-            return backends.get();
+            Backend backend = backends.get();
+            if (config.images().mayFallBack()) {
+                settleLinks(backend);
+            }
+            return backend;
         } catch (IllegalArgumentException unattended) {
             throw config.installation().isPresent()
                     ? new BadChoice("existing-cluster", config.installation().get().name(), unattended.getMessage())
                     : unattended;
         } catch (EngineException missing) {
             List<String> others = config.others().stream().map(DescribedSystem::name).toList();
+            if (config.find(Settings.ADD).isPresent()) {
+                throw new BadChoice("add", config.get(Settings.ADD).toString(),
+                        "this run needs the engine, links and images of the earlier run: " + missing.getMessage());
+            }
+            if (config.images().choosesPackets() && !config.images().mayFallBack()) {
+                throw config.find(Settings.LINKS).isPresent()
+                        ? new BadChoice("links", LinkServer.PACKETS.text(), missing.getMessage())
+                        : new BadChoice("cluster", config.backend(),
+                                "the faults of this run need packets, but " + missing.getMessage());
+            }
             throw others.isEmpty() || Host.isWindows()
                     ? new BadChoice("cluster", config.backend(), missing.getMessage())
                     : new BadChoice("systems", String.join(",", others),
                             "products need containers: " + missing.getMessage());
+        }
+    }
+
+    /** The engine decided the links. From here on, the run is the one that its repeat command describes. */
+    private void settleLinks(Backend backend) {
+        try {
+            config = config.withLinks()
+                    .apply(backend.description().packets() ? LinkServer.PACKETS : LinkServer.LONGHAUL);
+            plan = Plan.of(config);
+        } catch (RuntimeException changedFile) {
+            backend.close();
+            throw changedFile;
         }
     }
 

@@ -16,6 +16,7 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import dev.longhaul.results.record.Timeouts;
 import java.util.Optional;
@@ -73,6 +74,8 @@ public final class SystemTry {
         Timeouts timeouts = system.timeouts().get(0);
         Streams random = new Streams(config.seed());
         RunSystems systems = new RunSystems(config, backend);
+        Optional.ofNullable(backend.facts().get(LinkKind.FALLBACK_FACT)).ifPresent(
+                why -> told.accept("using the embedded proxy, because packet links are unavailable: " + why));
         long begun = backend.now();
         try (Cluster cluster = systems.open(new Cell(world.name(), system.name(), timeouts, config.protection()),
                 world, random, line -> {})) {

@@ -3,12 +3,14 @@ package dev.longhaul.chaos.junit;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.junit.service.ServiceSystem;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.ProfileException;
@@ -40,7 +42,8 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
     private static final String PREFIX = "longhaul.";
     private static final Pattern REPETITION = Pattern.compile("\\[test-template-invocation:#(\\d+)]");
     private static final List<String> OVERRIDABLE = List.of("cluster", "seed");
-    private static final List<String> IMAGES = List.of("image.node", "image.toxiproxy", "image.jre");
+    private static final List<String> IMAGES = List.of("image.node", "image.toxiproxy", "image.jre", "image.links",
+            "image.packets");
 
     /** @throws ExtensionConfigurationException naming the place, the value and what would be right */
     static ClusterChoice of(Place place, ExtensionContext context) {
@@ -71,12 +74,15 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             if (service.isPresent()) {
                 words.put("cluster", Services.backend(words.get("cluster")));
             }
-            if (NodeRuntimes.canRunImages(words.get("cluster"))) {
-                context.getConfigurationParameter(PREFIX + "proxy").ifPresent(value -> words.put("proxy", value));
-            }
+            words.putAll(links(place, context, words.get("cluster")));
             // the main job has other systems in containers alone
             boolean beside = !own && words.remove("cluster", Backend.PROCESSES);
             RunConfig read = new RunProperties(words).run(asked.seed()).withRealProducts();
+            if (read.images().mayFallBack()
+                    && read.others().stream().noneMatch(system -> system.descriptor().needsPackets())) {
+                // A test's assertions about time hold for one kind of links, so the engine must not choose the kind.
+                read = read.withLinks().apply(LinkServer.LONGHAUL);
+            }
             if (beside) {
                 TestSystem.demandCommandAlone(read.others().get(0).descriptor());
             }
@@ -91,6 +97,23 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
         } catch (ProfileException wrong) {
             throw place.refused(place.topologyAttribute(), '"' + place.topology() + '"', wrong.getMessage(), wrong);
         }
+    }
+
+    /** A configuration parameter applies to all tests, so it is ignored where a test has no containers. */
+    private static Map<String, String> links(Place place, ExtensionContext context, String cluster) {
+        String asked = place.annotation().links();
+        if (!NodeRuntimes.canRunImages(cluster)) {
+            if (!asked.isEmpty() && context.getConfigurationParameter(PREFIX + "cluster").isEmpty()) {
+                throw place.refused("links", '"' + asked + '"', "this attribute selects the links between containers,"
+                        + " but the test runs with cluster = \"" + cluster + "\". Remove 'links'.", null);
+            }
+            return Map.of();
+        }
+        Map<String, String> given = new LinkedHashMap<>();
+        for (String name : Settings.LINKS.spellings()) {
+            context.getConfigurationParameter(PREFIX + name).ifPresent(value -> given.put(name, value));
+        }
+        return given.isEmpty() && !asked.isEmpty() ? Map.of("links", asked) : given;
     }
 
     private static void requireRoles(Place place, SystemUnderTest system, World world) {

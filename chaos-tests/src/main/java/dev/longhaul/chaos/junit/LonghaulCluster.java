@@ -65,6 +65,13 @@ public @interface LonghaulCluster {
      */
     String cluster() default "auto";
 
+    /**
+     * The links between containers: {@code packets}, {@code toxiproxy}, {@code longhaul} (the embedded proxy) or
+     * {@code none}. The configuration parameter {@code longhaul.links} overrides this value. By default, built-in nodes
+     * get Toxiproxy, and a product gets the embedded proxy unless its descriptor needs packets.
+     */
+    String links() default "";
+
     /** Of all that is drawn: on real clusters it repeats what is done, not what comes of it. */
     long seed() default 1;
 }

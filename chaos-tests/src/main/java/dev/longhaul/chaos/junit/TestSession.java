@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.junit.service.ServiceSystem;
 import dev.longhaul.chaos.random.Streams;
@@ -72,8 +73,8 @@ final class TestSession implements AutoCloseable {
         try {
             TestSystem system = system(choice, backend);
             RunDirectories.inPlace(directory);
-            session = new TestSession(choice, backend, system,
-                    Recording.begin(directory, choice, backend, system, command));
+            session = new TestSession(choice, backend, system, Recording.begin(directory, choice, backend, system,
+                    command + (backend.description().packets() ? " -Dlonghaul.links=packets" : "")));
         } catch (RuntimeException | IOException failed) {
             backend.close();
             throw failed;
@@ -111,8 +112,10 @@ final class TestSession implements AutoCloseable {
                     ? Backend.processesOfOthers()
                     : Backend.open(choice.backend(), choice.images());
         } catch (EngineException | ClusterFailure missing) {
-            throw choice.place().refused("cluster", '"' + choice.backend() + '"',
-                    missing.getMessage().replace("-Dimage.", "-Dlonghaul.image."), missing);
+            boolean packets = choice.images().choosesPackets();
+            throw choice.place().refused(packets ? "links" : "cluster",
+                    '"' + (packets ? LinkServer.PACKETS.text() : choice.backend()) + '"',
+                    missing.getMessage().replaceAll("-D(image\\.|links=)", "-Dlonghaul.$1"), missing);
         }
     }
 

@@ -47,6 +47,10 @@ record TestSystem(List<SystemRecord> records, Map<String, String> notes, Start s
 
     /** @throws BadChoice if a system cannot be had without containers */
     static void demandCommandAlone(SystemDescriptor system) {
+        if (system.needsPackets()) {
+            throw new BadChoice("systems", system.name(),
+                    "this system needs packet links, which need containers. Remove cluster = \"processes\".");
+        }
         if (system.processes().size() > 1 || !system.nodes().files().isEmpty() || !system.sysctls().isEmpty()) {
             String ofNodes = system.sysctls().isEmpty() ? "files" : "sysctls";
             throw new BadChoice("systems", system.name(), "the descriptor of this system defines "

@@ -16,6 +16,7 @@ import dev.longhaul.chaos.network.Gateway;
 import dev.longhaul.chaos.network.packet.PacketNetwork;
 import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
 import dev.longhaul.results.record.BackendDescription;
+import dev.longhaul.results.record.LinkKind;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -91,8 +92,14 @@ public final class ContainerProvider implements RuntimeProvider {
         facts.put("engine", setup.engine().name());
         facts.put("kernel", setup.engine().system());
         facts.put("node_image", setup.images().node().text());
-        facts.put(usesToxiproxy() ? "toxiproxy_image" : "links_image", setup.builtInProxy().text());
-        facts.put("how_nodes_start", "one container per node, on a private network shared only with the proxy"
+        boolean packets = setup.builtInProxy().router();
+        facts.put(packets ? "packets_image" : usesToxiproxy() ? "toxiproxy_image" : "links_image",
+                setup.builtInProxy().text());
+        setup.whyNoPackets().ifPresent(why -> facts.put(LinkKind.FALLBACK_FACT, why));
+        facts.put("how_nodes_start", "one container per node, "
+                + (packets
+                        ? "which reaches its peers only through the packet router"
+                        : "on a private network shared only with the proxy")
                 + (supervised ? ", with a supervisor shell that restarts the node in the same container" : ""));
         if (!killMethods.isEmpty()) {
             facts.put("how_nodes_are_killed", String.join("; ", killMethods));

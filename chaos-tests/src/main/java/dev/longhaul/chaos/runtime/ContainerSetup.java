@@ -16,35 +16,52 @@ import org.apiguardian.api.API;
  * @param productProxy the image of the proxy between the nodes of products
  * @param builtInProxy the image of the proxy between built-in nodes
  * @param direct whether nodes reach each other directly, and only clients use the proxy
+ * @param whyNoPackets why the embedded proxy replaces the packet links that the run prefers
  */
 @API(status = API.Status.INTERNAL)
 public record ContainerSetup(Engine engine, Images images, Images.Image productProxy, Images.Image builtInProxy,
-        boolean direct) {
+        boolean direct, Optional<String> whyNoPackets) {
+    /** The links are those that the run asked for. */
+    public ContainerSetup(Engine engine, Images images, Images.Image productProxy, Images.Image builtInProxy,
+            boolean direct) {
+        this(engine, images, productProxy, builtInProxy, direct, Optional.empty());
+    }
+
     /**
      * Finds the engine, and pulls or builds the images.
      *
-     * @throws EngineException if there is no engine, or an image is unavailable
+     * @throws EngineException if there is no engine, or an image or the chosen links are unavailable
      */
     public static ContainerSetup find(NodeRuntimes.Options options) {
         ImageNames names = options.images();
         Engine engine = options.engine().get();
         Images images = Images.of(engine, names);
-        Images.Image proxy = Images.between(engine, names, images.toxiproxy());
-        if (PacketSupport.isRouter(proxy)) {
-            PacketSupport.check(engine, proxy).ifPresent(reason -> {
-                throw new EngineException("the container engine cannot run packet links: " + reason
-                        + ". Use -Dlinks=longhaul for a TCP proxy");
-            });
+        if (names.choosesPackets()) {
+            return withPackets(engine, images, names);
         }
+        Images.Image proxy = Images.between(engine, names, images.toxiproxy());
         return new ContainerSetup(engine, images, proxy, names.links().isPresent() ? proxy : images.toxiproxy(),
                 names.links().equals(Optional.of(LinkServer.NONE)));
+    }
+
+    private static ContainerSetup withPackets(Engine engine, Images images, ImageNames names) {
+        try {
+            Images.Image router = PacketSupport.require(engine, names);
+            return new ContainerSetup(engine, images, router, router, false);
+        } catch (EngineException unavailable) {
+            if (!names.mayFallBack()) {
+                throw new EngineException("packet links are unavailable: " + unavailable.getMessage());
+            }
+            Images.Image proxy = Images.between(engine, names.with(LinkServer.LONGHAUL), images.toxiproxy());
+            return new ContainerSetup(engine, images, proxy, proxy, false, Optional.of(unavailable.getMessage()));
+        }
     }
 
     /** What runs between built-in nodes, or between the nodes of any other system. */
     Gateway gateway(boolean builtInNodes) {
         Images.Image image = builtInNodes ? builtInProxy : productProxy;
         LinkServer proxy = image.equals(images.toxiproxy()) ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL;
-        LinkServer server = PacketSupport.isRouter(image) ? LinkServer.PACKETS : proxy;
+        LinkServer server = image.router() ? LinkServer.PACKETS : proxy;
         return new Gateway(direct ? LinkServer.NONE : server, image, builtInNodes);
     }
 }

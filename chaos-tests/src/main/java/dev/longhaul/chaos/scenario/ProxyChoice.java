@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.network.Capability;
@@ -12,35 +13,48 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Chooses the proxy between containers. */
+/** Chooses the links between containers, and their images. */
 final class ProxyChoice {
     private ProxyChoice() {
     }
 
     /**
-     * Returns empty where the default applies. A run whose faults Toxiproxy lacks gets the embedded proxy.
+     * Returns the user's links, or else the first of Toxiproxy, the embedded proxy and packet links that supports the
+     * run's faults. A run with a product prefers packet links.
      *
-     * @throws BadChoice if the proxy that the user chose cannot serve the run
+     * @throws BadChoice if the links that the user chose cannot serve the run
      */
-    static Optional<LinkServer> of(SettingValues values, String backend, List<SystemChoice> systems,
-            List<World> worlds, List<ScheduleChoice> schedules) {
+    static ImageNames of(SettingValues values, String backend, List<SystemChoice> systems, List<World> worlds,
+            List<ScheduleChoice> schedules) {
         Optional<LinkServer> preferred = preferred(values, systems);
         Optional<String> lacking = lacking(Capability.of(preferred.orElse(LinkServer.TOXIPROXY)), worlds, schedules);
-        if (!values.has(Settings.LINKS)) {
-            // With 'auto', random schedules draw from all faults.
-            boolean drawsAll = backend.equals(Backend.AUTO) && !values.has(Settings.IMAGE_TOXIPROXY)
-                    && schedules.stream().anyMatch(ScheduleChoice.Drawn.class::isInstance);
-            return lacking.isPresent() || drawsAll ? Optional.of(LinkServer.LONGHAUL) : preferred;
+        boolean faultsNeedPackets = lacking(Capability.of(LinkServer.LONGHAUL), worlds, schedules).isPresent();
+        if (values.has(Settings.LINKS)) {
+            if (!NodeRuntimes.canRunImages(backend)) {
+                throw values.error(Settings.LINKS, "this property selects the links between containers. Use"
+                        + " -Dcluster=containers, or remove the property.");
+            }
+            if (lacking.isPresent()) {
+                throw values.error(Settings.LINKS, "this network does not support " + lacking.get() + ". Use "
+                        + (faultsNeedPackets ? "-Dlinks=packets" : "-Dproxy=longhaul") + ", or remove the property.");
+            }
+            return images(values, preferred, false);
         }
-        if (!NodeRuntimes.canRunImages(backend)) {
-            throw values.error(Settings.LINKS, "this property selects the proxy between containers. Use"
-                    + " -Dcluster=containers, or remove the property.");
+        boolean prefersPackets = preferred.equals(Optional.of(LinkServer.LONGHAUL)) || systems.stream()
+                .flatMap(system -> system.running().stream()).anyMatch(system -> system.descriptor().needsPackets());
+        if (NodeRuntimes.canRunImages(backend) && (faultsNeedPackets || prefersPackets)) {
+            return images(values, Optional.of(LinkServer.PACKETS), !faultsNeedPackets);
         }
-        if (lacking.isPresent()) {
-            throw values.error(Settings.LINKS, "this network does not support " + lacking.get()
-                    + ". Use -Dproxy=longhaul, or remove the property.");
-        }
-        return preferred;
+        // With 'auto', random schedules draw from all faults.
+        boolean drawsAll = backend.equals(Backend.AUTO) && !values.has(Settings.IMAGE_TOXIPROXY)
+                && schedules.stream().anyMatch(ScheduleChoice.Drawn.class::isInstance);
+        return images(values, lacking.isPresent() || drawsAll ? Optional.of(LinkServer.LONGHAUL) : preferred, false);
+    }
+
+    private static ImageNames images(SettingValues values, Optional<LinkServer> links, boolean mayFallBack) {
+        return new ImageNames(values.find(Settings.IMAGE_NODE), values.find(Settings.IMAGE_TOXIPROXY),
+                values.find(Settings.IMAGE_JRE), links, values.find(Settings.IMAGE_LINKS),
+                values.find(Settings.IMAGE_PACKETS), mayFallBack);
     }
 
     /** The faults that {@code -Dfaults=each} stands for. */
@@ -49,7 +63,7 @@ final class ProxyChoice {
                 .orElseGet(() -> ScheduleChoice.defaultFaults(backend));
     }
 
-    /** The choice before any fault is known. In a run with a product, all systems get the same proxy. */
+    /** The links that the run can count on before any fault is known. All systems of a run get the same links. */
     private static Optional<LinkServer> preferred(SettingValues values, List<SystemChoice> systems) {
         if (values.has(Settings.LINKS)) {
             return Optional.of(LinkServer.of(values.get(Settings.LINKS)));

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.InstalledSystem;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import org.apiguardian.api.API;
 
 /**
@@ -30,11 +32,13 @@ import org.apiguardian.api.API;
  * @param objectives the limits that the user set, by name
  * @param settings the effective settings as text, for {@code run.json}
  * @param command the command line that repeats the run
+ * @param withLinks reads the same properties again, as if the user had also given {@code -Dlinks}
  */
 @API(status = API.Status.INTERNAL)
 public record RunConfig(SettingValues values, List<World> worlds, List<SystemChoice> systems, NodeTuning tuning,
         ImageNames images, Set<TrialKind> faults, List<ScheduleChoice> schedules, int rounds, Workload workload,
-        Map<String, Long> objectives, Map<String, String> settings, String command) {
+        Map<String, Long> objectives, Map<String, String> settings, String command,
+        Function<LinkServer, RunConfig> withLinks) {
     /** The {@link #budget()} of a run without a time limit. */
     public static final long NO_BUDGET = Long.MAX_VALUE;
 

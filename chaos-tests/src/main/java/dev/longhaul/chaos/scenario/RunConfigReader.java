@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -33,16 +34,18 @@ import java.util.stream.Collectors;
  */
 final class RunConfigReader {
     private final SettingValues values;
-    private final String commandWithoutSeed;
+    private final Function<LinkServer, RunConfig> withLinks;
+    private String commandWithoutSeed;
     private List<World> worlds;
     private List<SystemChoice> systems;
     private NodeTuning tuning = NodeTuning.NONE;
     private Set<TrialKind> faults = Set.of();
     private List<ScheduleChoice> schedules = List.of();
-    private Optional<LinkServer> proxy = Optional.empty();
+    private ImageNames images = ImageNames.DEFAULTS;
 
-    RunConfigReader(SettingValues values, String commandWithoutSeed) {
+    RunConfigReader(SettingValues values, String commandWithoutSeed, Function<LinkServer, RunConfig> withLinks) {
         this.values = values;
+        this.withLinks = withLinks;
         this.commandWithoutSeed = commandWithoutSeed;
     }
 
@@ -85,8 +88,13 @@ final class RunConfigReader {
         if (suites.equals(Set.of(Suite.SAFETY))) {
             values.defaultTo(Settings.FAULTS, "each");
         }
+        EarlierSettings earlier = new EarlierSettings(values);
+        earlier.takeLinks().ifPresent(links -> commandWithoutSeed += " -Dlinks=" + links);
         worlds = TopologyChoices.of(values);
         useSystems(SystemChoices.of(values));
+        if (systems.stream().anyMatch(SystemChoice::isOwnNode)) {
+            earlier.takeNodeImage();
+        }
         if (systems.stream().noneMatch(SystemChoice::own)) {
             values.refuse(Settings.PROTECTION, Settings.BUILT_IN_ONLY);
         }
@@ -206,7 +214,11 @@ final class RunConfigReader {
     }
 
     private void readNetworkAndNodes() {
-        proxy = ProxyChoice.of(values, backend(), systems, worlds, schedules);
+        images = ProxyChoice.of(values, backend(), systems, worlds, schedules);
+        if (images.choosesPackets()) {
+            // 'auto' would fall back to local processes, and with them to a proxy.
+            values.set(Settings.CLUSTER, Backend.CONTAINERS);
+        }
         tuning = NodeSettings.tuning(values, worlds, systems);
         // The simulations after a real run support only one node setting, the election timer.
         boolean supported = tuning.parameters().stream().allMatch(NodeParameter.Timer.class::isInstance);
@@ -231,10 +243,8 @@ final class RunConfigReader {
             values.find(objective).ifPresent(
                     limit -> objectives.put(objective.name().substring(Settings.OBJECTIVE_PREFIX.length()), limit));
         }
-        ImageNames images = new ImageNames(values.find(Settings.IMAGE_NODE), values.find(Settings.IMAGE_TOXIPROXY),
-                values.find(Settings.IMAGE_JRE), proxy);
         return new RunConfig(values, worlds, systems, tuning, images, faults, schedules, rounds,
                 ClientChoices.of(values, systems), objectives, values.effective(),
-                commandWithoutSeed + " -Dseed=" + values.get(Settings.SEED));
+                commandWithoutSeed + " -Dseed=" + values.get(Settings.SEED), withLinks);
     }
 }

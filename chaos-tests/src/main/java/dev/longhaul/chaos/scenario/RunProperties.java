@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.text.NumberText;
@@ -117,11 +118,23 @@ public final class RunProperties {
     /** An error names the property as the user typed it. */
     private RunConfig read(String program, Function<RunConfigReader, RunConfig> reading) {
         try {
-            return reading.apply(new RunConfigReader(new SettingValues(given), commandWithoutSeed(program)));
+            return reading.apply(new RunConfigReader(new SettingValues(given), commandWithoutSeed(program),
+                    links -> with(links).read(program, reading)));
         } catch (BadChoice wrong) {
+            if (wrong.property().equals(Settings.LINKS.name()) && !given.containsKey(wrong.property())
+                    && given.containsKey(Settings.ADD.name())) {
+                throw new BadChoice(Settings.ADD.name(), given.get(Settings.ADD.name()), "the earlier run used -Dlinks="
+                        + wrong.value() + ", and " + wrong.cure().split("\\. ")[0] + ". Remove -Dadd.");
+            }
             String typed = spellings.getOrDefault(wrong.property(), wrong.property());
             throw typed.equals(wrong.property()) ? wrong : new BadChoice(typed, wrong.value(), wrong.cure());
         }
+    }
+
+    private RunProperties with(LinkServer links) {
+        Map<String, String> all = new TreeMap<>(given);
+        all.put(Settings.LINKS.name(), links.text());
+        return new RunProperties(all);
     }
 
     private String commandWithoutSeed(String program) {

@@ -124,6 +124,6 @@ public record Selection(List<World> worlds, List<SystemChoice> systems, String p
         values.override(Settings.ADD, added);
         values.override(Settings.INSTALLATION, installation);
         return new RunConfig(values, worlds, systems, tuning, images, faults, schedules, rounds, workload,
-                objectives, Map.of(), command);
+                objectives, Map.of(), command, links -> config());
     }
 }

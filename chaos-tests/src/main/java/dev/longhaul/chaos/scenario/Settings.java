@@ -236,15 +236,19 @@ public final class Settings {
     public static final Setting<String> LINKS = add(Setting
             .of(BACKEND, "links", "NAME", Parsers.oneOf(LinkServer::names)).spelled("proxy", "links", "proxies")
             .shownDefault("toxiproxy").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
-            .help("The [proxy](proxy.md) between containers: `toxiproxy`, `longhaul` (the embedded proxy) or `none`"
-                    + " (no added latency and no network faults). Runs with a product, or with a fault that Toxiproxy"
-                    + " lacks, default to `longhaul`."));
+            .help("The links between containers: `packets`, `toxiproxy`, `longhaul` (the [embedded proxy](proxy.md)) or"
+                    + " `none` (no added latency and no network faults). A run with a product, or with a fault that"
+                    + " Toxiproxy lacks, [chooses its links](systems.md#links)."));
     public static final Setting<String> IMAGE_NODE = add(image("node", ImageNames.NODE)
             .help("[Image](../guides/install.md#images) of the built-in node. Longhaul builds the default image."));
     public static final Setting<String> IMAGE_TOXIPROXY = add(
             image("toxiproxy", ImageNames.TOXIPROXY).help("Image of Toxiproxy."));
     public static final Setting<String> IMAGE_JRE = add(
-            image("jre", ImageNames.JRE).help("Base image for the built-in node and the embedded proxy."));
+            image("jre", ImageNames.JRE).help("Base image for the images that Longhaul builds."));
+    public static final Setting<String> IMAGE_LINKS = add(
+            image("links", "longhaul/links:TAG").shownDefault("built").help("Image of the embedded proxy."));
+    public static final Setting<String> IMAGE_PACKETS = add(
+            image("packets", "longhaul/packets:TAG").shownDefault("built").help("Image of the packet router."));
 
     public static final Setting<Boolean> VERBOSE = add(Setting.flag(OUTPUT, "verbose")
             .help("Prints one line per trial. Needs no value."));

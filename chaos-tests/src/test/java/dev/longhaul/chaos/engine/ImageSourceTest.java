@@ -32,6 +32,7 @@ class ImageSourceTest {
     private final Map<String, Map<String, String>> labelsOfPresent = new HashMap<>();
     private final List<String> registry = new ArrayList<>();
     private final List<String> calls = new ArrayList<>();
+    private String buildFailure;
     private final DockerClient client = proxy(DockerClient.class,
             (self, method, arguments) -> switch (method.getName()) {
                 case "buildImageCmd" -> build();
@@ -90,6 +91,32 @@ class ImageSourceTest {
     }
 
     @Test
+    void aFailedBuildOfTheRouterNamesTheFix() {
+        labelsOfPresent.put(ImageNames.JRE, Map.of());
+        assertEquals(List.of("builds longhaul/packets"), Images.routerSteps(client, ImageNames.DEFAULTS));
+        buildFailure = "The command '/bin/sh -c apt-get update' returned a non-zero code: 100";
+        assertEquals("cannot build the image longhaul/packets from " + ImageNames.JRE + ": apt could not install"
+                + " iproute2 and nftables; let containers reach a package mirror, or load the image from another"
+                + " machine and select it with -Dimage.packets=",
+                assertThrows(EngineException.class, () -> Images.router(client, ImageNames.DEFAULTS)).getMessage());
+    }
+
+    @Test
+    void aChosenRouterImageCanHaveAnyNameButMustBeARouter() {
+        labelsOfPresent.put("mirror.example/router:1", Map.of(BuiltImage.LABEL, "packets"));
+        labelsOfPresent.put("nats:2", Map.of());
+        assertTrue(Images.router(client, router("mirror.example/router:1")).router());
+        assertTrue(assertThrows(EngineException.class, () -> Images.router(client, router("nats:2"))).getMessage()
+                .startsWith("nats:2 is not an image of Longhaul's packet router"));
+        assertEquals(List.of(), calls);
+    }
+
+    private static ImageNames router(String name) {
+        return new ImageNames(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(LinkServer.PACKETS),
+                Optional.empty(), Optional.of(name), false);
+    }
+
+    @Test
     void theRecordMarksASubstituteThatHasAnOfficialName() {
         labelsOfPresent.put("nats:2", Map.of("dev.longhaul.substitute", "true"));
         labelsOfPresent.put("nats:3", Map.of());
@@ -127,6 +154,9 @@ class ImageSourceTest {
 
     private BuildImageCmd build() {
         return proxy(BuildImageCmd.class, (command, call, given) -> {
+            if (buildFailure != null) {
+                throw new IllegalStateException(buildFailure);
+            }
             if (call.getName().equals("withTags")) {
                 ((Set<?>) given[0]).forEach(tag -> labelsOfPresent.put((String) tag, Map.of()));
             } else if (call.getName().equals("withBuildArg")) {

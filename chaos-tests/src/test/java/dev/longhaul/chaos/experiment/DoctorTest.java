@@ -36,8 +36,8 @@ class DoctorTest {
     void aMissingEngineIsAWarningThatSaysWhatStillWorks() throws Exception {
         List<String> lines = withoutEngine(runs.resolve("new"), 0);
 
-        assertThat(lines).map(line -> line.split(" +")[1]).containsExactly("java", "engine", "socket", "images", "runs",
-                "temp", "ports", "load");
+        assertThat(lines).map(line -> line.split(" +")[1]).containsExactly("java", "engine", "socket", "images",
+                "packets", "runs", "temp", "ports", "load");
         assertThat(lines.get(1)).startsWith("WARN").contains("the built-in node still runs");
         assertThat(runs).isEmptyDirectory();
     }

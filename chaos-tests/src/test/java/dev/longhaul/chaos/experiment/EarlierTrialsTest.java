@@ -15,6 +15,7 @@ import dev.longhaul.results.record.RunHeader.EarlierRun;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.LinkNotes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -133,6 +134,18 @@ class EarlierTrialsTest {
                 .put("links", "Longhaul's own link server, in the harness")
                 .put("title", "Longhaul's own node, on Raft"));
         assertEquals(Optional.empty(), SameKind.difference(RunReader.header(first), later));
+    }
+
+    @Test
+    void packetLinksAreNotPooledWithAProxy() throws IOException {
+        header(run -> ((ObjectNode) run.path("backend_description")).put("kind", "emulated"));
+        RunHeader proxied = RunReader.header(first);
+        header(run -> ((ObjectNode) run.path("backend_description")).put("packets", true));
+        assertEquals(Optional.of("the earlier run used the embedded proxy, but this run uses packet links. Use"
+                + " -Dlinks=longhaul."), SameKind.difference(proxied, RunReader.header(first)));
+        assertTrue(LinkNotes.difference(proxied, RunReader.header(first)).orElseThrow()
+                .contains("the second run used packet links"));
+        assertEquals(Optional.empty(), LinkNotes.difference(proxied, proxied));
     }
 
     /** Every build of Longhaul has another. */

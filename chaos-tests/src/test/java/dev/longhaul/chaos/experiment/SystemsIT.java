@@ -2,14 +2,17 @@ package dev.longhaul.chaos.experiment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
+import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.check.CheckResult.Answer;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent.ActiveChanged;
@@ -21,11 +24,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -81,12 +87,21 @@ class SystemsIT {
         return Files.writeString(folder.resolve(name + ".yaml"), text).toString();
     }
 
+    /** The descriptor as a release shipped it. */
+    private String released(String name) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(Path.of("src/test/resources/released/d61066d1-systems.zip"))) {
+            return Files.copy(zip.getPath(name + ".yaml"), folder.resolve(name + ".yaml")).toString();
+        }
+    }
+
+    /** The smoke test of packet links. */
     @Test
-    void twoProductsGoThroughAKillAndACutOffEach() throws IOException {
+    void twoReleasedDescriptorsGoThroughAKillAndACutOffOnPackets() throws IOException {
         Containers.system("etcd");
         Containers.system("openbao");
 
-        Run run = run("systems", "etcd,openbao", "suites", "TimeToLeader", "faults", "kill,cut-off", "trials", "1");
+        Run run = run("systems", released("etcd") + "," + released("openbao"), "suites", "TimeToLeader", "faults",
+                "kill,cut-off", "trials", "1");
 
         assertEquals(Answer.OK, answer, this::told);
         assertEquals(Set.of("etcd kill", "etcd cut_off", "openbao kill", "openbao cut_off"),
@@ -96,8 +111,8 @@ class SystemsIT {
                         .collect(Collectors.toSet()),
                 this::told);
         assertEquals(List.of("etcd", "openbao"), run.header().systems().stream().map(SystemRecord::name).toList());
-        assertTrue(run.header().systems().stream().allMatch(system -> system.links().startsWith("longhaul/links")),
-                run.header().systems()::toString);
+        assertEquals(Optional.of(LinkKind.PACKETS), LinkKind.of(run.header()), this::told);
+        assertTrue(run.header().command().contains(" -Dlinks=packets "), run.header()::command);
         Set<String> active = run.events().stream().filter(ActiveChanged.class::isInstance)
                 .map(event -> event.cluster()).collect(Collectors.toSet());
         assertEquals(1, active.size(), "OpenBao alone says when it serves");
@@ -149,23 +164,58 @@ class SystemsIT {
         }
     }
 
+    /** An image that is not the router's makes packet links unavailable. */
+    private static String noRouter() {
+        return Containers.setup().images().node().name();
+    }
+
+    @Test
+    void explicitPacketLinksNeverFallBack() {
+        String message = assertThrows(BadChoice.class, () -> run("links", "packets", "image.packets", noRouter()))
+                .getMessage();
+
+        assertTrue(message.startsWith("-Dlinks=packets: "), message);
+    }
+
+    @Tag("acceptance")
+    @Test
+    void addedTrialsKeepTheLinksOfTheEarlierRun() throws IOException {
+        Containers.system("etcd");
+        Run first = run("systems", "etcd", "suites", "TimeToLeader", "faults", "kill", "trials", "1", "seed", "2",
+                "links", "longhaul");
+
+        Run both = run("systems", "etcd", "suites", "TimeToLeader", "faults", "kill", "trials", "1", "add",
+                first.directory().toString());
+
+        assertEquals(Optional.of(LinkKind.LONGHAUL), LinkKind.of(both.header()));
+        assertTrue(both.trials().size() > first.trials().size(), this::told);
+    }
+
+    /** The run also falls back to the proxy. */
     @Test
     void systemsThatCannotRunAreNamedAndTheOthersAreMeasured() throws IOException {
         Containers.system("etcd");
         String ends = etcd("ends", "--logger=zap", "--no-such-flag");
         String silent = etcd("silent", LEADS, "became emperor at term");
+        String udp = etcd("udp", "\nprocesses:", "\nlinks: packets\nprocesses:");
 
-        Run run = run("systems", ends + "," + silent + ",etcd", "suites", "TimeToLeader", "faults", "kill", "trials",
-                "1");
+        Run run = run("systems", String.join(",", ends, silent, udp, "etcd"), "suites", "TimeToLeader", "faults",
+                "kill", "trials", "1", "image.packets", noRouter());
 
         assertEquals(List.of("etcd"), run.trials().stream().map(trial -> trial.cell().system()).toList(), this::told);
-        assertEquals(List.of(true, true, false), run.header().cells().stream()
+        assertEquals(List.of(true, true, true, false), run.header().cells().stream()
                 .map(cell -> cell.leftOut().stream().anyMatch(left -> left.kind() == TrialKind.KILL)).toList());
         assertTrue(why(run, 0).matches("node \\d of cluster c\\d exited unexpectedly with status 2: .*no-such-flag.*"
                 + " Full log: .*"),
                 why(run, 0));
         assertTrue(why(run, 1).startsWith("leader not detected"), why(run, 1));
+        assertTrue(why(run, 2).startsWith("udp needs packet links, which are unavailable: "), why(run, 2));
         assertEquals(ExitCode.UNKNOWN, exit);
+        assertTrue(run.header().command().contains(" -Dlinks=longhaul "), run.header()::command);
+        for (String text : List.of(told(), Files.readString(run.directory().resolve("report.html")),
+                Files.readString(run.directory().resolve("decision.html")))) {
+            assertTrue(text.contains("This run uses the embedded proxy, because packet links are unavailable"), text);
+        }
     }
 
     private static String why(Run run, int cell) {
@@ -183,7 +233,8 @@ class SystemsIT {
         Path cut = Files.writeString(folder.resolve("cut.yaml"),
                 "schedule:\n  - {at: 1s, fault: cut_off, target: leader, for: 8s}\n");
 
-        run("regions", "three-az", "systems", claims, "suites", "Safety", "faults", cut.toString(), "trials", "1");
+        run("regions", "three-az", "systems", claims, "suites", "Safety", "faults", cut.toString(), "trials", "1",
+                "links", "longhaul");
 
         assertEquals(ExitCode.UNSAFE, exit, this::told);
         assertTrue(violations.stream().anyMatch(found -> found.kind() == Violation.Kind.STALE_READ), this::told);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.longhaul.chaos.NeedsLinux;
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunReader;
 import java.io.IOException;
@@ -61,7 +62,7 @@ class OtherSystemIT {
         }
     }
 
-    @LonghaulCluster(system = "etcd", cluster = "containers")
+    @LonghaulCluster(system = "etcd", links = "packets")
     static class Product {
         @Test
         void isHeldToTheSame(TestCluster cluster, Loads loads, Faults faults, TestRun run) {
@@ -75,9 +76,11 @@ class OtherSystemIT {
     }
 
     @Test
-    void aProductRunsInContainers() {
+    void aProductRunsInContainersOnPackets() throws IOException {
         Containers.system("etcd");
         assertEquals(Optional.empty(), new Kit(Product.class, runs).failure());
+        assertEquals(Optional.of(LinkKind.PACKETS),
+                LinkKind.of(RunReader.header(runs.resolve(Product.class.getName()).resolve("isHeldToTheSame"))));
     }
 
     @Test

@@ -30,10 +30,32 @@ class ProxyChoiceTest {
     @ParameterizedTest
     @CsvSource({"faults=slow,", "faults=random,", "faults=each,", "faults=bandwidth, LONGHAUL",
             "faults=reset, LONGHAUL",
-            "faults=refuse systems=etcd, LONGHAUL", "faults=random cluster=auto, LONGHAUL",
+            "faults=refuse systems=etcd image.toxiproxy=mine, LONGHAUL", "faults=random cluster=auto, LONGHAUL",
             "faults=each proxy=toxiproxy, TOXIPROXY"})
     void onlyARunThatNeedsTheEmbeddedProxyGetsIt(String properties, LinkServer expected) {
         assertThat(run(properties).images().links().orElse(null)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"systems=etcd, PACKETS, true", "'systems=longhaul,etcd cluster=auto', PACKETS, true",
+            "systems=etcd faults=each, PACKETS, true", "systems=etcd links=packets, PACKETS, false",
+            "links=packets cluster=auto, PACKETS, false", "systems=etcd links=longhaul, LONGHAUL, false",
+            "systems=etcd image.toxiproxy=mine, TOXIPROXY, false"})
+    void productsPreferPacketsAndOnlyThatDefaultFallsBack(String properties, LinkServer links, boolean mayFallBack) {
+        RunConfig run = run(properties);
+
+        assertThat(run.images().links()).contains(links);
+        assertThat(run.images().mayFallBack()).isEqualTo(mayFallBack);
+        assertThat(run.backend()).isEqualTo("containers");
+    }
+
+    @Test
+    void theLinksThatTheEngineAllowsBecomePartOfTheCommand() {
+        RunConfig settled = run("systems=etcd faults=each").withLinks().apply(LinkServer.PACKETS);
+        RunConfig repeated = run("systems=etcd faults=each links=packets");
+
+        assertThat(settled.command()).contains(" -Dlinks=packets ").isEqualTo(repeated.command());
+        assertThat(settled.schedules()).isEqualTo(repeated.schedules());
     }
 
     @ParameterizedTest

@@ -168,10 +168,10 @@ class SystemsPlanTest {
     @Test
     void whereOthersStandAllHaveTheSameLinks() {
         assertEquals(Optional.empty(), selection().images().links());
-        assertEquals(Optional.of(LinkServer.LONGHAUL), selection("systems", "longhaul,etcd").images().links());
+        assertEquals(Optional.of(LinkServer.PACKETS), selection("systems", "longhaul,etcd").images().links());
         assertEquals(Optional.of(LinkServer.TOXIPROXY),
                 selection("systems", "longhaul,etcd", "links", "toxiproxy").images().links());
-        assertRefused("selects the proxy between containers", "links", "longhaul", "cluster", "processes");
+        assertRefused("selects the links between containers", "links", "longhaul", "cluster", "processes");
     }
 
     @Test

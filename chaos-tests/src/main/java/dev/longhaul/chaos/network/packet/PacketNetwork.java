@@ -61,7 +61,8 @@ public final class PacketNetwork implements Network {
 
     /** Extends a runtime's description by this network and its limitations. */
     public static BackendDescription describe(BackendDescription runtime) {
-        return runtime.withNetwork("Longhaul’s packet router added the latency between regions to every IP packet.",
+        return runtime.withPackets().withNetwork(
+                "Longhaul’s packet router added the latency between regions to every IP packet.",
                 List.of("All nodes share one Linux kernel, whose TCP implementation is part of the result.",
                         "The links carry only IPv4 unicast, and have no competing traffic.",
                         "Longhaul checks that the latency between nodes matches its target. The latency between clients"

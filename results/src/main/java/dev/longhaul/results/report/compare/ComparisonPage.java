@@ -21,6 +21,7 @@ import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.ImitatedTimers;
+import dev.longhaul.results.report.page.LinkNotes;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Status;
@@ -78,6 +79,7 @@ public final class ComparisonPage {
         Document page = new Document("Longhaul run comparison · first run " + first.header().id() + " · second run "
                 + second.header().id(), title());
         ImitatedTimers.addTo(page.top(), first.header(), second.header());
+        LinkNotes.difference(first.header(), second.header()).ifPresent(note -> page.top().warning(Prose.of(note)));
         if (!changes.isEmpty()) {
             summary(page.top());
         }

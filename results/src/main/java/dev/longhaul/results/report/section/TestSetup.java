@@ -114,7 +114,7 @@ record TestSetup(Facts facts, boolean service) {
                 + "target, whichever is larger."
                 + (overhead.isEmpty()
                         ? ""
-                        : " The proxy adds some delay of its own, which counts toward the target RTT. Measured proxy "
+                        : " The links add some delay of their own, which counts toward the target RTT. Measured "
                                 + "overhead: " + overhead + "."),
                 table);
     }

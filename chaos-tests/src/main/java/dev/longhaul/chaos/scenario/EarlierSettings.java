@@ -1,0 +1,61 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
+import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Makes the links and images of the run in {@code -Dadd} the defaults, because only equal setups can be pooled. They
+ * come from the backend's facts, which every release has recorded.
+ */
+final class EarlierSettings {
+    private static final Map<String, Setting<String>> LINK_IMAGES = Map.of("toxiproxy_image", Settings.IMAGE_TOXIPROXY,
+            "links_image", Settings.IMAGE_LINKS, "packets_image", Settings.IMAGE_PACKETS);
+
+    private final SettingValues values;
+    private final Optional<RunHeader> earlier;
+
+    /** @throws BadChoice if {@code -Dadd} names no readable run */
+    EarlierSettings(SettingValues values) {
+        this.values = values;
+        earlier = values.find(Settings.ADD).map(EarlierSettings::read)
+                .filter(run -> run.backend().equals(Backend.CONTAINERS)
+                        && NodeRuntimes.canRunImages(values.get(Settings.CLUSTER)));
+    }
+
+    private static RunHeader read(Path directory) {
+        try {
+            return RunReader.header(directory);
+        } catch (IOException unreadable) {
+            throw new BadChoice(Settings.ADD.name(), directory.toString(), unreadable.getMessage());
+        }
+    }
+
+    /** Takes the links and their image. Returns the value of {@code -Dlinks}, unless the user gave one. */
+    Optional<String> takeLinks() {
+        Optional<String> links = earlier.flatMap(LinkKind::of).map(LinkKind::option);
+        Optional<String> taken = links.filter(name -> !values.has(Settings.LINKS));
+        taken.ifPresent(name -> values.set(Settings.LINKS, name));
+        if (links.filter(values.text(Settings.LINKS)::equalsIgnoreCase).isPresent()) {
+            LINK_IMAGES.forEach(this::takeImage);
+        }
+        return taken;
+    }
+
+    /** Takes the image of the built-in node, which differs in every build of Longhaul. */
+    void takeNodeImage() {
+        takeImage("node_image", Settings.IMAGE_NODE);
+    }
+
+    /** A fact has the image's name, and then its ID in parentheses. */
+    private void takeImage(String fact, Setting<String> setting) {
+        earlier.map(run -> run.backendFacts().get(fact)).filter(text -> !values.has(setting))
+                .ifPresent(text -> values.set(setting, text.split(" ")[0]));
+    }
+}
