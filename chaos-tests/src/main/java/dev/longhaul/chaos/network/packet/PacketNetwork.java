@@ -70,6 +70,11 @@ public final class PacketNetwork implements Network {
     }
 
     @Override
+    public boolean carriesAllPorts() {
+        return true;
+    }
+
+    @Override
     public String connect(LinkId link, String port) {
         if (!applied.containsKey(link)) {
             heal(List.of(link, link.reversed()));
