@@ -165,11 +165,14 @@ class NodeRuntimeContractIT {
         return process;
     }
 
-    private void checkAddresses() {
+    private void checkAddresses() throws InterruptedException {
         assertThat(List.of(runtime.address(0, "peer"), runtime.address(0, "rest"), runtime.address(1, "rest")))
                 .extracting(NodeRuntime.Address::advertised).doesNotHaveDuplicates();
         URI link = URI.create("tcp://" + runtime.network().connect(LinkId.client(0, 0), "rest"));
         await().atMost(PATIENCE).until(() -> responds(new InetSocketAddress(link.getHost(), link.getPort())));
+        if (runtime.ip(0).isPresent()) {
+            assertThat(shell(0, "hostname -I").printed().split("\\s")).contains(runtime.ip(0).get());
+        }
     }
 
     private void checkExec() throws InterruptedException {
