@@ -12,6 +12,7 @@ import java.util.Optional;
  */
 record VendorLimit(double rtt, String label, String explanation, String source, String url) {
     private static final double VAULT_RTT = 8;
+    private static final double CONSUL_RTT = 50;
     private static final double ETCD_RTTS_PER_TIMEOUT = 10;
     private static final double MILLISECOND = 1e6;
 
@@ -22,6 +23,12 @@ record VendorLimit(double rtt, String label, String explanation, String source, 
                     "etcd recommends an election timeout of at least 10 times the RTT, so the timeout tested here "
                             + "suits RTTs up to " + RttCharts.milliseconds(rtt) + ".",
                     "etcd, Tuning", "https://etcd.io/docs/v3.6/tuning/"));
+        }
+        if (setting.system().equals("consul")) {
+            return Optional.of(new VendorLimit(CONSUL_RTT, "HashiCorp’s limit",
+                    "HashiCorp requires an average RTT below 50 ms between Consul servers.",
+                    "HashiCorp, Server resource requirements reference",
+                    "https://developer.hashicorp.com/consul/docs/reference/architecture/server"));
         }
         boolean vault = setting.system().equals("vault");
         if (!vault && !setting.system().startsWith("openbao")) {

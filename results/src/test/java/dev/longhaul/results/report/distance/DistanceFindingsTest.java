@@ -99,6 +99,7 @@ class DistanceFindingsTest {
         assertEquals(200, VendorLimit.of(new Setting("etcd", TIMEOUTS)).orElseThrow().rtt());
         assertEquals("HashiCorp’s limit for Vault",
                 VendorLimit.of(new Setting("openbao", TIMEOUTS)).orElseThrow().label());
+        assertEquals(50, VendorLimit.of(new Setting("consul", TIMEOUTS)).orElseThrow().rtt());
         assertEquals(Optional.empty(), VendorLimit.of(new Setting(Cell.OWN, TIMEOUTS)));
     }
 }
