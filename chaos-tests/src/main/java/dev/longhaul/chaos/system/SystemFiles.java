@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 public final class SystemFiles {
     /** Longhaul's own node, which needs no descriptor. */
     public static final String OWN = "longhaul";
-    static final ProjectFiles FILES = new ProjectFiles("systems", List.of("etcd", "galera", "longhaul-paxos", "openbao",
+    static final ProjectFiles FILES = new ProjectFiles("systems", List.of("consul", "etcd", "galera",
+            "longhaul-paxos", "openbao",
             "openbao-far-copy", "openbao-patroni", "openbao-patroni-strict", "openbao-patroni-synchronous",
             "openbao-postgres", "openbao-replica",
             "openbao-forwarding",

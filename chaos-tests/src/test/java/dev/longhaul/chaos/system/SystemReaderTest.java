@@ -27,7 +27,7 @@ class SystemReaderTest {
             "openbao-postgres",
             "longhaul-paxos", "openbao-replica", "openbao-forwarding", "openbao-snapshots", "openbao-standby-reads",
             "patroni",
-            "patroni-strict", "patroni-synchronous", "postgres-standby", "vault"})
+            "patroni-strict", "patroni-synchronous", "postgres-standby", "vault", "consul"})
     void everyDescriptorOfTheProjectCanBeReadAndSaysHowToWriteAndRead(String name) {
         SystemDescriptor system = SystemFiles.load(name);
 

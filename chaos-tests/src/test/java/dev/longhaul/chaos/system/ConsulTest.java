@@ -1,0 +1,57 @@
+package dev.longhaul.chaos.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.Transport.Call;
+import dev.longhaul.results.record.Role;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Log lines and responses of Consul 1.7.3, as its descriptor reads them. */
+class ConsulTest {
+    private static final String LINE = "    {\"@level\":\"info\",\"@message\":\"%s\",\"@module\":\"agent.server.raft\","
+            + "\"@timestamp\":\"2026-12-27T01:08:02.533164Z\",%s}";
+
+    private final SystemDescriptor consul = SystemFiles.load("consul");
+    private final ClusterNames names = new ClusterNames(consul, new Loopback(3), "run", Optional.empty());
+
+    @Test
+    void indentedLinesGiveRolesAndTerms() {
+        LogReader log = new LogReader(consul.roles().log().orElseThrow(), 1, new HashMap<>(), names::named);
+
+        List<String> read = Stream.of(LINE.formatted("entering candidate state", "\"node\":{},\"term\":4"),
+                LINE.formatted("election won", "\"tally\":2"), LINE.formatted("entering leader state", "\"leader\":{}"),
+                LINE.formatted("entering follower state", "\"follower\":{},\"leader\":\"\""))
+                .flatMap(line -> log.read(line).stream())
+                .map(sign -> sign.role().map(Role::name).orElse("") + " " + sign.term().orElse(0)).toList();
+
+        assertEquals(List.of("Candidate 4", "Leader 0", "Follower 0"), read);
+    }
+
+    @Test
+    void thePollFindsTheLeaderByTheAddressThatIsTheWholeResponse() {
+        HttpAnswer response = HttpAnswer.of(200, "\"192.0.2.12:7002\"\n");
+
+        assertEquals(2, names.named(response.text(consul.roles().polls().get(0).leader().orElseThrow())));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            409 | {"Errors":[{"OpIndex":0,"What":"failed to set key \\"k\\", index is stale"}]} | CONFLICT
+            500 | No cluster leader                                                             | NOT_LEADER
+            500 | leadership lost while committing log                                          | UNKNOWN
+            500 | rpc error making call: EOF                                                    | UNKNOWN
+            """)
+    void aFailedWriteIsCertainOnlyIfNothingWasApplied(int status, String body, Answer.Kind outcome) {
+        Dialect dialect = new Dialect(consul.operations(), Map.of(), names::named);
+
+        assertEquals(outcome, dialect.answer(new Call.PutIf("k", 7, "v", 1), 0, status, body).kind());
+    }
+}
