@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.results.measure.Comparison;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Status;
@@ -70,6 +71,18 @@ class RunOutputTest {
         Finished run = new Experiment(chosen.run(1), new PrintStream(bytes)).run(runs);
 
         assertThat(Summary.of(run.analysis())).contains("Fault schedules").doesNotContain("Verdict");
+    }
+
+    @Test
+    void recoveryIsShownAndComparedByPartitionLength() throws IOException {
+        RunProperties chosen = new RunProperties(Map.of("cluster", "simulated", "regions", "three-az", "timeouts",
+                "150-300", "suites", "Recovery", "partitions", "1s,2s"));
+        Finished run = new Experiment(chosen.run(1), new PrintStream(bytes)).run(runs);
+
+        assertThat(Summary.of(run.analysis())).contains("Median recovery (optimistic: simulated)", "back-off")
+                .containsPattern("1 s partition .* n=1 .* n=1\\R.* 2 s partition .* n=1");
+        assertThat(Agreement.told(Comparison.of(run.analysis(), run.analysis())))
+                .containsPattern("2 s partition, median recovery of redundancy .* \\(optimistic\\) .* n=1/1");
     }
 
     @Test

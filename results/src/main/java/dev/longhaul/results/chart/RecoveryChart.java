@@ -30,8 +30,8 @@ public final class RecoveryChart {
         boolean bounds = points.stream().anyMatch(point -> !point.lowerBounds.isEmpty());
         double top = (all.size() + (bounds ? 1 : 0)) * LINE + 28;
         ChartFrame frame = new ChartFrame(ChartFrame.NARROW, top + PLOT + 40, LEFT, 16, top, 40);
-        Axis x = Axis.fromZero(1.04 * points.stream().mapToDouble(Point::length).max().orElseThrow(),
-                "Length of the partition, s");
+        Axis x = new Axis(0, 1.08 * points.stream().mapToDouble(Point::length).max().orElseThrow(), false,
+                "Length of the partition, s", Numbers::significant);
         Axis y = Axis.fromZero(points.stream().flatMapToDouble(point -> DoubleStream.concat(values(point.finished),
                 values(point.lowerBounds))).max().orElseThrow(), unit);
         frame.axisX(x, 7);

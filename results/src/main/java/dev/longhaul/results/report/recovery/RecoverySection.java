@@ -103,7 +103,10 @@ public record RecoverySection(Facts facts) {
             facts.figures(cell).recoveries().stream().filter(wanted)
                     .forEach(times -> table.row(row(cell, times, stages).toArray()));
         }
-        return table;
+        int last = head.size() - 1;
+        return table.rows().stream().anyMatch(row -> !row.get(last).text().isEmpty())
+                ? table
+                : new Table(head.subList(0, last), table.rows().stream().map(row -> row.subList(0, last)).toList());
     }
 
     private List<Object> row(Cell cell, RecoveryTimes times, Stage... stages) {
@@ -111,7 +114,7 @@ public record RecoverySection(Facts facts) {
         List<Object> row = new ArrayList<>(List.of(RecoveryText.configuration(facts, cell),
                 Table.Cell.of(RecoveryText.fault(times, facts.header().leaderless(cell)), times.length()),
                 Table.Cell.of(Numbers.count(n), n)));
-        List<String> notes = new ArrayList<>(List.of(RecoveryText.mark(facts.header())));
+        List<String> notes = new ArrayList<>();
         for (Stage stage : stages) {
             Sample sample = times.times(stage);
             row.add(Table.Cell.of(Words.median(sample), times.median(stage)));
