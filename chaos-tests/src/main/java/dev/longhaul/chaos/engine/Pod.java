@@ -108,6 +108,11 @@ public final class Pod {
         return helper.filter(present -> container != null && container.sharesPids());
     }
 
+    /** Returns the IPv4 addresses to which a TCP connection is retransmitting. Only pods with packet links can tell. */
+    public List<String> retransmittingTo() {
+        return helper.map(PodHelper::retransmittingTo).orElse(List.of());
+    }
+
     /** Whether the node's container has a supervisor, which can start a spare process. */
     public boolean isSupervised() {
         return supervisor().isPresent();

@@ -4,9 +4,11 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.LogConfig;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -65,6 +67,11 @@ public final class PodHelper {
     /** Whether any process of the node exists. */
     public boolean nodeAlive() {
         return await(request("0")).succeeded();
+    }
+
+    /** Returns the IPv4 addresses to which a TCP connection of the pod is retransmitting. */
+    List<String> retransmittingTo() {
+        return Stream.of(await(request("TCP")).result().split(",")).skip(1).toList();
     }
 
     /** Measures the offset of the wall clock that the node's containers use. */

@@ -247,12 +247,16 @@ final class TrialQueue {
     }
 
     /**
-     * Queues a replacement for an invalid or imprecise trial, if the report needs one. A fault type gets at most as
-     * many replacements as it has planned trials, and each leader's write latency gets one.
+     * Queues a replacement for an invalid or imprecise trial, if the report needs one. A fault or recovery type gets
+     * at most as many replacements as it has planned trials, and each leader's write latency gets one.
      */
     synchronized void replace(Entry entry, boolean valid) {
         Lane lane = laneOf(entry);
         if (lane.is(Stage.WRITE_LATENCY) && !valid && repeatedLeaders.add(entry.index())) {
+            requeue(lane, entry, true);
+        }
+        if (lane.is(Stage.RECOVERY) && !valid && lane.repeats++ < lane.planned) {
+            // At the head of the lane, the replacement gets the same partition length.
             requeue(lane, entry, true);
         }
         int wanted = lane.planned >= SAMPLES_FOR_INTERVAL ? lane.planned : 1;

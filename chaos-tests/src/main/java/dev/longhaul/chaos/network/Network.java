@@ -60,6 +60,11 @@ public interface Network extends AutoCloseable {
     /** The bytes that each link between nodes has delivered so far. Empty if this network cannot count them. */
     Map<LinkId, Long> traffic();
 
+    /** Whether a TCP connection between nodes is waiting to retransmit. Behind a proxy, none ever is. */
+    default boolean retransmits() {
+        return false;
+    }
+
     /** The impairments that this network can apply. Callers request no others. */
     Set<Capability> supports();
 

@@ -68,8 +68,7 @@ record RecoveryTrial(Trials trials, String name, int index, long deadline) imple
     /** Estimates one trial in nanoseconds. A product may wait for TCP, whereas the built-in node reconnects. */
     static long estimate(Trials trials, int index) {
         long length = length(trials, index);
-        boolean builtIn = trials.traits().equals(Traits.OWN) || trials.traits().equals(Traits.OWN_BY_LAST_CONTACT);
-        return Trials.OVERHEAD + length + (builtIn ? trials.settle() : TcpBackoff.after(length));
+        return Trials.OVERHEAD + length + (trials.isBuiltIn() ? trials.settle() : TcpBackoff.after(length));
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.results.record.RecoveryRecord;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
@@ -27,6 +28,7 @@ final class RecoveryWatch {
     private final Trials trials;
     /** The faults since the previous heal. */
     private final List<Effect> faults = new ArrayList<>();
+    private final List<RecoveryRecord> measured = new ArrayList<>();
     private boolean followersReport;
     /** The chosen length of a recovery trial's partition; 0 in other trials. */
     private long chosenLength;
@@ -39,7 +41,6 @@ final class RecoveryWatch {
     private long restored;
     private long restoreFailed;
     private Optional<RecoveryProbe> probe = Optional.empty();
-    private Optional<RecoveryRecord> measured = Optional.empty();
 
     RecoveryWatch(Cluster cluster, Trials trials) {
         this.cluster = cluster;
@@ -141,7 +142,7 @@ final class RecoveryWatch {
         List<Integer> returned = hit.isEmpty() ? allNodes().boxed().toList() : hit;
         long voters = last(cluster.world().votingNodes(), running::rejoined);
         long redundant = voters == 0 || restoreFailed != 0 ? 0 : Math.max(voters, restored);
-        measured = Optional.of(new RecoveryRecord(length, from, last(returned, running::served), redundant,
+        measured.add(new RecoveryRecord(length, from, last(returned, running::served), redundant,
                 restoreFailed == 0 ? cluster.now() : restoreFailed,
                 redundant != 0 && returned.stream().allMatch(running::caughtUp)));
         List<String> absent = absent(running);
@@ -164,8 +165,9 @@ final class RecoveryWatch {
         return instants[0] == 0 ? 0 : instants[instants.length - 1];
     }
 
-    /** Returns the last recovery that was measured. */
+    /** Returns the slowest recovery that was measured. One that did not end counts as the slowest. */
     Optional<RecoveryRecord> measured() {
-        return measured;
+        return measured.stream().max(Comparator
+                .comparingLong(each -> each.redundant() == 0 ? Long.MAX_VALUE : each.redundant() - each.from()));
     }
 }

@@ -84,14 +84,16 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** After {@link #heal()}: waits until the cluster can take another fault, and returns whether it can. */
     @Override
     public boolean awaitRecovery() {
-        // A cluster that does not serve gets no fault from the next trial either, so it need not be replaced.
         boolean failed = outcome == Outcome.NOT_HEALED || lifeless;
-        recovery.await(healed == 0 ? cluster.now() : healed, !failed).ifPresent(missing -> {
-            reusable &= failed && !cluster.dropsPackets();
-            if (!failed) {
-                reason(missing);
-            }
-        });
+        Optional<String> missing = recovery.await(healed == 0 ? cluster.now() : healed, !failed);
+        // Built-in nodes fail to serve because their timeouts are too short, so a new cluster would do no better. The
+        // next trial injects no fault until they serve.
+        if (missing.isPresent() && !(failed && trials.isBuiltIn() && !cluster.dropsPackets())) {
+            reusable = false;
+            reason(missing.get() + (cluster.faultsAreCheap()
+                    ? ", so further trials get a new cluster"
+                    : ", so no further trial runs"));
+        }
         return reusable;
     }
 

@@ -197,6 +197,11 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return RecoveryTrial.estimate(this, index);
     }
 
+    /** Compares identities, because a product can have the same traits as the built-in node. */
+    boolean isBuiltIn() {
+        return traits == Traits.OWN || traits == Traits.OWN_BY_LAST_CONTACT;
+    }
+
     /** Whether writes take much the same time whoever leads. */
     public boolean nodesAreNear() {
         return longestRtt() < NEAR;

@@ -54,7 +54,7 @@ public record Schedule(String name, String title, long length, List<Step> steps,
 
     /** Whether each step waits until the cluster has recovered from the one before. Other schedules keep their times. */
     public boolean waitsForRecovery() {
-        return name.startsWith(Usual.EACH_REGION);
+        return title.equals(Usual.EACH_REGION);
     }
 
     /**

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** The schedule that a fault's bare name stands for: the leader is hit once, by measures that matter to its timeouts. */
 final class Usual {
-    static final String EACH_REGION = "each-region-";
+    static final String EACH_REGION = "each region fails and recovers in turn, starting with the leader's region";
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1000 * MILLI;
     private static final long SHORTEST = 3 * SECOND;
@@ -54,8 +54,8 @@ final class Usual {
         for (Target target : targets) {
             steps.add(Step.at(SECOND + steps.size() * 2 * lasts, new Fault.RegionLoss(target), lasts));
         }
-        return new Schedule(EACH_REGION + world.name() + "-" + timeouts.label().replace('/', '-'),
-                "each region fails and recovers in turn, starting with the leader's region",
+        return new Schedule("each-region-" + world.name() + "-" + timeouts.label().replace('/', '-'),
+                EACH_REGION,
                 SECOND + steps.size() * 2 * lasts, steps,
                 Optional.empty());
     }

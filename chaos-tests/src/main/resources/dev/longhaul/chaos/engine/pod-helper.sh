@@ -3,6 +3,7 @@
 #   KILL, CONT  send the signal to every other process in the namespace; RESULT is whether there was one
 #   STOP        does the same; RESULT is whether all of them were then seen to be stopped
 #   0           sends nothing; RESULT is whether another process exists
+#   TCP         sends nothing; RESULT is "to" and ",ADDRESS" for each TCP connection that is retransmitting (needs ss)
 # It needs bash 5, which has a clock without a fork and reaps orphans while it waits for input.
 
 # "kill -1" must never run in a namespace that is not the pod's own.
@@ -18,10 +19,19 @@ all_stopped() {
     done 2>/dev/null
 }
 
+retransmitting() {
+    ss -Htno state established state syn-sent |
+        sed -n 's/.*[ :]\([0-9.]*\)]*:[0-9]* *timer:(on,[^,]*,[1-9].*/,\1/p' | tr -d '\n'
+}
+
 while read -r signal; do
     result=yes
     time=$EPOCHREALTIME
-    kill -s "$signal" -- -1 2>/dev/null || result=no
+    if [ "$signal" = TCP ]; then
+        result=to$(retransmitting)
+    else
+        kill -s "$signal" -- -1 2>/dev/null || result=no
+    fi
     if [ "$signal $result" = "STOP yes" ]; then
         deadline=$((SECONDS + 2))
         until all_stopped; do

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longhaul.chaos.engine.PodHelper.Reply;
 import dev.longhaul.chaos.engine.PodHelper.Signal;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,15 @@ class PodHelperTest {
 
         assertThat(first.join()).returns(true, Reply::succeeded).returns(12_000_034_000L, Reply::wall);
         assertThat(second.join()).returns(false, Reply::succeeded).returns(13_500_000_000L, Reply::wall);
+    }
+
+    @Test
+    void theHelperListsTheAddressesToWhichTcpRetransmits() {
+        Iterator<String> replies = List.of("1.0 to,10.0.0.2,10.0.0.3\n", "2.0 to\n").iterator();
+        channel = new LineChannel("the pod", command -> channel.receive(replies.next()));
+
+        assertThat(new PodHelper(channel).retransmittingTo()).containsExactly("10.0.0.2", "10.0.0.3");
+        assertThat(new PodHelper(channel).retransmittingTo()).isEmpty();
     }
 
     @Test

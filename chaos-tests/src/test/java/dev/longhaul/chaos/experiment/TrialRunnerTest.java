@@ -91,6 +91,27 @@ class TrialRunnerTest {
     }
 
     @Test
+    void aClusterThatDoesNotRecoverIsReplacedAndAnInvalidRecoveryTrialIsRepeated() throws Exception {
+        Run run = new ScheduledRun(Map.of("suites", "Recovery", "partitions", "1s,2s,3s")).withFaults(new Altered() {
+            private int partitions;
+
+            @Override
+            public Effect apply(Cluster cluster, Fault fault) {
+                return ++partitions == 3 ? NOTHING_TAKES_EFFECT.apply(cluster, fault) : cluster.apply(fault);
+            }
+
+            @Override
+            public Effect heal(Cluster cluster, Effect effect) {
+                return partitions == 1 ? effect.healed(cluster.now(), cluster.now(), "healed") : cluster.heal(effect);
+            }
+        }).run(runs);
+
+        assertThat(run.trials()).extracting(TrialRecord::cluster).containsExactly("c1", "c2", "c2", "c2");
+        assertThat(run.trials()).extracting(trial -> trial.recovery().map(seen -> seen.length() / SECOND).orElse(0L))
+                .containsExactly(1L, 2L, 0L, 3L);
+    }
+
+    @Test
     void anImpreciseTrialOfASmallSampleIsReplacedOnlyIfNoPreciseOneRemains() throws Exception {
         assertThat(counts(failovers(2).withFaults(latePartitions(1)).run(runs), CUT_OFF)).containsExactly(2L);
         assertThat(counts(failovers(2).withFaults(latePartitions(2)).run(runs), CUT_OFF)).containsExactly(3L);

@@ -72,7 +72,8 @@ class RecoveryTrialTest {
         assertThat(recovery.until() - recovery.from()).isGreaterThan(TRIALS.leaderWait() + 2 * 12 * SECOND);
         assertThat(result.valid()).isTrue();
         assertThat(result.outcome()).isEqualTo(Outcome.OK);
-        assertThat(result.reason()).isEqualTo("n" + result.leader() + " did not rejoin within 38.0 s of the heal");
+        assertThat(result.reason()).isEqualTo("n" + result.leader()
+                + " did not rejoin within 38.0 s of the heal, so further trials get a new cluster");
         assertThat(result.reusable()).isFalse();
     }
 

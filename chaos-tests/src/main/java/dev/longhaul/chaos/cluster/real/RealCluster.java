@@ -243,6 +243,16 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
+    public boolean dropsPackets() {
+        return backend.description().packets();
+    }
+
+    @Override
+    public boolean retransmits() {
+        return runtime.network().retransmits();
+    }
+
+    @Override
     public boolean handOver(int node) {
         journal().check();
         int leader = view().leader();
