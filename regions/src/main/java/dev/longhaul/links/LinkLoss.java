@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apiguardian.api.API;
@@ -24,8 +25,8 @@ public final class LinkLoss {
 
     private final Links links;
     private final String server;
-    /** The last share of each stream that has the toxic. */
-    private final Map<Stream, Double> shares = new HashMap<>();
+    /** The last shares of each stream that has the toxic. */
+    private final Map<Stream, List<Double>> shares = new HashMap<>();
     private HttpClient http;
 
     /** @param control the address of the proxy server's API */
@@ -35,20 +36,22 @@ public final class LinkLoss {
     }
 
     /**
-     * Sets the share of packets that an open link loses. Sends no request if the share is unchanged.
+     * Sets the share of packets that an open link loses. Sends no request if the shares are unchanged.
      *
+     * @param returnShare the loss of the reversed link, which carries the acknowledgments
      * @param roundTrip of the link, in nanoseconds
      * @throws LinkException if the server cannot emulate packet loss, or does not respond
      */
-    public synchronized void set(LinkId link, double share, long roundTrip) {
+    public synchronized void set(LinkId link, double share, double returnShare, long roundTrip) {
         for (Stream stream : links.streams(link)) {
-            if (shares.getOrDefault(stream, 0.0) != share) {
+            if (!shares.getOrDefault(stream, List.of(0.0, 0.0)).equals(List.of(share, returnShare))) {
                 String name = "loss_" + link;
                 post(link, stream.proxyName() + "/toxics" + (shares.containsKey(stream) ? "/" + name : ""),
                         "{\"name\":\"" + name + "\",\"type\":\"tcp_loss\",\"stream\":\""
                                 + stream.direction().name().toLowerCase(Locale.ROOT) + "\",\"attributes\":{\"share\":"
-                                + share + ",\"rtt\":" + Math.round(roundTrip / MILLISECOND) + "}}");
-                shares.put(stream, share);
+                                + share + ",\"ack_share\":" + returnShare + ",\"rtt\":"
+                                + Math.round(roundTrip / MILLISECOND) + "}}");
+                shares.put(stream, List.of(share, returnShare));
             }
         }
     }

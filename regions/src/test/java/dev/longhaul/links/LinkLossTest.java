@@ -45,13 +45,13 @@ class LinkLossTest {
     @Test
     void lossStallsOneDirectionRespectsAPartitionAndDropsNoByte() throws IOException {
         try (Wire wire = new Wire(links, THERE)) {
-            loss.set(THERE, ALMOST_ALL, HOUR);
+            loss.set(THERE, ALMOST_ALL, 0, HOUR);
             wire.send("first");
             wire.send("second");
             assertNothingArrives(wire);
 
             links.cut(List.of(THERE));
-            loss.set(THERE, 0, HOUR);
+            loss.set(THERE, 0, 0, HOUR);
             assertNothingArrives(wire);
 
             links.heal(List.of(THERE));
@@ -71,9 +71,9 @@ class LinkLossTest {
         try {
             links.open(THERE, "127.0.0.1:0", "127.0.0.1:" + toxiproxy.getAddress().getPort());
             LinkLoss other = new LinkLoss(links, toxiproxy.getAddress());
-            other.set(THERE, 0, HOUR);
+            other.set(THERE, 0, 0, HOUR);
 
-            String message = assertThrows(LinkException.class, () -> other.set(THERE, 0.1, HOUR)).getMessage();
+            String message = assertThrows(LinkException.class, () -> other.set(THERE, 0.1, 0, HOUR)).getMessage();
 
             assertTrue(message.contains("-Dproxy=longhaul"), message);
         } finally {

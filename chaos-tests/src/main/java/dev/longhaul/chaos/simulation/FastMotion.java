@@ -45,7 +45,8 @@ final class FastMotion {
         if (begin - restless < WHOLE * interval || plans || !leader.leads() || !isSteady(leader, interval)) {
             return 0;
         }
-        long rounds = Math.min((Math.min(end, heap.nextBesideWakes()) - begin) / interval, lossless(leader)) - WHOLE;
+        long rounds = Math.min((Math.min(end, heap.nextBesideWakes()) - begin) / interval,
+                lossless(leader, begin, interval)) - WHOLE;
         if (rounds <= 0) {
             return 0;
         }
@@ -78,12 +79,14 @@ final class FastMotion {
     }
 
     /** The number of rounds before a packet is lost. A heartbeat and its answer are one packet each. */
-    private long lossless(Node leader) {
+    private long lossless(Node leader, long begin, long interval) {
         long rounds = Long.MAX_VALUE;
         for (Node node : simulation.nodes()) {
             if (node != leader) {
-                rounds = Math.min(rounds, simulation.network().direct(leader.id(), node.id()).passing());
-                rounds = Math.min(rounds, simulation.network().direct(node.id(), leader.id()).passing());
+                SimLink there = simulation.network().direct(leader.id(), node.id());
+                SimLink back = simulation.network().direct(node.id(), leader.id());
+                rounds = Math.min(rounds, there.passing(begin, interval));
+                rounds = Math.min(rounds, back.passing(begin, interval - 2 * there.jitter()));
             }
         }
         return rounds;

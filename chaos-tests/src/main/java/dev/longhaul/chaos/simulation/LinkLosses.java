@@ -17,6 +17,7 @@ final class LinkLosses {
     private final ObjIntConsumer<Object> transmit;
     private final List<Connection> connections = new ArrayList<>();
     private double share;
+    private double returnShare;
     private long roundTrip;
     private int held;
 
@@ -32,8 +33,9 @@ final class LinkLosses {
     }
 
     /** See {@link LossyStream#set}. */
-    void set(double newShare, long newRoundTrip) {
+    void set(double newShare, double newReturnShare, long newRoundTrip) {
         share = newShare;
+        returnShare = newReturnShare;
         roundTrip = newRoundTrip;
         connections.forEach(Connection::configure);
     }
@@ -85,7 +87,7 @@ final class LinkLosses {
         private final LossyStream<Sent> stream = new LossyStream<>(random::nextDouble);
 
         void configure() {
-            stream.set(share, roundTrip);
+            stream.set(share, returnShare, roundTrip);
             awaitFirst();
         }
 

@@ -139,8 +139,10 @@ final class Network {
         streams(link).forEach(stream -> stream.rate(bytes));
     }
 
-    void loss(LinkId link, double share, long roundTrip) {
-        streams(link).forEach(stream -> stream.loss(share, roundTrip, link.betweenNodes() ? 1 : SimTransport.MOST));
+    void loss(LinkId link, double share, double returnShare, long roundTrip) {
+        int connections = link.betweenNodes() ? 1 : SimTransport.MOST;
+        streams(link).forEach(stream -> stream.loss(share, returnShare, roundTrip, connections));
+        streams(link.reversed()).forEach(stream -> stream.loss(returnShare, share, roundTrip, connections));
     }
 
     /** Returns both streams of a link between nodes, or the one stream of a client's link. */

@@ -137,22 +137,23 @@ final class SimLink extends Timer {
     /**
      * Sets the share of packets that are lost. Loss comes before the delay, so a cut stops retransmissions too.
      *
+     * @param returnShare the loss of the opposite direction, which carries the acknowledgments
      * @param roundTrip sets the retransmission timeout, nanoseconds
      * @param connections how many connections the sender can use at once
      */
-    void loss(double share, long roundTrip, int connections) {
+    void loss(double share, double returnShare, long roundTrip, int connections) {
         if (losses == null) {
             losses = new LinkLosses(simulation, random, connections, this::transmit);
         }
-        losses.set(share, roundTrip);
+        losses.set(share, returnShare, roundTrip);
     }
 
-    /** How many of the next packets are not lost. */
-    long passing() {
-        return losses == null ? Long.MAX_VALUE : losses.first().passing();
+    /** See {@link dev.longhaul.regions.LossyStream#passing}. */
+    long passing(long from, long spacing) {
+        return losses == null ? Long.MAX_VALUE : losses.first().passing(from, spacing);
     }
 
-    /** Counts packets as sent; at most {@link #passing()}. */
+    /** Counts packets as sent; at most {@link #passing}. */
     void skip(long packets) {
         if (losses != null) {
             losses.first().skip(packets);
@@ -218,7 +219,7 @@ final class SimLink extends Timer {
         return delay + jitter;
     }
 
-    /** Whether nothing is under way, and nothing but delay and jitter will hold up the next {@link #passing()} packets. */
+    /** Whether nothing is under way, and nothing but delay and jitter will hold up the next {@link #passing} packets. */
     boolean isClear() {
         return count + held() == 0 && !cut && !refused && rate == 0 && simulation.now() >= closedUntil;
     }

@@ -270,10 +270,10 @@ public final class Simulation {
         network.rate(link, bytes);
     }
 
-    /** Makes a link lose this share of its packets. The RTT sets the retransmission timeout. */
-    public void loss(LinkId link, double share, long roundTrip) {
+    /** Makes a link and the reversed link lose these shares of their packets. The RTT times retransmissions. */
+    public void loss(LinkId link, double share, double returnShare, long roundTrip) {
         disturbed();
-        network.loss(link, share, roundTrip);
+        network.loss(link, share, returnShare, roundTrip);
     }
 
     /** From now on links between nodes behave so; for datagrams alone. */

@@ -97,7 +97,7 @@ class FastMotionTest {
             if (link / nodes != link % nodes) {
                 simulation.delay(LinkId.nodes(link / nodes, link % nodes), draws.nextLong(most),
                         draws.nextBoolean() ? 0 : draws.nextLong(5 * MILLI));
-                simulation.loss(LinkId.nodes(link / nodes, link % nodes), loss, most);
+                simulation.loss(LinkId.nodes(link / nodes, link % nodes), loss, loss, most);
             }
         }
     }

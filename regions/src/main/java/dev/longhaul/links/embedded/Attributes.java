@@ -29,7 +29,7 @@ sealed interface Attributes
             case "slicer" -> new Slicer(0, 0, 0);
             case "limit_data" -> new LimitData(0);
             case "noop" -> new Noop();
-            case "tcp_loss" -> new TcpLoss(0, 0);
+            case "tcp_loss" -> new TcpLoss(0, 0, 0);
             default -> null;
         };
     }

@@ -7,23 +7,29 @@ import dev.longhaul.regions.LossyStream;
  * Toxic {@code tcp_loss}, which Toxiproxy lacks: packet loss as {@link LossyStream} models it. No byte is dropped.
  *
  * @param share of the packets that are lost, from 0 to below 1
- * @param rtt of the emulated link in milliseconds, which sets the retransmission timeout
+ * @param ackShare of the acknowledgments that are lost on their way back, from 0 to below 1
+ * @param rtt of the emulated link in milliseconds, which times acknowledgments and retransmissions
  */
-record TcpLoss(double share, long rtt) implements Attributes {
+record TcpLoss(double share, double ackShare, long rtt) implements Attributes {
     private static final long MILLISECOND = 1_000_000;
 
     @Override
     public Attributes merge(JsonFields fields) {
-        double merged = fields.decimal("share", share);
+        return new TcpLoss(share(fields, "share", share), share(fields, "ack_share", ackShare),
+                fields.number("rtt", rtt, 0, LONGEST));
+    }
+
+    private static double share(JsonFields fields, String name, double before) {
+        double merged = fields.decimal(name, before);
         if (merged < 0 || merged >= 1) {
-            throw ApiError.badBody("share is " + merged + ", but must be at least 0 and below 1");
+            throw ApiError.badBody(name + " is " + merged + ", but must be at least 0 and below 1");
         }
-        return new TcpLoss(merged, fields.number("rtt", rtt, 0, LONGEST));
+        return merged;
     }
 
     @Override
     public void write(ObjectNode json) {
-        json.put("share", share).put("rtt", rtt);
+        json.put("share", share).put("ack_share", ackShare).put("rtt", rtt);
     }
 
     @Override
@@ -55,7 +61,7 @@ record TcpLoss(double share, long rtt) implements Attributes {
         @Override
         void update(Attributes attributes) {
             TcpLoss loss = (TcpLoss) attributes;
-            stream.set(loss.share, loss.rtt * MILLISECOND);
+            stream.set(loss.share, loss.ackShare, loss.rtt * MILLISECOND);
             awaitFirst();
         }
 

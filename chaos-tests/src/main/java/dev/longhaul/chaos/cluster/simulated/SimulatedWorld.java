@@ -92,7 +92,11 @@ final class SimulatedWorld {
     }
 
     private void applyLoss(LinkId link) {
-        simulation.loss(link, strains.of(there(link)).lossWith(world.loss(link)), world.roundTrip(link));
+        simulation.loss(link, loss(link), loss(link.reversed()), world.roundTrip(link));
+    }
+
+    private double loss(LinkId link) {
+        return strains.of(there(link)).lossWith(world.loss(link));
     }
 
     /** How often a delay was set so far. */

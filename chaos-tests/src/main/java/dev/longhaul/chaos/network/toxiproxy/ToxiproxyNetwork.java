@@ -150,7 +150,12 @@ public abstract class ToxiproxyNetwork implements Network {
             links.rate(link, after.bandwidth());
         }
         if (before.loss() != after.loss()) {
-            loss.set(link, after.loss(), topology.roundTrip(link));
+            // A link also carries the acknowledgments of the reversed link.
+            double back = applied.getOrDefault(link.reversed(), Impairment.NONE).loss();
+            loss.set(link, after.loss(), back, topology.roundTrip(link));
+            if (links.isOpen(link.reversed())) {
+                loss.set(link.reversed(), back, after.loss(), topology.roundTrip(link));
+            }
         }
     }
 
