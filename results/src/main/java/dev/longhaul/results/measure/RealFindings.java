@@ -20,6 +20,8 @@ import dev.longhaul.results.record.TrialKind;
 final class RealFindings {
     /** What a write may take beyond its multiple of links and disk, ns: the processes' turns are no matter of distance. */
     static final double PROCESSING = 2e6;
+    /** The run's other clusters can slow a write by this many nanoseconds, so a smaller excess proves nothing. */
+    private static final double SHARED_HOST = 3e6;
     private static final List<TrialKind> LOSSES = List.of(TrialKind.KILL, TrialKind.CUT_OFF);
 
     private final CellResult cell;
@@ -147,7 +149,7 @@ final class RealFindings {
                 double value = median.get().value() / bound;
                 Interval at = median.get().interval();
                 double most = limit * bound + PROCESSING;
-                Status status = at.low() > most
+                Status status = at.low() > most + SHARED_HOST
                         ? Status.MISSED
                         : at.high() <= most ? Status.MET : Status.NOT_MEASURED;
                 boolean missed = status == Status.MISSED;

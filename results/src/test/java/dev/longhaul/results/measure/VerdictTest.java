@@ -130,7 +130,7 @@ class VerdictTest {
     void writesBeyondThreeTimesTheirBoundAndWhatAProcessTakesAreACost() {
         writes = all(302);
         assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
-        writes = all(303);
+        writes = all(306);
         assertEquals(Kind.AT_A_COST, verdict().kind());
         assertEquals("a to a leader in b", verdict().deciding().about());
     }
@@ -147,9 +147,17 @@ class VerdictTest {
         assertEquals(Kind.AT_A_COST, verdict().kind());
         sync = 10 * MS;
         assertEquals(Kind.NOTHING_AGAINST, verdict().kind());
-        writes = all(333);
+        writes = all(336);
         assertEquals(Kind.AT_A_COST, verdict().kind());
-        assertEquals(333 / 110.0, verdict().deciding().value(), 1e-9);
+        assertEquals(336 / 110.0, verdict().deciding().value(), 1e-9);
+    }
+
+    @Test
+    void anExcessThatOtherClustersOnTheHostCanCauseIsInconclusive() {
+        sync = 10 * MS;
+        writes = all(335);
+        assertTrue(verdict().findings().stream()
+                .anyMatch(f -> f.metric() == Metric.WRITE_FACTOR && f.status() == Status.NOT_MEASURED));
     }
 
     @Test
