@@ -2,6 +2,8 @@
 # ROUTER_USER, if it is set, is the uid:gid to which the router drops once the device exists.
 set -e
 ip tuntap add tun0 mode tun vnet_hdr ${ROUTER_USER:+user "${ROUTER_USER%:*}"}
+# The router notices drops only in the device's own queue, so no queueing discipline may stand before that.
+tc qdisc replace dev tun0 root noqueue
 ip link set tun0 txqueuelen 10000 up
 ip route add default dev tun0 table 100
 # Without this route, the kernel would forward packets without delay once tun0 is gone.

@@ -23,6 +23,9 @@ public record LinkProfile(Action action, long delay, long jitter, long rate, dou
     /** Packets pass unchanged. */
     public static final LinkProfile OPEN = new LinkProfile(Action.FORWARD, 0, 0, 0, 0, 0, 0, 0, 0, false);
 
+    /** About 36 years. Sums of longer times could overflow. */
+    private static final long MAX_TIME = 1L << 60;
+
     /** Whether packets pass. */
     public enum Action {
         /** Packets pass, subject to the other settings. */
@@ -36,6 +39,9 @@ public record LinkProfile(Action action, long delay, long jitter, long rate, dou
     public LinkProfile {
         if (delay < 0 || jitter < 0 || rate < 0 || mtu < 0 || !(burst >= 0)) {
             throw new IllegalArgumentException("delay, jitter, rate, burst and MTU must not be negative");
+        }
+        if (delay > MAX_TIME || jitter > MAX_TIME) {
+            throw new IllegalArgumentException("delay and jitter must not exceed " + MAX_TIME + " ns");
         }
         if (!(isShare(loss) && isShare(duplication) && isShare(reordering))) {
             throw new IllegalArgumentException("loss, duplication and reordering must be between 0 and 1");

@@ -1,6 +1,9 @@
 package dev.longhaul.links.packet;
 
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -8,12 +11,13 @@ import java.nio.charset.StandardCharsets;
  * machine could reach. It exits when standard input ends. One thread does all the work, so no lock delays a packet.
  */
 final class Main {
-    private static final long MAX_WAIT = 1_000_000_000;
-    /** Reading pauses after this many packets, so that the packets that are due leave on time. */
+    /** Reading and delivering take turns after this many packets, so that neither waits long for the other. */
     private static final int BATCH = 32;
 
     private final TunDevice device;
     private final PacketRouter router;
+    /** {@link System#in} has a buffer, in which a command could wait unseen. */
+    private final InputStream standardInput = new FileInputStream(FileDescriptor.in);
     private final byte[] input = new byte[65_536];
     private final StringBuilder commands = new StringBuilder();
 
@@ -28,29 +32,48 @@ final class Main {
     }
 
     private void run() throws IOException {
-        while (!device.await(Math.min(MAX_WAIT, router.deliver(System.nanoTime()))) || executeCommands()) {
-            for (int count = 0; count < BATCH; count++) {
-                Packet packet = device.read();
-                if (packet == null) {
-                    break;
-                }
-                router.receive(packet, System.nanoTime());
+        do {
+            device.await(Math.min(deliver(), router.errors().longestSleep()));
+            long now = System.nanoTime();
+            if (!device.hasPackets() || receive()) {
+                router.errors().queueWasEmpty(now);
             }
+        } while (!device.hasStandardInput() || executeCommands());
+    }
+
+    /** Returns the time until the next packet is due. */
+    private long deliver() {
+        long wait = 0;
+        for (int count = 0; count < BATCH && wait == 0; count++) {
+            wait = router.deliverNext(System.nanoTime());
         }
+        return wait;
+    }
+
+    /** Returns whether the device's queue is empty now. */
+    private boolean receive() throws IOException {
+        for (int count = 0; count < BATCH; count++) {
+            Packet packet = device.read();
+            if (packet == null) {
+                return true;
+            }
+            router.receive(packet, System.nanoTime());
+        }
+        return false;
     }
 
     /** Returns false at the end of standard input. */
     private boolean executeCommands() throws IOException {
-        int length = System.in.read(input);
+        int length = standardInput.read(input);
         if (length < 0) {
             return false;
         }
         commands.append(new String(input, 0, length, StandardCharsets.US_ASCII));
         for (int end = commands.indexOf("\n"); end >= 0; end = commands.indexOf("\n")) {
+            router.errors().dropped(device.takeDropped());
             String answer = RouterCommands.execute(router, commands.substring(0, end), System.nanoTime());
             commands.delete(0, end + 1);
-            device.allowLargeSegments(
-                    router.links().values().stream().noneMatch(link -> link.profile().needsWirePackets()));
+            device.allowLargeSegments(!router.needsWirePackets());
             System.out.println(answer);
         }
         return true;

@@ -17,15 +17,14 @@ import java.util.function.Consumer;
  */
 final class PacketRouter {
     /** Further packets are dropped while this much is in flight on all links together. */
-    private static final long MAX_BYTES_IN_FLIGHT = 96L << 20;
+    static final long MAX_BYTES_IN_FLIGHT = 96L << 20;
     /** The memory that a packet in flight takes beyond its own bytes. */
     private static final int PACKET_OVERHEAD = 160;
-    /** Deliveries pause after this many packets, so that the device's queue is read before it overflows. */
-    private static final int BATCH = 64;
 
     private final Consumer<Packet> device;
     private final Map<Long, PacketLink> links = new HashMap<>();
     private final PriorityQueue<InFlight> inFlight = new PriorityQueue<>();
+    private final RouterErrors errors = new RouterErrors();
     private SplittableRandom random = new SplittableRandom(0);
     private long order;
     private long bytesInFlight;
@@ -41,8 +40,13 @@ final class PacketRouter {
         this.device = device;
     }
 
-    /** Resets all connections and removes all links. New links draw their random numbers from the seed. */
-    void clear(long seed) {
+    RouterErrors errors() {
+        return errors;
+    }
+
+    /** See {@link RouterClient#clear}. */
+    void clear(long seed, long now) {
+        errors.watch(0, now);
         links.values().forEach(link -> link.dialed().resetAll(device));
         links.clear();
         inFlight.clear();
@@ -64,7 +68,9 @@ final class PacketRouter {
                 if (profile.action() == Action.DROP) {
                     release(held);
                 } else {
-                    inFlight.add(new InFlight(held.packet(), link, held.arrival() - earlier, held.order()));
+                    // An arrival in the past would count as the router's own error.
+                    long arrival = now + Math.max(0, held.arrival() - earlier - now);
+                    inFlight.add(new InFlight(held.packet(), link, arrival, held.order()));
                 }
             }
         }
@@ -72,6 +78,16 @@ final class PacketRouter {
 
     Map<Long, PacketLink> links() {
         return Collections.unmodifiableMap(links);
+    }
+
+    /** See {@link LinkProfile#needsWirePackets}. */
+    boolean needsWirePackets() {
+        for (PacketLink link : links.values()) {
+            if (link.profile().needsWirePackets()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Takes a packet from the device. The packet's buffer may be reused afterwards. */
@@ -83,6 +99,7 @@ final class PacketRouter {
         if (link != null && link.profile().action() == Action.DROP) {
             return;
         }
+        errors.received(now);
         if (link == null || !admits(link, packet)) {
             ErrorPackets.rejection(packet).ifPresent(device);
             return;
@@ -90,7 +107,9 @@ final class PacketRouter {
         LinkProfile profile = link.profile();
         if (profile.mtu() > 0 && packet.size() > profile.mtu() && !packet.mayBeFragmented()) {
             ErrorPackets.tooLarge(packet, profile.mtu()).filter(error -> profile.reportsMtu()).ifPresent(device);
-        } else if (!link.losesNext() && !link.isQueueFull(now) && bytesInFlight < MAX_BYTES_IN_FLIGHT) {
+        } else if (bytesInFlight >= MAX_BYTES_IN_FLIGHT) {
+            errors.dropped(1);
+        } else if (!link.losesNext() && !link.isQueueFull(now)) {
             Packet copy = packet.copy();
             for (int copies = link.duplicatesNext() ? 2 : 1; copies > 0; copies--) {
                 inFlight.add(new InFlight(copy, link, link.send(copy.size(), now), order++));
@@ -109,19 +128,21 @@ final class PacketRouter {
                 && link.dialed().admitFromDialer(packet, refusing);
     }
 
-    /** Delivers the packets that are due, and returns the time until the next one is, or {@link Long#MAX_VALUE}. */
-    long deliver(long now) {
-        for (int delivered = 0; !inFlight.isEmpty(); delivered++) {
-            long wait = inFlight.peek().arrival() - now;
-            if (wait > 0 || delivered == BATCH) {
-                return Math.max(0, wait);
-            }
-            InFlight held = inFlight.remove();
-            release(held);
-            held.link().countDelivered(held.packet());
-            device.accept(held.packet());
+    /**
+     * Delivers one packet and returns 0, if one is due. Otherwise, returns the time until the next packet is due, or
+     * {@link Long#MAX_VALUE}.
+     */
+    long deliverNext(long now) {
+        long wait = inFlight.isEmpty() ? Long.MAX_VALUE : inFlight.peek().arrival() - now;
+        if (wait > 0) {
+            return wait;
         }
-        return Long.MAX_VALUE;
+        InFlight held = inFlight.remove();
+        release(held);
+        errors.handled(held.arrival(), now);
+        held.link().countDelivered(held.packet());
+        device.accept(held.packet());
+        return 0;
     }
 
     private void release(InFlight held) {

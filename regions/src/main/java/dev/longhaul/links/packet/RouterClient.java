@@ -28,7 +28,7 @@ public final class RouterClient {
         return key;
     }
 
-    /** Resets all connections and removes all links. New links draw their random numbers from the seed. */
+    /** Resets all connections, removes all links and ends the watch. New links draw random numbers from the seed. */
     public void clear(long seed) {
         request("clear " + seed);
     }
@@ -49,6 +49,16 @@ public final class RouterClient {
                     new Status(LinkProfile.decode(words[word + 1]), Long.parseLong(words[word + 2])));
         }
         return links;
+    }
+
+    /** From now on, the router counts each packet that it handles more than this many nanoseconds late. */
+    public void watch(long threshold) {
+        request("watch " + threshold);
+    }
+
+    /** Reads the router's own errors since the last call. */
+    public RouterReport report() {
+        return RouterReport.decode(request("report")[1]);
     }
 
     private String[] request(String command) {

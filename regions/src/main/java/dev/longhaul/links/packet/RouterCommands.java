@@ -11,6 +11,8 @@ import java.util.Map;
  * clear SEED                 removes all links
  * set [LINK PROFILE]...      changes all these links between the same two packets
  * get                        answers with [LINK PROFILE DELIVERED_BYTES]...
+ * watch THRESHOLD            counts packets that are later than this, in nanoseconds
+ * report                     answers with a {@link RouterReport}
  * </pre>
  */
 final class RouterCommands {
@@ -23,7 +25,9 @@ final class RouterCommands {
         StringBuilder answer = new StringBuilder("ok");
         try {
             switch (words[0]) {
-                case "clear" -> router.clear(Long.parseLong(words[1]));
+                case "clear" -> router.clear(Long.parseLong(words[1]), now);
+                case "watch" -> router.errors().watch(Long.parseLong(words[1]), now);
+                case "report" -> answer.append(' ').append(router.errors().take(now).encode());
                 case "set" -> profiles(words).forEach((link, profile) -> router.set(link, profile, now));
                 case "get" -> router.links().forEach((key, link) -> answer.append(' ').append(key).append(' ')
                         .append(link.profile().encode()).append(' ').append(link.deliveredBytes()));

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  */
 final class TcpConnections {
     /** Beyond this, the connection that was idle for longest is forgotten. */
-    private static final int LIMIT = 16_384;
+    static final int LIMIT = 16_384;
 
     private final long addresses;
     private final Map<Integer, Connection> byPorts = new LinkedHashMap<>(16, 0.75f, true);
@@ -19,6 +19,8 @@ final class TcpConnections {
     private static final class Connection {
         private int dialerExpects;
         private int acceptorExpects;
+        private boolean dialerClosed;
+        private boolean acceptorClosed;
         private boolean reset;
     }
 
@@ -54,12 +56,16 @@ final class TcpConnections {
         if (connection == null || connection.reset) {
             return connection == null;
         }
-        if (packet.has(Packet.FIN | Packet.RST)) {
-            byPorts.remove(ports);
-        } else if (fromDialer) {
+        if (fromDialer) {
             connection.dialerExpects = packet.acknowledged();
+            connection.dialerClosed |= packet.has(Packet.FIN);
         } else {
             connection.acceptorExpects = packet.acknowledged();
+            connection.acceptorClosed |= packet.has(Packet.FIN);
+        }
+        // A half-closed connection still carries data.
+        if (packet.has(Packet.RST) || connection.dialerClosed && connection.acceptorClosed) {
+            byPorts.remove(ports);
         }
         return true;
     }

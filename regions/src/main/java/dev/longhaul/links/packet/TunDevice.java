@@ -31,11 +31,14 @@ final class TunDevice {
 
     private final FileChannel channel;
     private final int descriptor;
+    private final FileChannel dropCounter;
     private final Packet received = new Packet(ByteBuffer.allocateDirect(MAX_PACKET));
     private final ByteBuffer sending = ByteBuffer.allocateDirect(MAX_PACKET);
     /** Holds a struct ifreq at first, and then two struct pollfd and a struct timespec. */
     private final ByteBuffer arguments = ByteBuffer.allocateDirect(40).order(ByteOrder.nativeOrder());
     private final long address = Pointer.nativeValue(Native.getDirectBufferPointer(arguments));
+    private long dropped;
+    private boolean largeSegments;
 
     /** The calls that the JDK lacks. */
     private static final class Libc {
@@ -56,6 +59,7 @@ final class TunDevice {
     TunDevice(String name) throws IOException {
         channel = FileChannel.open(CLONE_DEVICE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         descriptor = findDescriptor();
+        dropCounter = FileChannel.open(Path.of("/sys/class/net", name, "statistics/tx_dropped"));
         arguments.put(0, name.getBytes(StandardCharsets.US_ASCII)).putShort(16, MODE);
         check("attach to " + name, Libc.ioctl(descriptor, TUNSETIFF, address));
         check("make " + name + " non-blocking", Libc.fcntl(descriptor, F_SETFL, O_NONBLOCK));
@@ -83,7 +87,20 @@ final class TunDevice {
 
     /** Chooses whether TCP segments of up to 64 KB arrive whole, which is much faster than packet by packet. */
     void allowLargeSegments(boolean allowed) throws IOException {
-        check("set the offloads", Libc.ioctl(descriptor, TUNSETOFFLOAD, allowed ? OFFLOADS : 0));
+        // The call waits for a kernel lock, which the engine holds while it sets up any container's network.
+        if (allowed != largeSegments) {
+            check("set the offloads", Libc.ioctl(descriptor, TUNSETOFFLOAD, allowed ? OFFLOADS : 0));
+            largeSegments = allowed;
+        }
+    }
+
+    /** The number of packets that have found the device's queue full since the last call. */
+    long takeDropped() throws IOException {
+        long before = dropped;
+        ByteBuffer text = ByteBuffer.allocate(32);
+        int length = dropCounter.read(text, 0);
+        dropped = Long.parseLong(new String(text.array(), 0, length, StandardCharsets.US_ASCII).strip());
+        return dropped - before;
     }
 
     /** Returns the next packet, which is valid until the next call; null if none is waiting. */
@@ -102,9 +119,19 @@ final class TunDevice {
         }
     }
 
-    /** Waits for a packet, for standard input or for the timeout. Returns whether standard input can be read. */
-    boolean await(long nanos) {
-        arguments.putLong(16, nanos / SECOND).putLong(24, nanos % SECOND);
-        return Libc.ppoll(address, 2, address + 16, 0) > 0 && arguments.getShort(14) != 0;
+    /** Waits for a packet, for standard input or for the timeout. */
+    void await(long nanos) {
+        arguments.putShort(6, (short) 0).putShort(14, (short) 0).putLong(16, nanos / SECOND).putLong(24, nanos % SECOND);
+        Libc.ppoll(address, 2, address + 16, 0);
+    }
+
+    /** Whether the last {@link #await} found a packet. */
+    boolean hasPackets() {
+        return arguments.getShort(6) != 0;
+    }
+
+    /** Whether the last {@link #await} found that standard input can be read. */
+    boolean hasStandardInput() {
+        return arguments.getShort(14) != 0;
     }
 }
