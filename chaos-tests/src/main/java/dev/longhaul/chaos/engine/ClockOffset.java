@@ -16,7 +16,7 @@ public record ClockOffset(long low, long high) {
     private static final int LOCAL_READINGS = 20;
 
     /** The bounds from one reading of the wall clock that was taken between two local times. */
-    static ClockOffset between(long requested, long wall, long replied) {
+    public static ClockOffset between(long requested, long wall, long replied) {
         return new ClockOffset(requested - wall - RESOLUTION, replied - wall + RESOLUTION);
     }
 

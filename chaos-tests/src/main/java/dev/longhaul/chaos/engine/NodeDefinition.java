@@ -43,6 +43,17 @@ final class NodeDefinition extends UnreapedContainer {
         return !program.isEmpty() && program.get(0).matches("(.*/)?(init|systemd)");
     }
 
+    /** Withholds the capabilities with which a node could change its pod's wiring, or send frames past it. */
+    void confineToLinks() {
+        for (Capability capability : List.of(Capability.NET_ADMIN, Capability.NET_RAW)) {
+            if (launch.capabilities().contains(capability.name())) {
+                throw new EngineException("a node with the capability " + capability + " could bypass packet links."
+                        + " Remove it from the descriptor's 'capabilities', or use -Dlinks=longhaul");
+            }
+        }
+        withCreateContainerCmdModifier(create -> create.getHostConfig().withCapDrop(Capability.NET_RAW));
+    }
+
     boolean sharesPids() {
         return sharesPids;
     }

@@ -18,6 +18,7 @@ public final class Pod {
     private final Owner owner;
     private final Images images;
     private final int node;
+    private final boolean carriesPackets;
     private final BooleanSupplier processesVisible;
     private final UnreapedContainer holder;
     private final Optional<PodHelper> helper;
@@ -33,6 +34,7 @@ public final class Pod {
         this.owner = owner;
         this.images = images;
         this.node = node;
+        carriesPackets = shape.carriesPackets();
         this.processesVisible = processesVisible;
         boolean hasShell = shape.carriesPackets() || !images.node().supervisable().isEmpty();
         if (shape.carriesPackets()) {
@@ -83,6 +85,9 @@ public final class Pod {
                         launch.capabilities())
                 : launch;
         container = new NodeDefinition(owner, actual, holder.getContainerId(), helped);
+        if (carriesPackets) {
+            container.confineToLinks();
+        }
         container.start();
         return processesVisible.getAsBoolean() && !helped
                 ? NodeContainer.of(owner.client(), container.getContainerId(), owner.mark(), supervised)

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.testcontainers.containers.output.OutputFrame.OutputType;
 
 /** The container of the packet router. It publishes no port, and exits when the harness disconnects. */
@@ -18,6 +19,10 @@ final class RouterContainer extends UnreapedContainer {
     static final String SCRIPT = "packet-router.sh";
     private static final String TUN = "/dev/net/tun";
     private static final int ANSWER_SECONDS = 30;
+    private static final int EXIT_SECONDS = 5;
+    /** 64 times the default, so that busy nodes do not starve the router. */
+    private static final int CPU_SHARES = 65_536;
+    private static final int SIGKILL_STATUS = 137;
     /** A packet from the TUN device has a source that is routed elsewhere, which a reverse-path filter rejects. */
     private static final Map<String, String> SYSCTLS = Map.of("net.ipv4.ip_forward", "1",
             "net.ipv4.conf.all.rp_filter", "0", "net.ipv4.conf.default.rp_filter", "0");
@@ -30,6 +35,10 @@ final class RouterContainer extends UnreapedContainer {
         // If the harness can see this process, it can also see a supervised node, which has the same user.
         owner.engine().harnessUser().ifPresent(user -> withEnv("ROUTER_USER", user));
         withCreateContainerCmdModifier(RouterContainer::configure);
+        // Docker ignores a weight that it cannot apply, but Podman may refuse the container.
+        if (owner.engine().name().startsWith("Docker")) {
+            withCreateContainerCmdModifier(create -> create.getHostConfig().withCpuShares(CPU_SHARES));
+        }
     }
 
     /** Grants what {@link #SCRIPT} needs. */
@@ -58,15 +67,22 @@ final class RouterContainer extends UnreapedContainer {
         try {
             return channel.request(command).orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).join().line();
         } catch (CompletionException silent) {
-            throw new LinkException("the packet router has stopped or does not answer" + errorOutput(), silent);
+            throw new LinkException(silent.getCause() instanceof TimeoutException
+                    ? "the packet router did not answer within " + ANSWER_SECONDS + " s"
+                    : "the packet router has stopped: " + exitReason(), silent);
         }
     }
 
-    private String errorOutput() {
+    private String exitReason() {
         try {
-            return getLogs(OutputType.STDERR).lines().findFirst().map(line -> ": " + line).orElse("");
-        } catch (RuntimeException removed) {
-            return "";
+            int status = dockerClient.waitContainerCmd(getContainerId()).start().awaitStatusCode(EXIT_SECONDS,
+                    TimeUnit.SECONDS);
+            return status == SIGKILL_STATUS
+                    ? "it was killed (exit code " + status + "), possibly because the host ran out of memory"
+                    : "exit code " + status
+                            + getLogs(OutputType.STDERR).lines().findFirst().map(line -> ", " + line).orElse("");
+        } catch (RuntimeException unknown) {
+            return "its container was removed, or the connection to the container engine was lost";
         }
     }
 }

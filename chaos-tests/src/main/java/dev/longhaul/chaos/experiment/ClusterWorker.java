@@ -83,6 +83,11 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
     }
 
     private static boolean isHarnessFailure(Throwable failure) {
-        return failure instanceof EngineException || failure instanceof LinkException;
+        return failure instanceof EngineException || isLinkFailure(failure);
+    }
+
+    /** A failure that another thread has found arrives wrapped more than once. */
+    private static boolean isLinkFailure(Throwable failure) {
+        return failure != null && (failure instanceof LinkException || isLinkFailure(failure.getCause()));
     }
 }

@@ -57,6 +57,13 @@ public interface Network extends AutoCloseable {
      */
     String verify(Collection<LinkId> links);
 
+    /**
+     * Fails if this network has stopped, or has lost traffic that no impairment explains. A network outside the harness
+     * also reports its stalls now. Any thread may call this at any time.
+     */
+    default void check() {
+    }
+
     /** The bytes that each link between nodes has delivered so far. Empty if this network cannot count them. */
     Map<LinkId, Long> traffic();
 

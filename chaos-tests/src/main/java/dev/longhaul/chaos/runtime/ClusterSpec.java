@@ -13,7 +13,7 @@ import org.apiguardian.api.API;
  * The cluster for which a {@link NodeRuntime} is created.
  *
  * @param name unique within the run, such as {@code c1}
- * @param proxySettings the seed and the stall watch for a proxy that runs inside the harness
+ * @param proxySettings the seed and the stall watch for the packet router, or for a proxy inside the harness
  */
 @API(status = API.Status.INTERNAL)
 public record ClusterSpec(String name, Layout layout, SystemUnderTest system, Settings proxySettings) {

@@ -56,8 +56,7 @@ public final class ContainerRuntime implements NodeRuntime {
         // Built-in nodes calibrate their links in every trial, which reveals a gateway that differs from others.
         Object overheadKey = reusesContainers ? shape : pods;
         network = shape.carriesPackets()
-                ? new PacketNetwork(pods, gateway.description(), this::number, cluster.proxySettings().seed(),
-                        overheadKey)
+                ? new PacketNetwork(pods, gateway.description(), this::number, cluster.proxySettings(), overheadKey)
                 : new GatewayNetwork(pods, gateway, cluster.links(), this::number, overheadKey);
     }
 

@@ -121,7 +121,8 @@ final class TunDevice {
 
     /** Waits for a packet, for standard input or for the timeout. */
     void await(long nanos) {
-        arguments.putShort(6, (short) 0).putShort(14, (short) 0).putLong(16, nanos / SECOND).putLong(24, nanos % SECOND);
+        arguments.putShort(6, (short) 0).putShort(14, (short) 0).putLong(16, nanos / SECOND).putLong(24,
+                nanos % SECOND);
         Libc.ppoll(address, 2, address + 16, 0);
     }
 

@@ -40,6 +40,8 @@ final class Calibrator {
 
     /** Where nodes time no echoes the links are as they were set and read back. */
     Calibration calibrate(ClusterView view) {
+        // A trial ends with a calibration, and must not miss an error of the links in its last moments.
+        links.check();
         if (rest.isEmpty()) {
             return new Calibration(List.of(), true, "not measured: this system's nodes cannot measure RTT");
         }

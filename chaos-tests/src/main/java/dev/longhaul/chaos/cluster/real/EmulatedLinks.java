@@ -26,6 +26,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -36,6 +39,7 @@ import java.util.stream.Collectors;
 final class EmulatedLinks implements AutoCloseable {
     private static final int WARM_UP_ROUNDS = 4;
     private static final long MILLI = 1_000_000;
+    private static final long CHECK_MILLIS = 200;
 
     private final Layout layout;
     private final World topology;
@@ -48,6 +52,11 @@ final class EmulatedLinks implements AutoCloseable {
     /** The topology's current delay of each link, without faults. */
     private final Map<LinkId, Long> delays = new HashMap<>();
     private final Strains faults = new Strains();
+    private final ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "longhaul-link-check");
+        thread.setDaemon(true);
+        return thread;
+    });
     private Network network;
     private Overhead overhead;
     private DelayDriver driver;
@@ -78,6 +87,17 @@ final class EmulatedLinks implements AutoCloseable {
                 network.heal(partition.keySet());
             }
         });
+        checks.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Fails the cluster if {@link Network#check} fails. The exception also ends the periodic checks. */
+    void check() {
+        try {
+            network.check();
+        } catch (LinkException e) {
+            journal.fail(new ClusterFailure("the links of cluster " + cluster + " failed: " + e.getMessage(), e));
+            journal.check();
+        }
     }
 
     private void connect(LinkId link, String port) {
@@ -257,9 +277,10 @@ final class EmulatedLinks implements AutoCloseable {
         return new ClusterFailure("cannot " + what + " of cluster " + cluster + ": " + cause.getMessage(), cause);
     }
 
-    /** Stops the delay schedule. */
+    /** Stops the delay schedule and the checks. */
     @Override
     public void close() {
+        checks.shutdown();
         if (driver != null) {
             driver.close();
         }

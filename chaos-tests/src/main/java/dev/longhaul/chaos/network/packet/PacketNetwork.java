@@ -7,6 +7,7 @@ import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.network.Impairment;
 import dev.longhaul.chaos.network.Network;
 import dev.longhaul.links.LinkException;
+import dev.longhaul.links.embedded.Settings;
 import dev.longhaul.links.packet.LinkProfile;
 import dev.longhaul.links.packet.LinkProfile.Action;
 import dev.longhaul.links.packet.RouterClient;
@@ -33,6 +34,7 @@ public final class PacketNetwork implements Network {
 
     private final PodSet pods;
     private final RouterClient router;
+    private final RouterWatch watch;
     private final String description;
     private final ToIntBiFunction<Integer, String> nodePorts;
     private final Object overheadKey;
@@ -43,17 +45,18 @@ public final class PacketNetwork implements Network {
      * Takes over the router of these open pods.
      *
      * @param nodePorts gives the number of a node's named port
-     * @param seed of the random jitter and loss
+     * @param settings gives the seed of the random jitter and loss, and the stall watch
      */
-    public PacketNetwork(PodSet pods, String description, ToIntBiFunction<Integer, String> nodePorts, long seed,
-            Object overheadKey) {
+    public PacketNetwork(PodSet pods, String description, ToIntBiFunction<Integer, String> nodePorts,
+            Settings settings, Object overheadKey) {
         this.pods = pods;
         this.description = description;
         this.nodePorts = nodePorts;
         this.overheadKey = overheadKey;
         router = pods.router();
         try {
-            router.clear(seed);
+            router.clear(settings.seed());
+            watch = new RouterWatch(router, settings.stallThreshold(), settings.stallListener());
         } catch (LinkException silent) {
             throw new ClusterFailure(silent.getMessage(), silent);
         }
@@ -141,6 +144,13 @@ public final class PacketNetwork implements Network {
             }
         }
         return "settings verified";
+    }
+
+    @Override
+    public void check() {
+        if (!closed) {
+            watch.check();
+        }
     }
 
     /** Counts the payload of packets, as proxies do, but includes retransmissions. */

@@ -14,6 +14,7 @@ import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.network.Impairment;
 import dev.longhaul.chaos.network.Network;
 import dev.longhaul.chaos.system.DescribedSystem;
+import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.DelaySchedule;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.Overhead;
@@ -43,7 +44,13 @@ class EmulatedLinksTest {
     }
 
     /** Remembers the impairment of each link. */
-    private record Remembering(boolean carriesAllPorts, Map<LinkId, Impairment> links) implements Network {
+    private record Remembering(boolean carriesAllPorts, Map<LinkId, Impairment> links,
+            Runnable checks) implements Network {
+        @Override
+        public void check() {
+            checks.run();
+        }
+
         @Override
         public String connect(LinkId link, String port) {
             return "host:1";
@@ -93,7 +100,7 @@ class EmulatedLinksTest {
         List<LinkId> undeclared = Stream.concat(layout.whole().nodeLinks().stream()
                 .filter(link -> layout.dialled(link).isEmpty() && layout.dialled(link.reversed()).isEmpty()),
                 layout.whole().clientLinks().stream().filter(link -> !layout.isNode(link.to().index()))).toList();
-        Remembering network = new Remembering(allPorts, new ConcurrentHashMap<>());
+        Remembering network = new Remembering(allPorts, new ConcurrentHashMap<>(), () -> {});
         Journal journal = new Journal(ClusterView.allDown(3), line -> {}, () -> 0, view -> {});
 
         try (EmulatedLinks links = new EmulatedLinks(layout, "c1", 0, journal, 1)) {
@@ -104,6 +111,21 @@ class EmulatedLinksTest {
         assertFalse(undeclared.isEmpty());
         assertEquals(allPorts ? undeclared : List.of(),
                 undeclared.stream().filter(network.links()::containsKey).toList());
+    }
+
+    @Test
+    void aNetworkThatFailsItsCheckEndsTheTrialsWait() {
+        Layout layout = new Layout(World.load("us-eu-ap"), DescribedSystem.load("etcd"));
+        Journal journal = new Journal(ClusterView.allDown(3), line -> {}, System::nanoTime, view -> {});
+
+        try (EmulatedLinks links = new EmulatedLinks(layout, "c1", 0, journal, 1)) {
+            links.connect(new Remembering(true, new ConcurrentHashMap<>(), () -> {
+                throw new LinkException("overloaded");
+            }), "client");
+
+            assertEquals("the links of cluster c1 failed: overloaded", assertThrows(ClusterFailure.class,
+                    () -> journal.await(System.nanoTime() + 60_000_000_000L, view -> false)).getMessage());
+        }
     }
 
     @Test
