@@ -159,7 +159,8 @@ public final class Experiment {
                 backend.expectKills();
             }
             ClusterLimit limit = host.limit(concurrency(backend), length());
-            RunSystems systems = new RunSystems(config, backend);
+            RunSystems systems = new RunSystems(config, backend,
+                    earlier.map(before -> before.header().systems()).orElse(List.of()));
             earlier.ifPresent(before -> {
                 before.refuseOthers(new Header(config, plan, backend, systems.records(), "", started).running());
                 backend.goOn(before.end(), before.clusters());

@@ -34,12 +34,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The systems of a run as they can be had on a backend: what stands in the nodes' place of each cell. */
 public final class RunSystems {
     static final String OWN_TITLE = "Built-in Raft node";
 
     private final Backend backend;
+    private final List<SystemRecord> earlier;
     private final NodeTuning tuning;
     private final Protections chosenProtections;
     private final boolean setsSysctls;
@@ -58,7 +60,13 @@ public final class RunSystems {
 
     /** @throws BadChoice if there is no system that can be started */
     public RunSystems(RunConfig config, Backend backend) {
+        this(config, backend, List.of());
+    }
+
+    /** @param earlier the systems of the run in {@code -Dadd}, whose images go first */
+    RunSystems(RunConfig config, Backend backend, List<SystemRecord> earlier) {
         this.backend = backend;
+        this.earlier = earlier;
         tuning = config.tuning();
         chosenProtections = config.get(Settings.PROTECTION);
         setsSysctls = config.others().stream().anyMatch(system -> !system.descriptor().sysctls().isEmpty());
@@ -144,11 +152,21 @@ public final class RunSystems {
                 .map(name -> "build one with chaos-tests/images/build " + name).orElse("pull the image from a registry")
                 + ", or list a local image under 'images' in the descriptor";
         try {
-            return Optional.of(backend.image(kind.images(), cure));
+            return Optional
+                    .of(backend.image(kind.isOwnNode() ? kind.images() : earlierFirst(system, kind.images()), cure));
         } catch (EngineException none) {
             missing.putIfAbsent(system.name(), none.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** An image that Longhaul builds, such as Patroni's, has a tag that the descriptor does not list. */
+    private List<String> earlierFirst(SystemDescriptor system, List<String> listed) {
+        Stream<String> used = earlier.stream().filter(record -> record.name().equals(system.name()))
+                .flatMap(record -> Stream.of(record.image().split(" "))).filter(name -> listed.contains(name)
+                        || name.matches("longhaul/\\w+:[0-9a-f]{12}")
+                                && listed.stream().anyMatch(other -> other.startsWith(name.split(":")[0] + ":")));
+        return Stream.concat(used, listed.stream()).distinct().toList();
     }
 
     /** As the run directory keeps them, in the order in which they were chosen. */

@@ -12,13 +12,19 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RunSystemsTest {
     private static List<String> without(Map<String, String> properties) {
@@ -31,6 +37,9 @@ class RunSystemsTest {
             new Class<?>[]{Backend.class}, (backend, method, arguments) -> {
                 if (method.getName().equals("facts")) {
                     return Map.of();
+                }
+                if (method.getName().equals("description")) {
+                    return new BackendDescription(BackendDescription.Kind.EMULATED, "", "", "", List.of());
                 }
                 if (!method.getName().equals("image")) {
                     return method.getReturnType() == String.class ? "none" : null;
@@ -63,6 +72,26 @@ class RunSystemsTest {
         RunConfig selection = new RunProperties(Map.of("systems", "vault")).run(1);
 
         assertThrows(BadChoice.class, () -> new RunSystems(selection, BACKEND));
+    }
+
+    @Test
+    void aSystemThatNeedsPacketsIsRefusedOnAProxy(@TempDir Path folder) throws IOException {
+        Path udp = Files.writeString(folder.resolve("udp.yaml"), "like: etcd\ntitle: UDP\nlinks: packets\n");
+        RunConfig config = new RunProperties(Map.of("systems", udp.toString(), "links", "longhaul")).run(1);
+
+        assertEquals("-Dsystems=udp: udp needs packet links, and this run has none. Use -Dlinks=packets",
+                assertThrows(BadChoice.class, () -> new RunSystems(config, BACKEND)).getMessage());
+    }
+
+    /** The descriptor lists the official image first, and the earlier run used the substitute. */
+    @Test
+    void addedTrialsUseTheProductImageOfTheEarlierRun() throws IOException {
+        RunConfig config = new RunProperties(Map.of("systems", "etcd")).run(1);
+        List<SystemRecord> earlier = RunReader.header(Path.of("../results/src/test/resources/stored-runs/products"))
+                .systems();
+
+        assertTrue(new RunSystems(config, BACKEND).records().get(0).image().startsWith("quay.io/"));
+        assertTrue(new RunSystems(config, BACKEND, earlier).records().get(0).image().startsWith("longhaul/etcd:"));
     }
 
     /** A node refuses to start with leases and without what they rest on. */
