@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,6 +42,7 @@ public final class ContainerProvider implements RuntimeProvider {
     private final List<PodSet> idle = new CopyOnWriteArrayList<>();
     private final AtomicInteger creating = new AtomicInteger();
     private final Set<String> killMethods = new ConcurrentSkipListSet<>();
+    private final Map<String, Map<String, String>> kernels = new ConcurrentHashMap<>();
     private RunContext run;
     private volatile boolean supervised;
     private volatile boolean expectsKills;
@@ -116,6 +118,18 @@ public final class ContainerProvider implements RuntimeProvider {
     }
 
     @Override
+    public Map<String, String> kernel(String system) {
+        return kernels.getOrDefault(system, Map.of());
+    }
+
+    /** Records for {@link #kernel} what the first node of a system's first cluster has. */
+    void recordKernel(String system, PodSet pods) {
+        if (!kernels.containsKey(system)) {
+            kernels.put(system, pods.pod(0).kernel());
+        }
+    }
+
+    @Override
     public String networkDescription(boolean builtInNodes) {
         return setup.gateway(builtInNodes).description();
     }
@@ -150,12 +164,13 @@ public final class ContainerProvider implements RuntimeProvider {
                 .map(ports -> IntStream.range(0, ports.size()).filter(port -> ports.get(port).forClients()).boxed()
                         .toList())
                 .toList();
-        int clientLinks = Math.max(layout.world().clientLinks().size(), expectsKills ? USUAL_CLIENT_LINKS : 0);
+        int clientLinks = Math.max(layout.whole().clientLinks().size(), expectsKills ? USUAL_CLIENT_LINKS : 0);
         PodShape shape = gateway.server() == LinkServer.PACKETS
                 ? new PodShape(published, 0, gateway.image().name(), false,
                         OptionalInt.of(Math.max(layout.world().clients().size(), expectsKills ? USUAL_REGIONS : 0)))
                 : new PodShape(published, clientLinks, gateway.image().name(), setup.direct());
-        return new ContainerRuntime(this, cluster, shape, gateway, expectsKills && cluster.hasBuiltInNodes());
+        return new ContainerRuntime(this, cluster, shape.withSysctls(cluster.sysctls()), gateway,
+                expectsKills && cluster.hasBuiltInNodes());
     }
 
     /** Returns pods that an earlier cluster has left, or new ones. */

@@ -50,6 +50,7 @@ public final class ContainerRuntime implements NodeRuntime {
     @Override
     public void prepare() {
         pods = ClusterFailure.ofEngine(() -> provider.acquire(shape, cluster.name()));
+        ClusterFailure.ofEngine(() -> provider.recordKernel(cluster.system().name(), pods));
         if (!reusesContainers) {
             requireRemoved(pods.removeNodes());
         }
