@@ -12,10 +12,12 @@ import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +90,7 @@ final class ClientContainer extends Process {
     private void run(byte[] files) throws InterruptedException {
         client.copyArchiveToContainerCmd(id).withRemotePath("/").withTarInputStream(new ByteArrayInputStream(files))
                 .exec();
-        client.attachContainerCmd(id).withStdIn(Channels.newInputStream(input.source())).withStdOut(true)
+        client.attachContainerCmd(id).withStdIn(new Input()).withStdOut(true)
                 .withStdErr(true).withFollowStream(true).exec(attachment);
         if (!attachment.awaitStarted(ATTACH_SECONDS, TimeUnit.SECONDS)) {
             throw new EngineException("the engine did not attach to the container within " + ATTACH_SECONDS + " s");
@@ -119,6 +121,22 @@ final class ClientContainer extends Process {
         tar.putArchiveEntry(entry);
         tar.write(content);
         tar.closeArchiveEntry();
+    }
+
+    /** Ends normally when the pipe is closed, because the client library would print a stack trace otherwise. */
+    private final class Input extends FilterInputStream {
+        Input() {
+            super(Channels.newInputStream(input.source()));
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            try {
+                return super.read(buffer, offset, length);
+            } catch (ClosedChannelException closed) {
+                return -1;
+            }
+        }
     }
 
     private final class Attachment extends ResultCallback.Adapter<Frame> {

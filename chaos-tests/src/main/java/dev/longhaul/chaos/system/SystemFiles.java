@@ -23,7 +23,8 @@ public final class SystemFiles {
             "postgres-standby",
             "vault"));
     /** Products that are asked through a client program, which lies beside the descriptor. */
-    static final ProjectFiles WITH_CLIENTS = new ProjectFiles("clients", List.of("cassandra", "nats", "zookeeper"));
+    static final ProjectFiles WITH_CLIENTS = new ProjectFiles("clients",
+            List.of("cassandra", "nats", "valkey", "zookeeper"));
 
     private SystemFiles() {
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param longest greatest MIN
  * @param step MIN is a whole multiple of it
  * @param spread MAX is so many times MIN, always
- * @param heartbeat share of MIN, where nobody chooses one
+ * @param heartbeat share of MIN, where nobody chooses one; 0 if the heartbeat of {@code usual} holds for every MIN
  * @param leastHeartbeat least share of MIN that can be chosen
  * @param mostHeartbeat greatest share of MIN that can be chosen
  * @param arguments added to the command where a range is chosen
@@ -64,9 +64,10 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
         boolean chosen = wanted.heartbeat() != wanted.min() / 2;
         double share = chosen ? (double) wanted.heartbeat() / wanted.min() : heartbeat;
         double legal = Math.min(mostHeartbeat, Math.max(leastHeartbeat, share));
-        Timeouts nearest = new Timeouts(min, Math.round(min * spread), whole(min * legal));
+        Timeouts nearest = new Timeouts(min, Math.round(min * spread),
+                heartbeat == 0 ? usual.heartbeat() : whole(min * legal));
         boolean same = nearest.min() == wanted.min() && nearest.max() == wanted.max()
-                && Math.abs(share - legal) < ROUNDING;
+                && (Math.abs(share - legal) < ROUNDING || wanted.heartbeat() == nearest.heartbeat());
         if (!same) {
             throw new IllegalArgumentException(system + " does not support the election timeout " + wanted.label()
                     + ": " + range() + ". The nearest supported setting is " + nearest.min() / MILLISECOND + "-"
@@ -108,7 +109,9 @@ public record Timing(Timeouts usual, long shortest, long longest, long step, dou
 
     private String range() {
         String heartbeats = leastHeartbeat == mostHeartbeat
-                ? "the heartbeat interval must be " + percent(heartbeat) + " of the minimum"
+                ? "the heartbeat interval must be " + (heartbeat == 0
+                        ? milliseconds(usual.heartbeat()) + " ms"
+                        : percent(heartbeat) + " of the minimum")
                 : "the heartbeat interval must be " + percent(leastHeartbeat) + " to " + percent(mostHeartbeat)
                         + " of the minimum";
         return "the minimum must be " + milliseconds(shortest) + " to " + milliseconds(longest) + " ms in steps of "

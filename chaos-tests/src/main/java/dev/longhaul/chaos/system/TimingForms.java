@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.Yaml;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
 import java.util.List;
@@ -27,10 +28,25 @@ final class TimingForms {
     }
 
     /** Of a system that has no setting, or one that the descriptor does not use. */
-    private static Timing fixed(long usual, double spread, double heartbeat, FollowerTimer timer) {
+    private static Timing fixed(long usual, double spread, Heartbeat heartbeat, FollowerTimer timer) {
         Template nothing = Template.of("", Timing.NAMES);
-        return new Timing(new Timeouts(usual, Math.round(usual * spread), Math.round(usual * heartbeat)), usual,
-                usual, usual, spread, heartbeat, heartbeat, heartbeat, List.of(), nothing, timer, Optional.empty());
+        return new Timing(new Timeouts(usual, Math.round(usual * spread), heartbeat.usual()), usual, usual, usual,
+                spread, heartbeat.share(), heartbeat.share(), heartbeat.share(), List.of(), nothing, timer,
+                Optional.empty());
+    }
+
+    /** The default interval, and the fractions of MIN. The fractions are 0 if the interval does not depend on MIN. */
+    private record Heartbeat(long usual, double share, double least, double most) {}
+
+    private static Heartbeat heartbeat(Fields timing, long usual, long shortest, String... keys) {
+        if (timing.value("heartbeat") instanceof Yaml.Scalar) {
+            return new Heartbeat(timing.duration("heartbeat", MILLISECOND, shortest - MILLISECOND), 0, 0, 0);
+        }
+        Fields heartbeat = timing.fields("heartbeat", keys);
+        double share = heartbeat.share("usual", 0.001, 0.99);
+        return new Heartbeat(Math.round(usual * share), share,
+                heartbeat.has("least") ? heartbeat.share("least", 0.001, share) : 0.001,
+                heartbeat.has("most") ? heartbeat.share("most", share, 0.99) : share);
     }
 
     static Timing read(Fields timing) {
@@ -38,18 +54,15 @@ final class TimingForms {
         double spread = timing.has("spread") ? timing.number("spread", 1, 10) : USUAL_SPREAD;
         if (Stream.of(KEYS).filter(timing::has).allMatch(FIXED::contains)) {
             return fixed(usual, spread, timing.has("heartbeat")
-                    ? timing.fields("heartbeat", "usual").share("usual", 0.001, 0.99)
-                    : USUAL_HEARTBEAT, timer(timing));
+                    ? heartbeat(timing, usual, usual, "usual")
+                    : new Heartbeat(Math.round(usual * USUAL_HEARTBEAT), USUAL_HEARTBEAT, 0, 0), timer(timing));
         }
-        Fields heartbeat = timing.fields("heartbeat", "usual", "least", "most");
-        double share = heartbeat.share("usual", 0.001, 0.99);
-        double least = heartbeat.has("least") ? heartbeat.share("least", 0.001, share) : 0.001;
-        double most = heartbeat.has("most") ? heartbeat.share("most", share, 0.99) : share;
+        long shortest = timing.duration("shortest", MILLISECOND, usual);
+        Heartbeat heartbeat = heartbeat(timing, usual, shortest, "usual", "least", "most");
         long longest = timing.duration("longest", usual, LONGEST);
-        return new Timing(new Timeouts(usual, Math.round(usual * spread), Math.round(usual * share)),
-                timing.duration("shortest", MILLISECOND, usual), longest,
-                timing.duration("step", MILLISECOND, usual), spread, share, least, most,
-                Forms.templates(timing, "arguments", Timing.NAMES),
+        return new Timing(new Timeouts(usual, Math.round(usual * spread), heartbeat.usual()), shortest, longest,
+                timing.duration("step", MILLISECOND, usual), spread, heartbeat.share(), heartbeat.least(),
+                heartbeat.most(), Forms.templates(timing, "arguments", Timing.NAMES),
                 timing.has("text") ? Forms.template(timing, "text", Timing.NAMES) : Template.of("", Timing.NAMES),
                 timer(timing),
                 timing.has("unsupported") ? Optional.of(unsupported(timing, longest)) : Optional.empty());

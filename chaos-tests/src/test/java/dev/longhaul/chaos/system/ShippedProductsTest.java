@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every shipped product can be chosen by its name, and names the libraries that it needs. */
 class ShippedProductsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"zookeeper", "nats", "cassandra", "galera"})
+    @ValueSource(strings = {"zookeeper", "nats", "cassandra", "valkey", "galera"})
     void aProductIsChosenByItsName(String name) {
         SystemDescriptor chosen = new RunProperties(Map.of("systems", name)).run(1).systems().get(0).described()
                 .orElseThrow().descriptor();
@@ -28,7 +28,7 @@ class ShippedProductsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"zookeeper", "nats", "cassandra"})
+    @ValueSource(strings = {"zookeeper", "nats", "cassandra", "valkey"})
     void theJarThePathAndLikeGiveTheSameProduct(String name, @TempDir Path folder) throws IOException {
         Path like = Files.writeString(folder.resolve("mine.yaml"), "like: " + name + "\ntitle: Mine\n");
         List<String> libraries = SystemFiles.load(name).requirements().libraries().named();

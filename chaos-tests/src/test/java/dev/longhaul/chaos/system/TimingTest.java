@@ -30,6 +30,16 @@ class TimingTest {
         assertEquals(30 * MS, etcd.of("etcd", new Timeouts(150 * MS, 300 * MS, 30 * MS)).heartbeat());
     }
 
+    /** A run checks its timeouts again when it starts a cluster, after the heartbeat has been rounded. */
+    @ParameterizedTest
+    @CsvSource({"valkey, 5000, 5000, 1000", "valkey, 30000, 30000, 1000", "etcd, 155, 310, 15"})
+    void theDefaultHeartbeatIsAcceptedAgain(String system, long min, long max, long heartbeat) {
+        Timeouts chosen = timing(system).of(system, new Timeouts(min * MS, max * MS, min * MS / 2));
+
+        assertEquals(heartbeat * MS, chosen.heartbeat());
+        assertEquals(chosen, timing(system).of(system, chosen));
+    }
+
     @Test
     void aMultiplierOfAllTimersIsFoundFromTheRange() {
         Timing openbao = timing("openbao");
@@ -79,6 +89,7 @@ class TimingTest {
     /** In milliseconds. */
     @ParameterizedTest
     @CsvSource({"etcd, 800, 1200, 400, 800-1600", "etcd, 150, 300, 50, 150-300/30", "openbao, 150, 300, 75, 1000-2000",
+            "valkey, 5000, 5000, 500, 5000-5000/1000",
             "openbao, 2400, 4800, 1200, 2000-4000", "openbao, 101000, 202000, 50500, 10000-20000"})
     void whatASystemCannotHaveIsRefusedWithTheNearestValue(String system, long min, long max, long heartbeat,
             String nearest) {
