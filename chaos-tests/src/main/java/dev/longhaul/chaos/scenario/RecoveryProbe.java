@@ -27,6 +27,9 @@ import java.util.stream.IntStream;
  */
 final class RecoveryProbe {
     private static final long SHORTEST_INTERVAL = 50_000_000;
+    /** The interval grows with the wait, up to this length, so that the probe does not overload a struggling system. */
+    private static final long LONGEST_INTERVAL = 250_000_000;
+    private static final int WAIT_PER_INTERVAL = 10;
 
     private final Cluster cluster;
     private final boolean followersReport;
@@ -88,6 +91,7 @@ final class RecoveryProbe {
         private String key;
         private long timeout;
         private long interval;
+        private long begun;
         private volatile long served;
         private volatile long rejoined;
         private volatile boolean caughtUp;
@@ -101,6 +105,7 @@ final class RecoveryProbe {
             key = workload.keyPrefix() + name + "-n" + id;
             timeout = workload.opTimeout();
             interval = Math.max(SHORTEST_INTERVAL, Math.round(Trials.SECOND / workload.rate()));
+            begun = transport.now();
             attempt();
         }
 
@@ -113,7 +118,8 @@ final class RecoveryProbe {
             if (stopped || rejoined != 0) {
                 return;
             }
-            transport.schedule(interval, this::attempt);
+            long grown = Math.min(LONGEST_INTERVAL, (transport.now() - begun) / WAIT_PER_INTERVAL);
+            transport.schedule(Math.max(interval, grown), this::attempt);
             if (!isWitness()) {
                 send(id, put(), this::answered);
             } else if (follows()) {

@@ -24,10 +24,11 @@ import java.util.stream.IntStream;
 record RecoveryTrial(Trials trials, String name, int index, long deadline) implements Trial {
     static final TrialType TYPE = new TrialType(TrialKind.RECOVERY, Stage.RECOVERY, Set.of(Suite.RECOVERY),
             Optional.empty(), Set.of(Need.CLIENTS, Need.NETWORK_FAULTS), RecoveryTrial::count,
-            trials -> (long) IntStream.range(0, lengths(trials).size()).mapToLong(index -> estimate(trials, index))
-                    .average().orElseThrow(),
+            trials -> (long) IntStream.range(0, lengths(trials.settings()).size())
+                    .mapToLong(index -> estimate(trials, index)).average().orElseThrow(),
             request -> new RecoveryTrial(request.trials(), request.name(), request.index(), request.deadline()));
 
+    static final String DEFAULT_LENGTHS = "10s,30s,60s,120s";
     private static final long LONGEST = 3600 * Trials.SECOND;
     private static final int MAX_LENGTHS = 100;
     /** The time to record a lower bound before the run is aborted. */
@@ -54,15 +55,16 @@ record RecoveryTrial(Trials trials, String name, int index, long deadline) imple
                 ? config.values().has(Settings.SUITES) && config.faults().contains(TrialKind.CUT_OFF)
                 : configuration.middle() || config.values().has(Settings.TIMEOUTS);
         int rounds = config.suites().equals(TYPE.suites()) ? config.trials().orElse(1) : 1;
-        return wanted ? rounds * config.get(Settings.PARTITIONS).size() : 0;
+        return wanted ? rounds * lengths(config.values()).size() : 0;
     }
 
-    private static List<Long> lengths(Trials trials) {
-        return trials.settings().get(Settings.PARTITIONS);
+    private static List<Long> lengths(SettingValues settings) {
+        return settings.find(Settings.PARTITIONS).orElseGet(() -> parse(Settings.PARTITIONS.name(), DEFAULT_LENGTHS));
     }
 
     private static long length(Trials trials, int index) {
-        return lengths(trials).get(index % lengths(trials).size());
+        List<Long> lengths = lengths(trials.settings());
+        return lengths.get(index % lengths.size());
     }
 
     /** Estimates one trial in nanoseconds. A product may wait for TCP, whereas the built-in node reconnects. */

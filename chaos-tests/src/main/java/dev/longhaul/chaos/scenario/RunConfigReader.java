@@ -58,7 +58,8 @@ final class RunConfigReader {
         if (command == Mode.DECISION && values.has(Settings.OPTIONS)) {
             values.enter(Mode.DEPLOYMENTS);
         }
-        if (values.has(Settings.TRIALS)) {
+        // Long partitions would not fit the default budget.
+        if (values.has(Settings.TRIALS) || values.get(Settings.SUITES).equals(Set.of(Suite.RECOVERY))) {
             values.defaultTo(Settings.BUDGET, Setting.UNSET);
         }
         if (values.has(Settings.PARTITIONS) && !values.get(Settings.SUITES).contains(Suite.RECOVERY)) {

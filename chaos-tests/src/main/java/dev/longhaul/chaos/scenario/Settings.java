@@ -132,7 +132,7 @@ public final class Settings {
             .help("Number of trials for each kind of leader failure in each configuration. With products, the default"
                     + " is 6. Setting this property removes the default time budget."));
     public static final Setting<List<Long>> PARTITIONS = add(Setting
-            .of(TRIAL, "partitions", "TIMES", RecoveryTrial::parse).byDefault("10s,30s,60s,120s")
+            .of(TRIAL, "partitions", "TIMES", RecoveryTrial::parse).shownDefault(RecoveryTrial.DEFAULT_LENGTHS)
             .defaultIn(DECISION, "30s").refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("Partition lengths of the [Recovery suite](#suites), 1s to 1h each. Setting this property adds that"
                     + " suite."));

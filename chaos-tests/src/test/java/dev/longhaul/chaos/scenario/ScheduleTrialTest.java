@@ -17,9 +17,11 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.Schedule.Due;
 import dev.longhaul.chaos.schedule.Schedule.Step;
+import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,44 @@ class ScheduleTrialTest {
         }
         assertEquals(begun + schedule.length(), result.phases().to());
         assertTrue(result.phases().live() > 0);
+    }
+
+    /** Returns the seconds at which faults begin, if the first wait for recovery takes 100 s and the third fails. */
+    private static List<Long> starts(Schedule schedule) {
+        List<Long> starts = new ArrayList<>();
+        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+                Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
+                        line -> {})) {
+            long begun = cluster.now();
+            SchedulePlayer.play(schedule, cluster, 1, new Streams(9).generator(), new SchedulePlayer.Hands() {
+                @Override
+                public int apply(Fault fault, long planned) {
+                    starts.add((cluster.now() - begun) / SECOND);
+                    return 0;
+                }
+
+                @Override
+                public void heal(int number) {
+                    // No fault was injected.
+                }
+
+                @Override
+                public boolean awaitRecovery() {
+                    cluster.advanceTo(cluster.now() + (starts.size() == 1 ? 100 * SECOND : 0));
+                    return starts.size() < 3;
+                }
+            });
+        }
+        return starts;
+    }
+
+    @Test
+    void onlyTheRegionLossSuiteWaitsForRecoveryBetweenFaults() {
+        Schedule suite = new ScheduleChoice.EachRegion(true).schedule(WORLD, TIMEOUTS, new Streams(1), "simulated");
+
+        assertEquals(List.of(1L, 115L, 129L), starts(suite));
+        assertEquals(List.of(1L, 15L, 29L, 44L),
+                starts(new Schedule(suite.name(), "a test", suite.length(), suite.steps(), Optional.empty())));
     }
 
     @Test

@@ -164,6 +164,15 @@ public final class PacketNetwork implements Network {
     }
 
     @Override
+    public boolean retransmits() {
+        List<Integer> nodes = applied.keySet().stream().filter(LinkId::betweenNodes).map(link -> link.from().index())
+                .distinct().toList();
+        List<String> addresses = nodes.stream().map(pods::nodeAddress).toList();
+        return ClusterFailure.ofEngine(() -> nodes.stream().flatMap(node -> pods.pod(node).retransmittingTo().stream())
+                .anyMatch(addresses::contains));
+    }
+
+    @Override
     public Set<Capability> supports() {
         return Capability.of(LinkServer.PACKETS);
     }
