@@ -56,7 +56,8 @@ lists:
 secrets: {password: 12}
 # Galera suspects a node that has been silent for this long (evs.suspect_timeout).
 timeouts: {usual: 5 s}
-ready: {ask: SQL select 1}
+# New nodes copy the first node's data one after another, which takes many round trips.
+ready: {ask: SQL select 1, within: 3 min}
 setup:
   - ask: SQL create table if not exists kv.kv (k varchar(200) primary key, v longtext not null, ver bigint not null default 1)
   - at: each

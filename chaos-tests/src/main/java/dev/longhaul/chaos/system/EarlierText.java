@@ -24,8 +24,9 @@ public final class EarlierText {
             Map.entry(" bao server -config=", " /bin/bao server -config="),
             Map.entry("exec vault server", "exec /bin/vault server"),
             Map.entry("[\"mariadb:10.11\", \"longhaul/galera:10.11\"]", "[\"longhaul/galera:10.11\"]"));
-    /** Text that changed when descriptors gained node roles. Both forms do the same in a cluster of voters. */
-    private static final List<Map.Entry<String, String>> ROLES = List.of(
+    /** Text that changed for node roles or packet links. The released form still works in a cluster of voters. */
+    private static final List<Map.Entry<String, String>> EXTENDED = List.of(
+            Map.entry("{ask: SQL select 1, within: 3 min}", "{ask: SQL select 1}"),
             Map.entry("{of: voters, each:", "{of: all, each:"),
             Map.entry("\"${voters}\", /data/non_voters: \"${nonVoters}\"}", "\"${nodes}\"}"),
             Map.entry("${port.election}${role}", "${port.election}"),
@@ -46,7 +47,7 @@ public final class EarlierText {
      * tried first, because the released commands do not exist in the official images.
      */
     static String containing(String quotation, String descriptor) {
-        List<String> texts = Stream.of(descriptor, restored(descriptor, ROLES))
+        List<String> texts = Stream.of(descriptor, restored(descriptor, EXTENDED))
                 .flatMap(text -> Stream.of(text, restored(text, WORDING.entrySet()))).toList();
         return Stream.concat(texts.stream(), texts.stream().map(text -> restored(text, COMMANDS)))
                 .filter(text -> text.contains(quotation)).findFirst().orElse(descriptor);

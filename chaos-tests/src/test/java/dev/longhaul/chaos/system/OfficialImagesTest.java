@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,13 @@ class OfficialImagesTest {
             String started = kind.command() + " " + kind.files();
             assertFalse(started.contains("/bin/bao") || started.contains("/bin/vault"), started);
         }
+    }
+
+    @Test
+    void aChangeCanQuoteGalerasReleasedReadyStep() {
+        String released = "ready: {ask: SQL select 1}";
+
+        assertTrue(EarlierText.containing(released, SystemFiles.FILES.packedText("galera")).contains(released));
     }
 
     @ParameterizedTest
