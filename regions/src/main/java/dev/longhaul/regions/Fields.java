@@ -293,6 +293,21 @@ public final class Fields {
         return share;
     }
 
+    /** A percentage up to 100%, as a share from 0 to 1. The percent sign is required. */
+    public double percentage(String key) {
+        Matcher matcher = PERCENT.matcher(text(key));
+        if (!matcher.matches() || matcher.group(2).isEmpty() || Double.parseDouble(matcher.group(1)) > 100) {
+            throw error(key, value(key).place(), "invalid percentage '" + text(key)
+                    + "'. Use a value from 0% to 100% with a percent sign, such as 10% or 0.5%.");
+        }
+        return new BigDecimal(matcher.group(1)).movePointLeft(2).doubleValue();
+    }
+
+    /** {@code true} or {@code false}. */
+    public boolean flag(String key) {
+        return Boolean.parseBoolean(word(key, List.of("true", "false")));
+    }
+
     /** Packet loss such as {@code 2.5%}, as a share from 0 to below 1. The percent sign is required. */
     public double packetLoss(String key) {
         String text = text(key);

@@ -84,22 +84,22 @@ final class LossReader {
     private Map<RegionPair, Double> byPair(Fields rows) {
         Map<RegionPair, Double> given = new LinkedHashMap<>();
         for (String from : rows.keys()) {
-            requireSite(rows, from);
+            requireSite(rows, from, from, sites);
             if (!(rows.value(from) instanceof Yaml.Mapping)) {
                 throw rows.error(from, "the other site is missing. Write {" + from + ": {OTHER_SITE: 2%}}.");
             }
             Fields row = rows.fields(from);
             for (String to : row.keys()) {
-                requireSite(row, to);
+                requireSite(row, to, to, sites);
                 given.put(new RegionPair(from, to), row.packetLoss(to));
             }
         }
         return given;
     }
 
-    private void requireSite(Fields of, String site) {
+    static void requireSite(Fields of, String key, String site, List<String> sites) {
         if (!sites.contains(site)) {
-            throw of.error(site, "this topology has no such site" + Nearest.hint(site, sites)
+            throw of.error(key, "this topology has no such site" + Nearest.hint(site, sites)
                     + " (valid sites: " + String.join(", ", sites) + ")");
         }
     }

@@ -10,7 +10,7 @@ final class ProfileReader {
 
     private static final List<String> KEYS = List.of("title", "nodes", NodeRoles.NON_VOTERS, NodeRoles.WITNESSES,
             "clients", "matrix", "roundTrips", "oneWay",
-            "local", "jitter", "drift", "episodes", LossReader.KEY, "source");
+            "local", "jitter", "drift", "episodes", LossReader.KEY, PacketsReader.KEY, "source");
     private static final long SECOND = 1_000_000_000L;
     private static final long HOUR = 3600 * SECOND;
     private static final String OFF = "off: not in the profile";
@@ -26,7 +26,7 @@ final class ProfileReader {
 
     static World read(ProfileFiles.Found profile) {
         ProfileReader reader = new ProfileReader(profile);
-        return LossReader.apply(reader.fields, reader.world());
+        return PacketsReader.apply(reader.fields, LossReader.apply(reader.fields, reader.world()));
     }
 
     private World world() {

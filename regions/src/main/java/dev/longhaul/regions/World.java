@@ -26,10 +26,11 @@ import java.util.stream.Stream;
  * @param sources where each figure comes from, by parameter; {@code assumed} where nobody measured it
  * @param roles role of each node, by node id
  * @param loss share of the packets, 0 to below 1, that are lost from one region to another; other pairs lose none
+ * @param packets what the links from one region to another do to single packets; other pairs do nothing
  */
 public record World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
         double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
-        Map<RegionPair, Double> loss) implements Serializable {
+        Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets) implements Serializable {
 
     static final int MOST_SITES = 101;
 
@@ -41,6 +42,7 @@ public record World(String name, String title, List<String> nodes, List<String> 
         sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));
         roles = List.copyOf(roles);
         loss = Collections.unmodifiableMap(new LinkedHashMap<>(loss));
+        packets = Collections.unmodifiableMap(new LinkedHashMap<>(packets));
         if (nodes.isEmpty() || nodes.size() > MOST_SITES || clients.size() > MOST_SITES) {
             throw new IllegalArgumentException(
                     "a topology must have 1 to " + MOST_SITES + " nodes and at most " + MOST_SITES + " clients");
@@ -61,6 +63,13 @@ public record World(String name, String title, List<String> nodes, List<String> 
                         "no delay is defined from " + pair.from() + " to " + pair.to());
             }
         }
+    }
+
+    /** A topology that does not need packet links. */
+    public World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
+            double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
+            Map<RegionPair, Double> loss) {
+        this(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss, Map.of());
     }
 
     /** A topology in which every node is a voter and no link loses packets. */
@@ -115,7 +124,8 @@ public record World(String name, String title, List<String> nodes, List<String> 
         regions.forEach(region -> delays.putIfAbsent(new RegionPair(region, region), 0L));
         List<NodeRole> allRoles = new ArrayList<>(roles);
         allRoles.addAll(Collections.nCopies(regions.size(), NodeRole.VOTER));
-        return new World(name, title, all, clients, delays, jitterShare, drift, episodes, sources, allRoles, loss);
+        return new World(name, title, all, clients, delays, jitterShare, drift, episodes, sources, allRoles, loss,
+                packets);
     }
 
     /**
@@ -130,17 +140,25 @@ public record World(String name, String title, List<String> nodes, List<String> 
         Map<RegionPair, Long> delays = new LinkedHashMap<>(oneWay);
         sites.forEach(region -> delays.putIfAbsent(new RegionPair(region, region), 0L));
         return new World(name + "/" + as, title, sites, clients, delays, jitterShare, drift, episodes, sources,
-                Collections.nCopies(sites.size(), NodeRole.VOTER), loss);
+                Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets);
     }
 
     /** This topology with other roles, one for each node. */
     public World withRoles(List<NodeRole> newRoles) {
-        return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, newRoles, loss);
+        return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, newRoles, loss,
+                packets);
     }
 
     /** This topology with other packet loss between its regions. */
     public World withLoss(Map<RegionPair, Double> newLoss) {
-        return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, newLoss);
+        return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, newLoss,
+                packets);
+    }
+
+    /** This topology with other effects on single packets. */
+    public World withPackets(Map<RegionPair, PacketEffects> newPackets) {
+        return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
+                newPackets);
     }
 
     /** The ids of the nodes that count toward a quorum: voters and witnesses. */
@@ -161,6 +179,11 @@ public record World(String name, String title, List<String> nodes, List<String> 
     /** The share of the packets that a directed link loses, from 0 to below 1. */
     public double loss(LinkId link) {
         return loss.getOrDefault(new RegionPair(region(link.from()), region(link.to())), 0.0);
+    }
+
+    /** What a directed link does to single packets. */
+    public PacketEffects packets(LinkId link) {
+        return packets.getOrDefault(new RegionPair(region(link.from()), region(link.to())), PacketEffects.NONE);
     }
 
     /** The share of round trips between two regions that lose a packet, which is the loss that ping reports. */
@@ -276,13 +299,13 @@ public record World(String name, String title, List<String> nodes, List<String> 
         return roundTrip(LinkId.client(client, leader)) + commitBound(leader);
     }
 
-    /** Omits roles and loss where they have their defaults, because a sweep's directory is named after this text. */
+    /** Omits the optional parts at their defaults, because a sweep's directory is named after this text. */
     @Override
     public String toString() {
         return "World[name=" + name + ", title=" + title + ", nodes=" + nodes + ", clients=" + clients + ", oneWay="
                 + oneWay + ", jitterShare=" + jitterShare + ", drift=" + drift + ", episodes=" + episodes
                 + ", sources=" + sources + (hasRoles() ? ", roles=" + roles : "")
-                + (loss.isEmpty() ? "" : ", loss=" + loss) + "]";
+                + (loss.isEmpty() ? "" : ", loss=" + loss) + (packets.isEmpty() ? "" : ", packets=" + packets) + "]";
     }
 
     /** The floor(n/2)-th smallest of a leader's n - 1 round trips to its followers: with itself that is a majority. */

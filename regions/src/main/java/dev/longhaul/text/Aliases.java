@@ -26,6 +26,7 @@ public enum Aliases {
             inbound-partition deaf
             outbound-partition mute
             one-way-partition one-way
+            reject refuse
             leader-kill kill dies
             Failover TimeToLeader
             SpuriousElections ElectionFrequency

@@ -187,8 +187,10 @@ public interface Backend extends AutoCloseable {
      * @param name one of {@link #names()}
      */
     static Set<FaultKind> supports(String name) {
-        return Collections.unmodifiableSet(
-                NodeRuntimes.named(name).map(type -> type.faults()).orElse(EnumSet.allOf(FaultKind.class)));
+        Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
+        NodeRuntimes.named(name).ifPresent(type -> kinds.retainAll(type.faults()));
+        kinds.removeIf(kind -> kind.needsPackets() && !NodeRuntimes.canRunImages(name));
+        return Collections.unmodifiableSet(kinds);
     }
 
     /** See {@link Cluster#open}: one of Longhaul's own nodes. */

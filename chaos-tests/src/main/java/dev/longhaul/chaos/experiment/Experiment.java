@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.Operator;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
@@ -317,7 +318,9 @@ public final class Experiment {
                         throw new BadChoice("cluster", config.backend(),
                                 "the " + backend.name() + " backend with the network " + backend.links(true)
                                         + " does not support the fault " + step.fault().kind().text() + " in schedule "
-                                        + schedule.name() + ". Use -Dproxy=longhaul, or select another backend.");
+                                        + schedule.name() + ". " + (step.fault().kind().needsPackets()
+                                                ? Capability.USE_PACKETS
+                                                : "Use -Dproxy=longhaul, or select another backend."));
                     }
                 }
             }

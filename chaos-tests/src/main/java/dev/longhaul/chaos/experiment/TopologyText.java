@@ -1,9 +1,11 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.WorldRecords;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.report.page.PacketText;
 import dev.longhaul.results.report.page.TerminalText;
 import java.io.PrintStream;
 import java.math.BigDecimal;
@@ -68,6 +70,7 @@ public final class TopologyText {
         if (shown.size() < sites.size()) {
             remainder(sites.size() - shown.size());
         }
+        PacketText.of(WorldRecords.of(world)).forEach(text -> paragraph(shortened(text, mostSource)));
         sources(mostSource);
         return List.copyOf(lines);
     }

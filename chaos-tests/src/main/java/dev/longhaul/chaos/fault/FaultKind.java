@@ -45,9 +45,9 @@ public enum FaultKind {
     /** The delay of links jumps up and down. */
     ROUTE_FLAP("a delay is added to the target's links for half of each period"),
     /** Packets are lost, as TCP shows it: the stream stands still until the retransmission. */
-    LOSS("packet loss as TCP exposes it: each lost packet stalls its connection until it is retransmitted"),
+    LOSS("packet loss: each lost packet stalls its TCP connection until it is retransmitted"),
     /** Links carry only so many bytes a second. */
-    BANDWIDTH("the bandwidth of each connection on the target's links is limited"),
+    BANDWIDTH("the bandwidth of the target's links is limited"),
     /** Connections are closed now and then, and may be dialled anew at once. */
     RESET("connections on the target's links are closed repeatedly, and data in flight is lost"),
     /** Connections are closed and refused. */
@@ -63,7 +63,16 @@ public enum FaultKind {
     /** A disk takes nothing more. */
     DISK_FULL("the target's disk is full, so its process exits at the next write"),
     /** A machine loses its power: what was not synced may be torn. */
-    POWER_CUT("the target loses power: unsynced data may be lost in whole or in part, which can leave a torn record");
+    POWER_CUT("the target loses power: unsynced data may be lost in whole or in part, which can leave a torn record"),
+    /** Links lose several packets in a row. */
+    BURST_LOSS("the target's links lose a percentage of their packets, in bursts of a given mean length"),
+    /** Links deliver some packets twice. */
+    DUPLICATE("a percentage of the packets on the target's links arrives twice"),
+    /** Links deliver some packets after later ones. */
+    REORDER("a percentage of the packets on the target's links takes twice the link's delay, so later packets overtake"
+            + " them"),
+    /** Links drop large packets. */
+    MTU("the target's links drop packets above a size in bytes, with or without an ICMP error");
 
     private final String told;
 
@@ -91,6 +100,11 @@ public enum FaultKind {
             case ONE_LINK, BRIDGED_HALVES, RING -> Optional.of(Which.valueOf(name()));
             default -> Optional.empty();
         };
+    }
+
+    /** Whether it acts on single IP packets, which proxies and the simulation never see. */
+    public boolean needsPackets() {
+        return this == BURST_LOSS || this == DUPLICATE || this == REORDER || this == MTU;
     }
 
     /** How many nodes a cluster must have for it. */

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.fault;
 
+import dev.longhaul.regions.PacketEffects;
+
 /**
  * What a link bears beside its own delay. {@code cluster.real.EmulatedLinks} brings it about in real time, {@code cluster.simulated.SimulatedWorld} in
  * virtual time.
@@ -9,14 +11,20 @@ package dev.longhaul.chaos.fault;
  * @param jitter half-width of the uniform jitter that comes on top of the link's own, nanoseconds
  * @param kilobytes rate of each of its connections, 1000 bytes a second; 0: no limit
  * @param loss share of the packets that are lost, 0 to below 1
+ * @param packets what happens to single packets
  */
-public record Strain(Flow flow, long delay, long jitter, long kilobytes, double loss) {
+public record Strain(Flow flow, long delay, long jitter, long kilobytes, double loss, PacketEffects packets) {
     /** Nothing. */
     public static final Strain NONE = new Strain(Flow.PASSES, 0, 0, 0);
     /** Bytes stop, sockets stay. */
     public static final Strain HELD = new Strain(Flow.HELD, 0, 0, 0);
     /** Connections are closed and refused. */
     public static final Strain REFUSED = new Strain(Flow.REFUSED, 0, 0, 0);
+
+    /** Without effects on single packets. */
+    public Strain(Flow flow, long delay, long jitter, long kilobytes, double loss) {
+        this(flow, delay, jitter, kilobytes, loss, PacketEffects.NONE);
+    }
 
     /** Without packet loss. */
     public Strain(Flow flow, long delay, long jitter, long kilobytes) {
@@ -53,6 +61,11 @@ public record Strain(Flow flow, long delay, long jitter, long kilobytes, double 
         return new Strain(Flow.PASSES, 0, 0, 0, share);
     }
 
+    /** These effects on single packets, with this share of the packets lost. */
+    public static Strain onPackets(PacketEffects effects, double loss) {
+        return new Strain(Flow.PASSES, 0, 0, 0, loss, effects);
+    }
+
     /** The share of packets lost on a link that also loses {@code other} of them, independently. */
     public double lossWith(double other) {
         return Math.min(loss + other - loss * other, Math.nextDown(1.0));
@@ -64,6 +77,7 @@ public record Strain(Flow flow, long delay, long jitter, long kilobytes, double 
         long lower = kilobytes == 0 || other.kilobytes == 0
                 ? kilobytes + other.kilobytes
                 : Math.min(kilobytes, other.kilobytes);
-        return new Strain(worse, delay + other.delay, jitter + other.jitter, lower, lossWith(other.loss));
+        return new Strain(worse, delay + other.delay, jitter + other.jitter, lower, lossWith(other.loss),
+                packets.and(other.packets));
     }
 }

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.fault;
 
+import dev.longhaul.regions.PacketEffects;
+
 /** A link fault: what happens to the links of a {@link Fault.OnLinks}. All times are nanoseconds. */
 public sealed interface Trouble {
     /** The kind of a fault that is this; of a cut the commonest, for there it is a matter of the links. */
@@ -85,7 +87,7 @@ public sealed interface Trouble {
 
     /**
      * The links lose this share of their packets in each direction. TCP retransmits a lost packet, and the connection stalls until then. In
-     * containers, this fault needs the embedded proxy.
+     * containers, this fault needs the embedded proxy or packet links.
      *
      * @param share from 0 to below 1; 0.1 means 10%
      */
@@ -105,7 +107,77 @@ public sealed interface Trouble {
         }
     }
 
-    /** @param kilobytes of 1000 bytes a second, for each connection by itself */
+    /**
+     * The links lose packets in bursts. This fault needs packet links.
+     *
+     * @param share of all packets in each direction; 0.1 means 10%
+     * @param burst the mean number of packets lost in a row, from 1.1 to 1,000
+     */
+    record BurstLoss(double share, double burst) implements Trouble {
+        /** @throws IllegalArgumentException if a value is out of range */
+        public BurstLoss {
+            PacketEffects.bursts(burst, new PacketLoss(share).share());
+        }
+
+        @Override
+        public FaultKind kind() {
+            return FaultKind.BURST_LOSS;
+        }
+    }
+
+    /**
+     * The links deliver some packets twice. This fault needs packet links.
+     *
+     * @param share from 0 to 1
+     */
+    record Duplicate(double share) implements Trouble {
+        /** @throws IllegalArgumentException if a value is out of range */
+        public Duplicate {
+            PacketEffects.duplicating(share);
+        }
+
+        @Override
+        public FaultKind kind() {
+            return FaultKind.DUPLICATE;
+        }
+    }
+
+    /**
+     * Some packets take twice the link's delay, and at least 1 ms longer. This fault needs packet links.
+     *
+     * @param share from 0 to 1
+     */
+    record Reorder(double share) implements Trouble {
+        /** @throws IllegalArgumentException if a value is out of range */
+        public Reorder {
+            PacketEffects.reordering(share);
+        }
+
+        @Override
+        public FaultKind kind() {
+            return FaultKind.REORDER;
+        }
+    }
+
+    /**
+     * The links drop larger packets that must not be fragmented, such as TCP's. This fault needs packet links.
+     *
+     * @param bytes from 576 to 1,500
+     * @param icmp whether the sender gets an ICMP error; without one, the link is an MTU black hole
+     */
+    record Mtu(int bytes, boolean icmp) implements Trouble {
+        /** @throws IllegalArgumentException if a value is out of range */
+        public Mtu {
+            PacketEffects.limitedTo(bytes, icmp);
+        }
+
+        @Override
+        public FaultKind kind() {
+            return FaultKind.MTU;
+        }
+    }
+
+    /** @param kilobytes of 1000 bytes a second, for each connection by itself; on packet links, for the whole link */
     record Bandwidth(long kilobytes) implements Trouble {
         @Override
         public FaultKind kind() {
@@ -121,7 +193,7 @@ public sealed interface Trouble {
         }
     }
 
-    /** Connections are closed and refused. */
+    /** Connections are closed and refused. Packet links reject every packet, with a TCP reset or an ICMP error. */
     record Refuse() implements Trouble {
         @Override
         public FaultKind kind() {

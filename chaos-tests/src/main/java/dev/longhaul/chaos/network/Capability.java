@@ -4,6 +4,7 @@ import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Trouble;
+import dev.longhaul.regions.World;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -21,12 +22,19 @@ public enum Capability {
     /** Closes connections and refuses new ones. */
     REFUSAL,
     /** Loses a percentage of packets. */
-    PACKET_LOSS;
+    PACKET_LOSS,
+    /** Acts on single IP packets: burst loss, duplication, reordering and an MTU. */
+    PACKETS;
+
+    /** The fix for a run that lacks {@link #PACKETS}. */
+    public static final String USE_PACKETS = "It needs packet links between containers: run it with"
+            + " -Dcluster=containers -Dlinks=packets.";
 
     /** What the network that a value of {@code -Dproxy} selects can do between nodes. */
     public static Set<Capability> of(LinkServer network) {
         return switch (network) {
-            case LONGHAUL, PACKETS -> EnumSet.allOf(Capability.class);
+            case PACKETS -> EnumSet.allOf(Capability.class);
+            case LONGHAUL -> EnumSet.complementOf(EnumSet.of(PACKETS));
             // Toxiproxy can crash when a bandwidth limit changes, and hang when the limit is removed. While it dials a
             // dead node, it does not answer a request to refuse connections.
             case TOXIPROXY -> EnumSet.of(DELAY, PARTITION);
@@ -43,6 +51,15 @@ public enum Capability {
         return permit(capabilities, fault.kind()) ? Optional.empty() : Optional.of(name);
     }
 
+    /** Why a backend or network without {@link #PACKETS} cannot emulate the topology, and the fix. */
+    public static Optional<String> refusalWithoutPackets(World topology) {
+        return topology.packets().isEmpty()
+                ? Optional.empty()
+                : Optional.of("topology " + topology.name() + " has the key 'packets', which neither a proxy nor the"
+                        + " simulation can emulate. Remove the key, or use 'longhaul run -Dcluster=containers"
+                        + " -Dlinks=packets'.");
+    }
+
     /** The kinds of faults that a network with these capabilities permits, including all that affect no link. */
     public static Set<FaultKind> faults(Set<Capability> capabilities) {
         Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
@@ -56,7 +73,7 @@ public enum Capability {
             case SLOW, GROWING, JITTER, ROUTE_FLAP -> capabilities.contains(DELAY);
             case BANDWIDTH -> capabilities.contains(BANDWIDTH);
             case RESET, REFUSE -> capabilities.contains(REFUSAL);
-            default -> !kind.nature().onLinks() || capabilities.contains(PARTITION);
+            default -> !kind.nature().onLinks() || capabilities.contains(kind.needsPackets() ? PACKETS : PARTITION);
         };
     }
 }

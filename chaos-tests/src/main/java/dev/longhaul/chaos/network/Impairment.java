@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.network;
 
+import dev.longhaul.regions.PacketEffects;
 import org.apiguardian.api.API;
 
 /**
@@ -7,15 +8,21 @@ import org.apiguardian.api.API;
  *
  * @param delay the one-way delay in nanoseconds
  * @param jitter the half-width of a uniform variation of the delay, in nanoseconds
- * @param bandwidth the limit for each connection, in units of 1,000 bytes per second; 0 means no limit
+ * @param bandwidth the limit in units of 1,000 bytes per second, which a proxy applies to each connection; 0 means none
  * @param loss the share of packets that are lost, from 0 to below 1
+ * @param packets needs {@link Capability#PACKETS}
  */
 @API(status = API.Status.INTERNAL)
-public record Impairment(State state, long delay, long jitter, long bandwidth, double loss) {
+public record Impairment(State state, long delay, long jitter, long bandwidth, double loss, PacketEffects packets) {
     /** Traffic passes unchanged. */
     public static final Impairment NONE = delay(0);
     /** No traffic passes. */
     public static final Impairment PARTITION = new Impairment(State.PARTITIONED, 0, 0, 0, 0);
+
+    /** Without effects on single packets. */
+    public Impairment(State state, long delay, long jitter, long bandwidth, double loss) {
+        this(state, delay, jitter, bandwidth, loss, PacketEffects.NONE);
+    }
 
     /** Whether a link carries traffic. */
     public enum State {

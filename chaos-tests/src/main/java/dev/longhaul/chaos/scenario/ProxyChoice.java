@@ -80,6 +80,9 @@ final class ProxyChoice {
             if (!has.contains(Capability.PACKET_LOSS) && world.loss().values().stream().anyMatch(share -> share > 0)) {
                 lacking.add("the packet loss of topology " + world.name());
             }
+            if (!has.contains(Capability.PACKETS) && !world.packets().isEmpty()) {
+                lacking.add("the key 'packets' of topology " + world.name());
+            }
         }
         for (ScheduleChoice choice : schedules) {
             if (choice instanceof ScheduleChoice.Given file) {

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
@@ -215,6 +216,11 @@ final class RunConfigReader {
     }
 
     private void readNetworkAndNodes() {
+        Optional<String> needsPackets = worlds.stream().map(Capability::refusalWithoutPackets).flatMap(Optional::stream)
+                .findFirst();
+        if (needsPackets.isPresent() && !NodeRuntimes.canRunImages(backend())) {
+            throw values.error(Settings.REGIONS, needsPackets.get());
+        }
         images = ProxyChoice.of(values, backend(), systems, worlds, schedules);
         if (images.choosesPackets()) {
             // 'auto' would fall back to local processes, and with them to a proxy.
@@ -222,7 +228,8 @@ final class RunConfigReader {
         }
         tuning = NodeSettings.tuning(values, worlds, systems);
         // The simulations after a real run support only one node setting, the election timer.
-        boolean supported = tuning.parameters().stream().allMatch(NodeParameter.Timer.class::isInstance);
+        boolean supported = needsPackets.isEmpty()
+                && tuning.parameters().stream().allMatch(NodeParameter.Timer.class::isInstance);
         if (values.get(Settings.TWIN) > 0 && (backend().equals(Backend.SIMULATED) || !supported)) {
             values.set(Settings.TWIN, "off");
         }

@@ -71,12 +71,17 @@ public record TrialResult(long begun, Phases phases, Outcome outcome, boolean va
     /** A fault that took effect as the run directory keeps it. */
     public static FaultRecord fault(Effect done, Cluster cluster, String trial) {
         Optional<SiteLinks> sites = SiteLinks.of(done.fault(), done.nodes(), cluster.world());
-        double loss = done.fault() instanceof Fault.OnLinks on && on.trouble() instanceof Trouble.PacketLoss lost
-                ? lost.share()
-                : 0;
+        double loss = done.fault() instanceof Fault.OnLinks on ? lostShare(on.trouble()) : 0;
         return new FaultRecord(done.firstCall(), cluster.id(), trial, done.fault().kind().text(),
                 done.fault().target().text(), done.nodes(), done.planned(), done.inEffect(), done.healBegun(),
                 done.healed(), done.proof(), sites.map(links -> List.of(links.from(), links.to())).orElse(List.of()),
                 sites.filter(SiteLinks::oneWay).isPresent(), loss);
+    }
+
+    private static double lostShare(Trouble trouble) {
+        if (trouble instanceof Trouble.BurstLoss bursts) {
+            return bursts.share();
+        }
+        return trouble instanceof Trouble.PacketLoss loss ? loss.share() : 0;
     }
 }

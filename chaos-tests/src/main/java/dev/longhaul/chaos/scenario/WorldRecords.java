@@ -4,9 +4,11 @@ import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.LinkModel;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.PacketRecord;
 import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
 import dev.longhaul.results.record.RunHeader.LinkRecord;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A world as the run directory keeps it. */
@@ -22,7 +24,21 @@ public final class WorldRecords {
                         world.delay(link.reversed()), world.loss(link), world.loss(link.reversed())))
                 .toList();
         return new WorldRecord(world.name(), world.title(), world.nodes(), world.clients(), links, clients,
-                world.sources(), world.nodesWith(NodeRole.NON_VOTER), world.nodesWith(NodeRole.WITNESS));
+                world.sources(), world.nodesWith(NodeRole.NON_VOTER), world.nodesWith(NodeRole.WITNESS),
+                packets(world));
+    }
+
+    /** Both directions have the same effects, so each pair of sites is recorded once. */
+    private static List<PacketRecord> packets(World world) {
+        List<String> sites = world.sites();
+        List<PacketRecord> records = new ArrayList<>();
+        world.packets().forEach((pair, effects) -> {
+            if (sites.contains(pair.from()) && sites.indexOf(pair.from()) <= sites.indexOf(pair.to())) {
+                records.add(new PacketRecord(pair.from(), pair.to(), effects.burst(), effects.duplication(),
+                        effects.reordering(), effects.mtu(), effects.icmp()));
+            }
+        });
+        return records;
     }
 
     /** That of places between which nothing is known of distances. */

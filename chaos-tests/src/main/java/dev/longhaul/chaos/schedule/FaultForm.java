@@ -1,11 +1,13 @@
 package dev.longhaul.chaos.schedule;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.fault.DiskTrouble;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.fault.Which;
+import dev.longhaul.chaos.network.Capability;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +54,7 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
         forms.add(nodes(FaultKind.REGION_LOSS, List.of(), (target, values) -> new Fault.RegionLoss(target)));
         cuts(forms);
         links(forms);
+        packets(forms);
         forms.add(nodes(FaultKind.CLOCK_STEP, List.of(Parameter.BY),
                 (target, values) -> new Fault.ClockStep(target, values.get(Parameter.BY).longValue())));
         forms.add(nodes(FaultKind.CLOCK_RATE, List.of(Parameter.FACTOR),
@@ -97,12 +100,24 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
         forms.add(links(FaultKind.LOSS, List.of(Parameter.EVERY),
                 values -> values.containsKey(Parameter.EVERY)
                         ? new Trouble.Loss(values.get(Parameter.EVERY).longValue())
-                        : new Trouble.PacketLoss(values.get(Parameter.RATE).doubleValue())));
+                        : new Trouble.PacketLoss(values.get(Parameter.SHARE).doubleValue())));
         forms.add(links(FaultKind.BANDWIDTH, List.of(Parameter.RATE),
                 values -> new Trouble.Bandwidth(values.get(Parameter.RATE).longValue())));
         forms.add(links(FaultKind.RESET, List.of(Parameter.EVERY),
                 values -> new Trouble.Reset(values.get(Parameter.EVERY).longValue())));
         forms.add(links(FaultKind.REFUSE, List.of(), values -> new Trouble.Refuse()));
+    }
+
+    private static void packets(List<FaultForm> forms) {
+        forms.add(links(FaultKind.BURST_LOSS, List.of(Parameter.SHARE, Parameter.BURST),
+                values -> new Trouble.BurstLoss(values.get(Parameter.SHARE).doubleValue(),
+                        values.get(Parameter.BURST).doubleValue())));
+        forms.add(links(FaultKind.DUPLICATE, List.of(Parameter.SHARE),
+                values -> new Trouble.Duplicate(values.get(Parameter.SHARE).doubleValue())));
+        forms.add(links(FaultKind.REORDER, List.of(Parameter.SHARE),
+                values -> new Trouble.Reorder(values.get(Parameter.SHARE).doubleValue())));
+        forms.add(links(FaultKind.MTU, List.of(Parameter.SIZE, Parameter.ICMP), values -> new Trouble.Mtu(
+                values.get(Parameter.SIZE).intValue(), values.get(Parameter.ICMP).intValue() == 1)));
     }
 
     private static FaultForm nodes(FaultKind kind, List<Parameter> parameters,
@@ -127,6 +142,14 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
         return links ? Optional.of(chosen) : kind.cut();
     }
 
+    /** Why a backend cannot inject this fault, and the fix. Empty if it can. */
+    Optional<String> refusal(String backend) {
+        return Backend.supports(backend).contains(kind)
+                ? Optional.empty()
+                : Optional.of("the '" + backend + "' backend does not support the fault '" + word + "'. "
+                        + (kind.needsPackets() ? Capability.USE_PACKETS : "Select another backend with -Dcluster."));
+    }
+
     /** Whether its nodes start again as soon as they are dead, so that it lasts no time. */
     boolean restarts() {
         return word.equals(RESTART) || word.equals(ROLLING);
@@ -143,7 +166,7 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
         }
         if (kind == FaultKind.LOSS) {
             // the alternative to its parameter 'every'
-            keys.add(Parameter.RATE.key());
+            keys.add(Parameter.SHARE.key());
         }
         parameters.forEach(parameter -> keys.add(parameter.key()));
         return keys;

@@ -77,8 +77,9 @@ public sealed interface ScheduleChoice {
 
         @Override
         public Optional<String> refusal(List<World> worlds, String backend) {
-            if (!Backend.supports(backend).contains(kind())) {
-                return Optional.of("the '" + backend + "' backend does not support the fault '" + word + "'");
+            Optional<String> unsupported = FaultForm.ALL.get(word).refusal(backend);
+            if (unsupported.isPresent()) {
+                return unsupported;
             }
             int least = kind().leastNodes();
             return worlds.stream().filter(world -> world.votingNodes().size() < least).findFirst()

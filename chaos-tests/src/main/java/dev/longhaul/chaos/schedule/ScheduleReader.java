@@ -194,10 +194,9 @@ public final class ScheduleReader {
     private Step step(Fields step) {
         List<Long> at = step.span("at", 0, LONGEST);
         FaultForm form = FaultForm.ALL.get(step.word("fault", List.copyOf(FaultForm.ALL.keySet())));
-        if (!Backend.supports(backend).contains(form.kind())) {
-            throw step.error("fault", "the '" + backend + "' backend does not support the fault '" + form.word()
-                    + "'. Select another backend with -Dcluster.");
-        }
+        form.refusal(backend).ifPresent(why -> {
+            throw step.error("fault", why);
+        });
         for (String key : step.keys()) {
             if (!List.of("at", "fault", "for").contains(key) && !form.keys().contains(key)
                     && !(form.aimed() && StepSites.KEYS.contains(key))) {
@@ -209,13 +208,23 @@ public final class ScheduleReader {
         }
         long lasts = form.restarts() && !step.has("for") ? 0 : lasts(step);
         Target target = form.aimed() ? StepSites.read(step).orElseGet(() -> target(step, form)) : Target.ALL;
-        Fault fault = form.make().make(target, links(step, form), values(step, form));
+        Fault fault = make(step, form, target);
         StepSites.check(step, fault, worlds);
         refuseTooFew(step, fault);
         long each = form.word().equals(FaultForm.ROLLING)
                 ? step.duration(Parameter.EVERY.key(), 50_000_000, LONGEST)
                 : 0;
         return new Step(at.get(0), at.get(1), fault, lasts, each);
+    }
+
+    private static Fault make(Fields step, FaultForm form, Target target) {
+        Which links = links(step, form);
+        Map<Parameter, Number> values = values(step, form);
+        try {
+            return form.make().make(target, links, values);
+        } catch (IllegalArgumentException incompatible) {
+            throw step.error("fault", incompatible.getMessage());
+        }
     }
 
     private static long lasts(Fields step) {
@@ -229,19 +238,15 @@ public final class ScheduleReader {
 
     private static Map<Parameter, Number> values(Fields step, FaultForm form) {
         if (form.kind() == FaultKind.LOSS && lossHasRate(step)) {
-            return Map.of(Parameter.RATE, step.packetLoss(Parameter.RATE.key()));
+            return Map.of(Parameter.SHARE, Parameter.SHARE.read(step, form.kind()));
         }
         Map<Parameter, Number> values = new EnumMap<>(Parameter.class);
-        for (Parameter parameter : form.parameters()) {
-            values.put(parameter, parameter.isTime()
-                    ? (Number) step.duration(parameter.key(), (long) parameter.least(), (long) parameter.most())
-                    : (Number) step.number(parameter.key(), parameter.least(), parameter.most()));
-        }
+        form.parameters().forEach(parameter -> values.put(parameter, parameter.read(step, form.kind())));
         return values;
     }
 
     private static boolean lossHasRate(Fields step) {
-        boolean rate = step.has(Parameter.RATE.key());
+        boolean rate = step.has(Parameter.SHARE.key());
         if (rate == step.has(Parameter.EVERY.key())) {
             throw step.error("fault", rate
                     ? "the fault 'loss' takes 'rate' or 'every', not both. Remove one of them."

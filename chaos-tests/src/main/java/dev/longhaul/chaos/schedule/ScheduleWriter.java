@@ -7,7 +7,6 @@ import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.schedule.Schedule.Step;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -53,12 +52,7 @@ public final class ScheduleWriter {
         if (form.links() && step.fault() instanceof Fault.OnLinks on && on.which() != Which.AROUND) {
             fields.put(ScheduleReader.LINKS, on.which().text());
         }
-        values(step.fault()).forEach((parameter, value) -> fields.put(parameter.key(),
-                parameter.isTime() ? Times.text(value.longValue()) : value.toString()));
-        if (step.fault() instanceof Fault.OnLinks on && on.trouble() instanceof Trouble.PacketLoss loss) {
-            fields.put(Parameter.RATE.key(),
-                    BigDecimal.valueOf(loss.share()).movePointRight(2).stripTrailingZeros().toPlainString() + "%");
-        }
+        values(step.fault()).forEach((parameter, value) -> fields.put(parameter.key(), parameter.text(value)));
         if (step.each() > 0) {
             fields.put(Parameter.EVERY.key(), Times.text(step.each()));
         }
@@ -112,6 +106,18 @@ public final class ScheduleWriter {
             values.put(Parameter.PERIOD, flap.period());
         } else if (trouble instanceof Trouble.Loss loss) {
             values.put(Parameter.EVERY, loss.every());
+        } else if (trouble instanceof Trouble.PacketLoss loss) {
+            values.put(Parameter.SHARE, loss.share());
+        } else if (trouble instanceof Trouble.BurstLoss loss) {
+            values.put(Parameter.SHARE, loss.share());
+            values.put(Parameter.BURST, loss.burst());
+        } else if (trouble instanceof Trouble.Duplicate duplicate) {
+            values.put(Parameter.SHARE, duplicate.share());
+        } else if (trouble instanceof Trouble.Reorder reorder) {
+            values.put(Parameter.SHARE, reorder.share());
+        } else if (trouble instanceof Trouble.Mtu mtu) {
+            values.put(Parameter.SIZE, mtu.bytes());
+            values.put(Parameter.ICMP, mtu.icmp() ? 1 : 0);
         } else if (trouble instanceof Trouble.Bandwidth bandwidth) {
             values.put(Parameter.RATE, bandwidth.kilobytes());
         } else if (trouble instanceof Trouble.Reset reset) {

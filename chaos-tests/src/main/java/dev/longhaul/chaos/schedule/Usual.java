@@ -6,6 +6,7 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.fault.Which;
 import dev.longhaul.chaos.schedule.Schedule.Step;
+import dev.longhaul.regions.PacketEffects;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
@@ -69,6 +70,10 @@ final class Usual {
         values.put(Parameter.EVERY, Math.max(SECOND / 2, timeouts.max()));
         values.put(Parameter.STEP, Math.max(100 * MILLI, timeouts.max() / 2));
         values.put(Parameter.RATE, NARROW);
+        values.put(Parameter.SHARE, 0.1);
+        values.put(Parameter.BURST, 4);
+        values.put(Parameter.SIZE, PacketEffects.SMALLEST_MTU);
+        values.put(Parameter.ICMP, 0);
         values.put(Parameter.BY, timeouts.max());
         values.put(Parameter.FACTOR, 1.5);
         return values;

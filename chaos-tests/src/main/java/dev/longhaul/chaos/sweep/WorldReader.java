@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.sweep;
 
+import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.regions.Drift;
 import dev.longhaul.regions.Episodes;
 import dev.longhaul.regions.Fields;
@@ -64,11 +65,16 @@ final class WorldReader {
 
     private World named(Fields of, String key, Yaml item) {
         String name = of.text(key, item);
+        World world;
         try {
-            return World.load(name, path);
+            world = World.load(name, path);
         } catch (ProfileException wrong) {
             throw of.error(key, item.place(), wrong.getMessage());
         }
+        Capability.refusalWithoutPackets(world).ifPresent(why -> {
+            throw of.error(key, item.place(), why);
+        });
+        return world;
     }
 
     private World placed(Fields placement) {

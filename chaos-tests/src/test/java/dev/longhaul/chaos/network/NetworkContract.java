@@ -10,6 +10,7 @@ import dev.longhaul.chaos.network.Network.Moment;
 import dev.longhaul.chaos.network.RelayCluster.Connection;
 import dev.longhaul.links.LinkException;
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.PacketEffects;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -80,6 +81,7 @@ abstract class NetworkContract {
                 case BANDWIDTH -> new Impairment(State.OPEN, 0, 0, 50, 0);
                 case REFUSAL -> new Impairment(State.REFUSING, 0, 0, 0, 0);
                 case PACKET_LOSS -> new Impairment(State.OPEN, 0, 0, 0, 0.3);
+                case PACKETS -> new Impairment(State.OPEN, 0, 0, 0, 0, PacketEffects.limitedTo(600, false));
             };
             try (Connection connection = cluster.connect(THERE)) {
                 network.impair(Map.of(THERE, impairment));
@@ -115,6 +117,12 @@ abstract class NetworkContract {
                     times.accept(transfer(from, to, 1));
                 }
                 assertThat(times.getMax()).isGreaterThanOrEqualTo(200 * MILLI);
+            }
+            case PACKETS -> {
+                // The small packet passes. The large one is dropped, and blocks the connection.
+                transfer(from, to, 100);
+                from.getOutputStream().write(new byte[1000]);
+                assertBlocked(from, to);
             }
             default -> throw new AssertionError("add a check for " + capability);
         }

@@ -52,7 +52,7 @@ class EachFaultTest {
     }
 
     static Stream<String> words() {
-        return ScheduleChoice.words().stream();
+        return ScheduleChoice.words().stream().filter(word -> !new ScheduleChoice.Named(word).kind().needsPackets());
     }
 
     private int awaitLeader() {
@@ -105,8 +105,11 @@ class EachFaultTest {
     }
 
     @Test
-    void theSimulatorHasThemAll() {
-        assertEquals(java.util.EnumSet.allOf(FaultKind.class), cluster.supports());
+    void aFaultOnSinglePacketsIsRefusedWithTheFix() {
+        awaitLeader();
+        Effect effect = cluster.apply(new Fault.OnLinks(Which.AROUND, Target.LEADER, new Trouble.Reorder(0.1)));
+        assertFalse(effect.tookEffect() || cluster.supports().contains(FaultKind.REORDER));
+        assertTrue(effect.proof().contains("-Dlinks=packets"), effect::proof);
     }
 
     @Test

@@ -25,21 +25,30 @@ class FaultTableTest {
     }
 
     @Test
-    void everyBackendSupportsEveryFaultAsThePageSays() {
+    void theBackendsSupportTheFaultsThatThePageSays() {
         Set<FaultKind> all = EnumSet.allOf(FaultKind.class);
-        Backend.names().forEach(name -> assertEquals(all, Backend.supports(name), name));
-        assertEquals(all, Capability.faults(Capability.of(LinkServer.LONGHAUL)));
+        assertEquals(all, Backend.supports(Backend.CONTAINERS));
+        assertEquals(all, Capability.faults(Capability.of(LinkServer.PACKETS)));
+        Set<FaultKind> proxied = Capability.faults(Capability.of(LinkServer.LONGHAUL));
+        assertEquals(proxied, Backend.supports(Backend.PROCESSES));
+        assertEquals(proxied, Backend.supports(Backend.SIMULATED));
     }
 
     private static String table() {
-        return "| `fault:` | Effect | Other keys | Toxiproxy |\n"
+        return "| `fault:` | Effect | Other keys | Links |\n"
                 + "| --- | --- | --- | --- |\n"
                 + FaultForm.ALL.values().stream().map(FaultTableTest::row).collect(Collectors.joining());
     }
 
+    private static boolean supports(LinkServer links, FaultForm form) {
+        return Capability.faults(Capability.of(links)).contains(form.kind());
+    }
+
     private static String row(FaultForm form) {
         String keys = form.keys().stream().map(key -> "`" + key + "`").collect(Collectors.joining(" "));
-        String where = Capability.faults(Capability.of(LinkServer.TOXIPROXY)).contains(form.kind()) ? "yes" : "-";
+        String where = supports(LinkServer.TOXIPROXY, form)
+                ? "any"
+                : supports(LinkServer.LONGHAUL, form) ? "not Toxiproxy" : "packets";
         return "| `" + form.word() + "` | " + form.told() + " | " + keys + " | " + where + " |\n";
     }
 }

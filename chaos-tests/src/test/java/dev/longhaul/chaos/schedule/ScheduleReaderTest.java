@@ -236,7 +236,7 @@ class ScheduleReaderTest {
         for (String word : ScheduleChoice.words()) {
             Schedule usual = Usual.of(word, TIMEOUTS, 5);
             Path written = ScheduleWriter.write(usual, folder);
-            assertEquals(usual, ScheduleReader.read(written, "simulated", List.of(world), SETTINGS).schedule());
+            assertEquals(usual, ScheduleReader.read(written, "containers", List.of(world), SETTINGS).schedule());
         }
     }
 }

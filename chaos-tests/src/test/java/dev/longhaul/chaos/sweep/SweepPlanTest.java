@@ -200,7 +200,7 @@ class SweepPlanTest {
 
     @Test
     void theExamplesAreRight() {
-        for (String name : List.of("example", "faults", "latency")) {
+        for (String name : List.of("example", "faults", "latency", "packet-loss")) {
             Path file = Path.of("sweeps", name + ".yaml");
             assertFalse(SweepPlan.read(file).cells().isEmpty(), name);
         }

@@ -159,6 +159,9 @@ class TwinTest {
         World five = World.load("global-5");
         Cell cell = new Cell("global-5", new Timeouts(800 * MILLI, 1600 * MILLI, 200 * MILLI), "all");
         for (String fault : ScheduleChoice.words()) {
+            if (new ScheduleChoice.Named(fault).kind().needsPackets()) {
+                continue;
+            }
             SimulatedCell twin = Twin.measure(five, cell, under(fault, 3, 0, Clients.WORKING), 13);
             Disturbance seen = disturbance(twin);
             assertEquals(3, seen.run(), fault);

@@ -76,6 +76,11 @@ final class FaultWords {
             case LOSS -> "The links " + where + " lose "
                     + (fault.loss() > 0 ? Numbers.significant(100 * fault.loss()) + "% of their " : "")
                     + "packets. Data behind a lost packet waits for the retransmission.";
+            case BURST_LOSS -> "The links " + where + " lose " + Numbers.significant(100 * fault.loss())
+                    + "% of their packets, in bursts.";
+            case DUPLICATE -> "The links " + where + " deliver some packets twice.";
+            case REORDER -> "The links " + where + " deliver some packets out of order.";
+            case MTU -> "The links " + where + " drop packets above a size limit (MTU).";
             case BANDWIDTH -> "Bandwidth is limited on the links " + where + ".";
             case RESET -> "The connections " + where + " are reset repeatedly. Messages in flight are lost.";
             case REFUSE -> "The connections " + where + " are closed, and new connections are refused.";

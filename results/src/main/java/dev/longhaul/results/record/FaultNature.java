@@ -41,6 +41,10 @@ public enum FaultNature {
     DISK_STALL(Hits.DISK, Leader.MAY_STAY),
     DISK_FULL(Hits.DISK, Leader.ENDS_WHEN_IT_WRITES),
     POWER_CUT(Hits.MACHINE, Leader.ENDS),
+    BURST_LOSS(Links.IMPAIRED, Leader.MAY_STAY),
+    DUPLICATE(Links.IMPAIRED, Leader.MAY_STAY),
+    REORDER(Links.IMPAIRED, Leader.MAY_STAY),
+    MTU(Links.IMPAIRED, Leader.MAY_STAY),
     /** None of these: a word of a newer run, or a trial that is about no single fault. */
     OTHER(Hits.UNKNOWN, Leader.MAY_STAY);
 

@@ -67,7 +67,7 @@ final class OlderLines {
                 world.path("links").forEach(link -> noLoss(link, "loss"));
                 world.path("client_links").forEach(link -> noLoss(link, "loss_there", "loss_back"));
             }
-            older.path("worlds").forEach(OlderLines::roles);
+            older.path("worlds").forEach(OlderLines::optionalLists);
             if (type == RunHeader.class && !older.has(EARLIER_RUNS)) {
                 older.putArray(EARLIER_RUNS);
             }
@@ -94,11 +94,11 @@ final class OlderLines {
         return OlderBackends.describe(header.path("backend").asText(), facts);
     }
 
-    /** Roles are written only where a node has one. */
-    private static void roles(JsonNode world) {
-        for (String role : List.of("non_voters", "witnesses")) {
-            if (world instanceof ObjectNode older && !older.has(role)) {
-                older.putArray(role);
+    /** A topology's roles and packet effects are written only where it has some. */
+    private static void optionalLists(JsonNode world) {
+        for (String key : List.of("non_voters", "witnesses", "packets")) {
+            if (world instanceof ObjectNode older && !older.has(key)) {
+                older.putArray(key);
             }
         }
     }

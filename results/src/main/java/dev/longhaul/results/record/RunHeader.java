@@ -155,12 +155,21 @@ public record RunHeader(int format, String id, String startedAt, String command,
      * @param sources parameter to its source, or "assumed"
      * @param nonVoters ids of the nodes that count toward no quorum
      * @param witnesses ids of the nodes that vote, but serve no clients
+     * @param packets the pairs of sites whose links have burst loss, duplication, reordering or an MTU
      */
     public record WorldRecord(String name, String title, List<String> nodes, List<String> clients,
             List<LinkRecord> links,
             List<ClientLinkRecord> clientLinks, Map<String, String> sources,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> nonVoters,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> witnesses) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> witnesses,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PacketRecord> packets) {
+        /** A topology that does not need packet links. */
+        public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
+                List<ClientLinkRecord> clientLinks, Map<String, String> sources, List<Integer> nonVoters,
+                List<Integer> witnesses) {
+            this(name, title, nodes, clients, links, clientLinks, sources, nonVoters, witnesses, List.of());
+        }
+
         /** A topology in which every node is a voter. */
         public WorldRecord(String name, String title, List<String> nodes, List<String> clients, List<LinkRecord> links,
                 List<ClientLinkRecord> clientLinks, Map<String, String> sources) {

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.fault.Strain;
 import dev.longhaul.chaos.fault.Trouble;
 import dev.longhaul.chaos.random.Draws;
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.PacketEffects;
 import dev.longhaul.regions.World;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -89,6 +90,18 @@ public final class LinkMoves {
         }
         if (trouble instanceof Trouble.Bandwidth bandwidth) {
             return Strain.narrow(bandwidth.kilobytes());
+        }
+        if (trouble instanceof Trouble.BurstLoss loss) {
+            return Strain.onPackets(PacketEffects.bursts(loss.burst(), loss.share()), loss.share());
+        }
+        if (trouble instanceof Trouble.Duplicate duplicate) {
+            return Strain.onPackets(PacketEffects.duplicating(duplicate.share()), 0);
+        }
+        if (trouble instanceof Trouble.Reorder reorder) {
+            return Strain.onPackets(PacketEffects.reordering(reorder.share()), 0);
+        }
+        if (trouble instanceof Trouble.Mtu mtu) {
+            return Strain.onPackets(PacketEffects.limitedTo(mtu.bytes(), mtu.icmp()), 0);
         }
         throw new AssertionError("LinkMoves does not know " + trouble);
     }

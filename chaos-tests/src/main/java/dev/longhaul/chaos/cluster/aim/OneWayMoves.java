@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.aim.LinkMoves.Move;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Strain;
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.PacketEffects;
 import dev.longhaul.regions.World;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import org.apiguardian.api.API;
 /**
  * The moves of a one-way fault between sites. The backends strain a client's link in both directions at once. Each
  * direction therefore gets half of the delay, so that a client's RTT grows by the delay only once.
- * Packet loss is split in the same way.
+ * Loss, duplication and reordering are split in the same way.
  */
 @API(status = API.Status.INTERNAL)
 public final class OneWayMoves implements Iterator<Move> {
@@ -40,9 +41,10 @@ public final class OneWayMoves implements Iterator<Move> {
         Move move = moves.next();
         Map<LinkId, Strain> strains = new LinkedHashMap<>(move.strains());
         strains.replaceAll((link, strain) -> link.betweenNodes() || strain.delay() == 0 && strain.loss() == 0
+                && strain.packets().equals(PacketEffects.NONE)
                 ? strain
                 : new Strain(strain.flow(), strain.delay() / 2, strain.jitter() / 2, strain.kilobytes(),
-                        World.lossEachWay(strain.loss())));
+                        World.lossEachWay(strain.loss()), strain.packets().eachWay()));
         return new Move(move.after(), strains);
     }
 }

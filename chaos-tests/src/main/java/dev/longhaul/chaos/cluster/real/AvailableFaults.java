@@ -33,7 +33,8 @@ record AvailableFaults(String runtime, Set<FaultKind> runtimeFaults, Network net
             return Optional.of("the '" + runtime + "' backend" + lacks + ". Select another backend with -Dcluster.");
         }
         return Capability.lacking(network.supports(), fault).map(lacking -> "the network, " + network.description()
-                + ", does not support " + lacking
-                + ". Use -Dproxy=longhaul (in a JUnit test, -Dlonghaul.proxy=longhaul).");
+                + ", does not support " + lacking + ". " + (fault.kind().needsPackets()
+                        ? "Use containers with -Dlinks=packets (in a JUnit test, -Dlonghaul.links=packets)."
+                        : "Use -Dproxy=longhaul (in a JUnit test, -Dlonghaul.proxy=longhaul)."));
     }
 }

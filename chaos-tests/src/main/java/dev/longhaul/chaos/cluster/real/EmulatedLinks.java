@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.LateLinks;
 import dev.longhaul.chaos.cluster.aim.Strains;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.fault.Strain;
+import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.network.Impairment;
 import dev.longhaul.chaos.network.Impairment.State;
 import dev.longhaul.chaos.network.Network;
@@ -75,6 +76,11 @@ final class EmulatedLinks implements AutoCloseable {
     /** Connects every link of the topology, still without delay. The caller closes the network. */
     void connect(Network unconnected, String clientPort) {
         network = unconnected;
+        if (!network.supports().contains(Capability.PACKETS)) {
+            Capability.refusalWithoutPackets(topology).ifPresent(why -> {
+                throw new ClusterFailure(why);
+            });
+        }
         attempt("open the links", () -> {
             topology.nodeLinks().forEach(link -> layout.dialled(link).forEach(port -> connect(link, port.name())));
             layout.world().clientLinks().forEach(link -> connect(link, clientPort));
@@ -212,8 +218,10 @@ final class EmulatedLinks implements AutoCloseable {
         // Like the topology's delays, a fault's delay and the topology's jitter are whole milliseconds.
         long delay = delays.getOrDefault(link, 0L) + (fault.delay() + MILLI / 2) / MILLI * MILLI;
         long jitter = topology.model(link).jitterMillis() * MILLI + fault.jitter();
-        return new Impairment(state, delay, jitter, fault.kilobytes(),
-                lossSuspended && link.betweenNodes() ? 0 : fault.lossWith(topology.loss(link)));
+        return lossSuspended && link.betweenNodes()
+                ? new Impairment(state, delay, jitter, fault.kilobytes(), 0)
+                : new Impairment(state, delay, jitter, fault.kilobytes(), fault.lossWith(topology.loss(link)),
+                        fault.packets().and(topology.packets(link)));
     }
 
     /** The run's record covers only the links between nodes, and not those of companion processes. */
@@ -224,7 +232,7 @@ final class EmulatedLinks implements AutoCloseable {
         }
     }
 
-    /** Measures while no packet is lost between nodes. A retransmission would look like a link with the wrong delay. */
+    /** Measures while no packet between nodes is lost or reordered, which would look like a wrong delay. */
     <T> T withoutLoss(Supplier<T> measurement) {
         suspendLoss(true);
         try {

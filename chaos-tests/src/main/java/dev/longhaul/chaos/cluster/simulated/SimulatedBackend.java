@@ -11,6 +11,7 @@ import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.invariant.Invariant;
 import dev.longhaul.regions.World;
@@ -131,6 +132,9 @@ public final class SimulatedBackend implements Backend {
     }
 
     private Cluster start(World world, SimulatedNodes nodes, Streams random, RunSink sink) {
+        Capability.refusalWithoutPackets(world).ifPresent(why -> {
+            throw new ClusterFailure(why);
+        });
         SimulatedCluster cluster = new SimulatedCluster(this, "c" + ++clusters, now(), world, nodes, random, sink);
         open.add(cluster);
         try {

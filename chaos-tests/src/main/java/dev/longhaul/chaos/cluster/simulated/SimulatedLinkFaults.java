@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.aim.SiteLinks;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Trouble;
+import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.Simulation;
 import dev.longhaul.regions.LinkId;
@@ -38,6 +39,9 @@ final class SimulatedLinkFaults {
 
     /** Why a fault cannot be had now; empty when it can. */
     String refusal(Fault fault, Aim aim) {
+        if (fault.kind().needsPackets()) {
+            return "the simulation does not support this fault. " + Capability.USE_PACKETS;
+        }
         boolean nothing = CutLinks.of(fault, aim, cluster.world()).isEmpty() && !(fault instanceof Fault.RegionLoss);
         return nothing ? "the fault affects no link" : "";
     }

@@ -12,6 +12,7 @@ import dev.longhaul.links.packet.LinkProfile;
 import dev.longhaul.links.packet.LinkProfile.Action;
 import dev.longhaul.links.packet.RouterClient;
 import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.PacketEffects;
 import dev.longhaul.regions.Site;
 import dev.longhaul.results.record.BackendDescription;
 import java.net.InetSocketAddress;
@@ -117,8 +118,10 @@ public final class PacketNetwork implements Network {
             case PARTITIONED -> Action.DROP;
             case REFUSING -> Action.REJECT;
         };
+        PacketEffects packets = impairment.packets();
         return new LinkProfile(action, impairment.delay(), impairment.jitter(), impairment.bandwidth() * KILOBYTE,
-                impairment.loss(), 0, 0, 0, 0, false);
+                impairment.loss(), packets.burst(), packets.duplication(), packets.reordering(), packets.mtu(),
+                packets.icmp());
     }
 
     RouterClient router() {

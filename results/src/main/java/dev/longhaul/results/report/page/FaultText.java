@@ -42,6 +42,10 @@ public final class FaultText {
             case LOSS -> fault.loss() > 0
                     ? Numbers.significant(100 * fault.loss()) + "% packet loss"
                     : "packet loss";
+            case BURST_LOSS -> Numbers.significant(100 * fault.loss()) + "% packet loss in bursts";
+            case DUPLICATE -> "duplicated packets";
+            case REORDER -> "reordered packets";
+            case MTU -> "MTU limit";
             case SLOW -> "added latency";
             case GROWING -> "growing latency";
             case ONE_LINK -> "link failure";

@@ -4,15 +4,16 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.measure.summary.SiteRtts;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.report.page.PacketText;
 import dev.longhaul.results.report.page.Section;
 import java.util.List;
 
-/** Lists the pairs of sites whose links lose packets. */
+/** Lists the pairs of sites whose links lose packets, or have other effects on them. */
 final class PacketLossTable {
     private PacketLossTable() {
     }
 
-    /** Adds nothing if the topology has no packet loss. */
+    /** Adds nothing if the topology has no such links. */
     static void addTo(Section section, WorldRecord topology) {
         SiteRtts links = new SiteRtts(topology);
         List<String> sites = links.sites();
@@ -28,8 +29,9 @@ final class PacketLossTable {
         }
         if (!table.rows().isEmpty()) {
             section.heading("Packet loss in " + topology.name()).table("Packet loss in " + topology.name(), table)
-                    .note("A lost packet stalls its connection until TCP would retransmit it. No data is dropped.");
+                    .note("A lost packet stalls its TCP connection until it is retransmitted.");
         }
+        PacketText.of(topology).forEach(section::text);
     }
 
     private static Table.Cell percent(double share) {
