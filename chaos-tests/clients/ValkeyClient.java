@@ -51,7 +51,7 @@ final class ValkeyClient {
             return redis.call('HINCRBY', KEYS[1], 'version', 1)""";
 
     private final JedisClientConfig config = DefaultJedisClientConfig.builder().password(System.getenv("PASSWORD"))
-            .build();
+            .serverDefaultProtocol().build();
     private final ConnectionPoolConfig pooling = new ConnectionPoolConfig();
     private final Set<HostAndPort> sentinels = new LinkedHashSet<>();
     private final List<HostAndPort> servers = new ArrayList<>();
@@ -63,6 +63,7 @@ final class ValkeyClient {
         direct = start.path("region").asText().isEmpty();
         pooling.setMaxTotal(CONNECTIONS);
         pooling.setMaxIdle(CONNECTIONS);
+        pooling.setJmxEnabled(false);
         start.path("nodes").forEach(node -> servers.add(HostAndPort.from(node.asText())));
         servers.forEach(server -> pools.add(new ConnectionPool(server, config, pooling)));
         List.of(sentinelList.split(",")).forEach(sentinel -> sentinels.add(HostAndPort.from(sentinel)));

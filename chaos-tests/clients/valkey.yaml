@@ -84,7 +84,7 @@ roles:
 
 clients:
   program:
-    command: [java, -XX:+UseSerialGC, ValkeyClient.java]
+    command: [java, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, ValkeyClient.java]
     images: [longhaul/node]
     environment: {SENTINELS: "${sentinels}", PASSWORD: "${secret.password}"}
   libraries: ["redis.clients:jedis:8.0.2", "org.slf4j:slf4j-simple:1.7.36", "com.fasterxml.jackson.core:jackson-databind:2.15.2"]

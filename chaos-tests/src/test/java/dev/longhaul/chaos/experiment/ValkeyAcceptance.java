@@ -1,0 +1,52 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.experiment.Experiment.Finished;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sentinel replaces a failed primary, Jedis follows, and only that primary's writes are reported as lost. */
+@Timeout(900)
+class ValkeyAcceptance {
+    @Test
+    void failsOverAndLosesOnlyWritesOfTheFailedPrimary(@TempDir Path runs) throws IOException {
+        Containers.system("valkey");
+        RunProperties properties = new RunProperties(Map.of("systems", "valkey", "regions", "us-eu-ap", "suites",
+                "TimeToLeader", "faults", "kill,cut-off,region", "trials", "1", "timeouts", "5000-5000", "budget",
+                "10m", "client.rate", "10", "twin", "off"));
+
+        Finished finished = new Experiment(properties.run(1), System.out).run(runs);
+
+        Run run = finished.analysis().run();
+        assertEquals(Set.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS),
+                run.trials().stream().map(TrialRecord::kind).collect(Collectors.toSet()));
+        for (TrialRecord trial : run.trials()) {
+            assertEquals(TrialRecord.Outcome.OK, trial.outcome(), trial.reason());
+            assertTrue(trial.recovery().orElseThrow().redundant() > 0, trial.reason());
+            List<Operation> lost = finished.analysis().safety().violations().stream()
+                    .filter(found -> found.kind() == Violation.Kind.LOST_WRITE && found.trial().equals(trial.trial()))
+                    .map(found -> found.evidence().get(0)).toList();
+            lost.forEach(write -> assertEquals(trial.leader(), write.node(), write::toString));
+            if (trial.kind() == TrialKind.CUT_OFF) {
+                assertFalse(lost.isEmpty(), "the partitioned primary keeps accepting its own region's writes");
+            }
+        }
+    }
+}
