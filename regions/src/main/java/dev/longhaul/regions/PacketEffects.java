@@ -15,7 +15,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record PacketEffects(double burst, double duplication, double reordering, int mtu, boolean icmp)
-        implements Serializable {
+        implements
+            Serializable {
     /** Packets pass unchanged. */
     public static final PacketEffects NONE = new PacketEffects(0, 0, 0, 0, false);
     public static final double SHORTEST_BURST = 1.1;

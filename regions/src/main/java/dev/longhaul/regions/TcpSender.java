@@ -62,11 +62,15 @@ final class TcpSender {
     private long timeout;
 
     private enum State {
-        OPEN, FAST_RECOVERY, TIMED_OUT
+        OPEN,
+        FAST_RECOVERY,
+        TIMED_OUT
     }
 
     private enum Timer {
-        REORDERING, PROBE, TIMEOUT
+        REORDERING,
+        PROBE,
+        TIMEOUT
     }
 
     /** The payload of one packet. */

@@ -42,9 +42,9 @@ public final class OneWayMoves implements Iterator<Move> {
         Map<LinkId, Strain> strains = new LinkedHashMap<>(move.strains());
         strains.replaceAll((link, strain) -> link.betweenNodes() || strain.delay() == 0 && strain.loss() == 0
                 && strain.packets().equals(PacketEffects.NONE)
-                ? strain
-                : new Strain(strain.flow(), strain.delay() / 2, strain.jitter() / 2, strain.kilobytes(),
-                        World.lossEachWay(strain.loss()), strain.packets().eachWay()));
+                        ? strain
+                        : new Strain(strain.flow(), strain.delay() / 2, strain.jitter() / 2, strain.kilobytes(),
+                                World.lossEachWay(strain.loss()), strain.packets().eachWay()));
         return new Move(move.after(), strains);
     }
 }
