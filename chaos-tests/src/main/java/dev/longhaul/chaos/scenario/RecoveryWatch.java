@@ -117,7 +117,7 @@ final class RecoveryWatch {
         Optional<String> missing = probe.isPresent() ? measure(probe.get(), deadline) : awaitFollowers(deadline);
         if (missing.isEmpty()) {
             // No request shows whether two followers can reach each other, but the next election depends on it.
-            TcpBackoff.await(cluster, Math.min(latestEnd, backoffEnd));
+            TcpBackoff.await(cluster, deadline);
         }
         long waited = cluster.now() - from;
         reset();

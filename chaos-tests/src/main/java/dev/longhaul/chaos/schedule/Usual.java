@@ -56,9 +56,7 @@ final class Usual {
             steps.add(Step.at(SECOND + steps.size() * 2 * lasts, new Fault.RegionLoss(target), lasts));
         }
         return new Schedule("each-region-" + world.name() + "-" + timeouts.label().replace('/', '-'),
-                EACH_REGION,
-                SECOND + steps.size() * 2 * lasts, steps,
-                Optional.empty());
+                EACH_REGION, SECOND + steps.size() * 2 * lasts, steps, Optional.empty());
     }
 
     static Map<Parameter, Number> values(Timeouts timeouts) {
