@@ -140,7 +140,7 @@ final class ValkeyClient {
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
     }
 
-    /** Whether every Sentinel sees a healthy primary, all other Sentinels, and all replicas in sync with that primary. */
+    /** Whether every Sentinel sees a healthy primary, all other Sentinels, and all replicas in sync. */
     private ObjectNode settled() {
         for (HostAndPort address : sentinels) {
             try (Jedis sentinel = new Jedis(address, config)) {
