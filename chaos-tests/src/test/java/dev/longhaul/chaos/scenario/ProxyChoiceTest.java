@@ -40,7 +40,8 @@ class ProxyChoiceTest {
     @CsvSource({"systems=etcd, PACKETS, true", "'systems=longhaul,etcd cluster=auto', PACKETS, true",
             "systems=etcd faults=each, PACKETS, true", "systems=etcd links=packets, PACKETS, false",
             "links=packets cluster=auto, PACKETS, false", "systems=etcd links=longhaul, LONGHAUL, false",
-            "systems=etcd image.toxiproxy=mine, TOXIPROXY, false"})
+            "systems=etcd image.toxiproxy=mine, TOXIPROXY, false", "systems=etcd faults=duplicate, PACKETS, false",
+            "systems=consul image.toxiproxy=mine, PACKETS, true"})
     void productsPreferPacketsAndOnlyThatDefaultFallsBack(String properties, LinkServer links, boolean mayFallBack) {
         RunConfig run = run(properties);
 
@@ -55,7 +56,7 @@ class ProxyChoiceTest {
         RunConfig repeated = run("systems=etcd faults=each links=packets");
 
         assertThat(settled.command()).contains(" -Dlinks=packets ").isEqualTo(repeated.command());
-        assertThat(settled.schedules()).isEqualTo(repeated.schedules());
+        assertThat(settled.schedules()).isEqualTo(repeated.schedules()).contains(new ScheduleChoice.Named("duplicate"));
     }
 
     @ParameterizedTest
