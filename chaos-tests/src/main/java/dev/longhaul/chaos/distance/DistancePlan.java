@@ -152,8 +152,8 @@ public record DistancePlan(List<Long> distances, List<Long> measured, List<Syste
         if (!system.hasElectionTimer()) {
             throw new BadChoice("systems", system.name(),
                     "'longhaul distance' needs a system in which all nodes vote and the election timeout is "
-                            + "configurable, such as etcd, openbao, vault or longhaul. Use 'longhaul run' to test "
-                            + "this system in your own topologies.");
+                            + "configurable, such as etcd, openbao, vault, consul or longhaul. Use 'longhaul run' to "
+                            + "test this system in your own topologies.");
         }
     }
 

@@ -88,8 +88,8 @@ final class SystemChoices {
         for (SystemChoice system : systems) {
             if (!system.isOwnNode() && !system.hasRaftTimer()) {
                 throw new BadChoice("cluster", Backend.SIMULATED, system.name() + " cannot be simulated. The simulation"
-                        + " imitates only configurable Raft election timers, such as those of etcd, openbao and vault."
-                        + " Use -Dcluster=containers.");
+                        + " imitates only configurable Raft election timers, such as those of etcd, openbao, vault and"
+                        + " consul. Use -Dcluster=containers.");
             }
             if (system.described().filter(product -> !product.descriptor().sysctls().isEmpty()).isPresent()) {
                 throw new BadChoice("cluster", Backend.SIMULATED, system.name() + " sets sysctls, but the simulation"
