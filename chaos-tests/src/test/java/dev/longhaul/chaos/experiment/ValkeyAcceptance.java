@@ -8,7 +8,6 @@ import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -40,10 +39,13 @@ class ValkeyAcceptance {
         for (TrialRecord trial : run.trials()) {
             assertEquals(TrialRecord.Outcome.OK, trial.outcome(), trial.reason());
             assertTrue(trial.recovery().orElseThrow().redundant() > 0, trial.reason());
-            List<Operation> lost = finished.analysis().safety().violations().stream()
+            List<Violation> lost = finished.analysis().safety().violations().stream()
                     .filter(found -> found.kind() == Violation.Kind.LOST_WRITE && found.trial().equals(trial.trial()))
-                    .map(found -> found.evidence().get(0)).toList();
-            lost.forEach(write -> assertEquals(trial.leader(), write.node(), write::toString));
+                    .toList();
+            // If both primaries acknowledged one version, the evidence has both writes in either order.
+            lost.forEach(found -> assertTrue(
+                    found.evidence().stream().anyMatch(write -> write.writes() && write.node() == trial.leader()),
+                    found::toString));
             if (trial.kind() == TrialKind.CUT_OFF) {
                 assertFalse(lost.isEmpty(), "the partitioned primary keeps accepting its own region's writes");
             }

@@ -205,10 +205,12 @@ final class Freshness {
                     ? indices.putIfAbsent(new Index(write.cluster(), apart, write.version()), write)
                     : null;
             if (other != null) {
-                lost.violation(Violation.of(Kind.LOST_WRITE,
-                        (apart.isEmpty() ? "log index " : "version ") + write.version()
-                                + " was acknowledged twice: for key " + other.key() + " and for key " + write.key(),
-                        other, write));
+                String detail = apart.isEmpty()
+                        ? "log index " + write.version() + " was acknowledged twice: for key " + other.key()
+                                + " and for key " + write.key()
+                        : "version " + write.version() + " of key " + apart + " was acknowledged for both '"
+                                + Age.value(other) + "' and '" + Age.value(write) + "', so one of these writes is lost";
+                lost.violation(Violation.of(Kind.LOST_WRITE, detail, other, write));
             }
         }
     }
