@@ -100,10 +100,16 @@ final class FigureTables {
                         rows.stream().anyMatch(row -> row.get(3).endsWith("*")) ? "* Catch-up not checked." : "");
         rows.add(0, List.of(RecoveryText.marked("Median recovery", facts.header()), "Fault", "Service", "Redundancy"));
         return (rows.size() == 1 ? "" : TerminalText.table(rows, TerminalText.WIDTH))
-                + Stream.concat(notes, new KernelAdvice(facts).paragraphs().stream().map(Prose::plain))
-                        .filter(note -> !note.isEmpty())
-                        .map(note -> TerminalText.paragraph(note) + System.lineSeparator())
-                        .collect(Collectors.joining());
+                + Stream.concat(notes.filter(note -> !note.isEmpty()).map(TerminalText::paragraph), kernelAdvice())
+                        .map(note -> note + System.lineSeparator()).collect(Collectors.joining());
+    }
+
+    /** A command stays on one line, so that it can be copied. */
+    private Stream<String> kernelAdvice() {
+        KernelAdvice advice = new KernelAdvice(facts);
+        return Stream.concat(advice.findings().stream().map(Prose::plain).map(TerminalText::paragraph),
+                advice.hints().stream().map(hint -> TerminalText.paragraph(hint.text().plain())
+                        + hint.command().map(command -> System.lineSeparator() + "    " + command).orElse("")));
     }
 
     private String leaderlessNote() {

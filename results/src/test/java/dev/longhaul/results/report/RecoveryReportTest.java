@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RecoveryReportTest {
@@ -42,7 +43,9 @@ class RecoveryReportTest {
     }
 
     private static String advice(Drill drill) {
-        return new KernelAdvice(new Facts(Analysis.of(drill.run()))).paragraphs().stream().map(Prose::plain)
+        KernelAdvice advice = new KernelAdvice(new Facts(Analysis.of(drill.run())));
+        return Stream.concat(advice.findings().stream().map(Prose::plain),
+                advice.hints().stream().map(hint -> hint.text().plain() + " " + hint.command().orElse("")))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -170,7 +173,7 @@ class RecoveryReportTest {
 
     @Test
     void aComparisonIsSuggestedOnlyWhereBackOffCouldExplainTheRecovery() {
-        assertHas(advice(backingOff().packets()), "Suggestion, not tested:",
+        assertHas(firstScreen(ReportParts.of(backingOff().packets().run()).html()), "Suggestion, not tested:",
                 "longhaul run -Dsuites=Recovery -Dpartitions=30s -Dtrials=4 -Dsysctls=default,tcp_retries2=5");
         assertEquals("", advice(backingOff()));
         assertEquals("", advice(partitions(new Drill().packets(), 30, 2000)));

@@ -51,7 +51,8 @@ final class FirstScreen {
     void write(Section top, int more, List<Documented> documented) {
         RunNotes.addWarnings(top, facts);
         top.text(objectives(facts.decision().goals())).warning(confidence());
-        new KernelAdvice(facts).paragraphs().forEach(top::text);
+        KernelAdvice kernel = new KernelAdvice(facts);
+        kernel.findings().forEach(top::text);
         DowntimeChart.of(facts, "write-downtime", products).ifPresent(top::chart);
         List<Column> columns = new ArrayList<>();
         Set<String> unmeasured = new LinkedHashSet<>();
@@ -69,6 +70,7 @@ final class FirstScreen {
         top.list(products.stream().filter(product -> few && !product.assessment().passes()).map(
                 product -> new Prose().figure(product.name(), "verdicts").text(": " + Reasons.of(product).get(0)))
                 .toList());
+        kernel.addHints(top);
         top.note(Stream
                 .of(few ? "" : legend(columns), RecoveryText.caveat(facts), timeoutsDiffer() ? UNEQUAL_TIMEOUTS : "",
                         more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts).",

@@ -11,6 +11,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Words;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ public final class KernelAdvice {
     private final List<Cell> cells;
     private final List<SysctlEffect> effects = new ArrayList<>();
 
+    /** A question that the run leaves open, and the command that answers it. */
+    public record Hint(Prose text, Optional<String> command) {}
+
     public KernelAdvice(Facts facts) {
         this.facts = facts;
         run = facts.header();
@@ -48,9 +52,23 @@ public final class KernelAdvice {
         return cells.stream().filter(other -> run.differOnlyInSysctls(cell, other));
     }
 
-    /** Returns the findings and then the suggestion, one paragraph each. Most runs have neither. */
-    public List<Prose> paragraphs() {
-        return Stream.concat(effects.stream().map(this::finding), suggestion().stream()).toList();
+    /** Returns a paragraph for each effect that the trials prove. Most runs have none. */
+    public List<Prose> findings() {
+        return effects.stream().filter(SysctlEffect::proven).map(this::finding).toList();
+    }
+
+    /** Returns the effects that need more trials, and then the setting that is worth a comparison. */
+    public List<Hint> hints() {
+        return Stream.concat(effects.stream().filter(effect -> !effect.proven()).map(this::hint), suggestion().stream())
+                .toList();
+    }
+
+    /** Adds the {@link #hints} to a page. */
+    public void addHints(Section section) {
+        for (Hint hint : hints()) {
+            section.text(hint.text);
+            hint.command.ifPresent(section::code);
+        }
     }
 
     /** Returns the first proven finding in one line. */
@@ -66,16 +84,16 @@ public final class KernelAdvice {
                 + settings(effect.fast(), effect.slow()) + " shortens the " + figure(effect);
         String name = RecoveryText.configuration(facts, effect.slow());
         String slow = settings(effect.slow(), effect.fast());
-        Prose text = new Prose().strong((effect.stage().isPresent() ? RecoveryText.marked(claim, run) : claim) + ".")
+        return new Prose().strong((effect.stage().isPresent() ? RecoveryText.marked(claim, run) : claim) + ".")
                 .text(" After a " + fault(effect) + ", the median is " + median(effect.times().fast()) + ", against "
                         + median(effect.times().slow()) + " for " + name
                         + (name.contains(slow) ? "" : " with " + slow) + ".");
-        if (effect.proven()) {
-            return text;
-        }
+    }
+
+    private Hint hint(SysctlEffect effect) {
         return effect.stage().isPresent()
-                ? text.text(" To find out, run ").code(repeat(effect.length()))
-                : text.text(" Add trials with -Dadd.");
+                ? new Hint(finding(effect).text(" To find out, run:"), Optional.of(repeat(effect.length())))
+                : new Hint(finding(effect).text(" Add trials with -Dadd."), Optional.empty());
     }
 
     /** Returns "29 s (n = 3; range 28 s to 31 s)". */
@@ -121,20 +139,17 @@ public final class KernelAdvice {
         return run.system(cell).map(system -> system.sysctls().getOrDefault(key, system.kernel().get(key)));
     }
 
-    private Optional<Prose> suggestion() {
+    private Optional<Hint> suggestion() {
         List<Cell> slow = cells.stream()
                 .filter(cell -> run.backendDescription().packets() && !cell.yardstick()
                         && rivals(cell).findAny().isEmpty()
                         && !sysctls(cell).containsKey(RETRIES) && BackOff.fits(facts.figures(cell).recoveries()))
                 .toList();
+        String names = Words.list(slow.stream().map(cell -> RecoveryText.configuration(facts, cell)).toList());
+        Prose text = new Prose().strong("Suggestion, not tested:").text(" the slow recovery of " + names
+                + " fits TCP’s retransmission back-off. To test whether " + SUGGESTED + " shortens it, run:");
         return slow.stream().findFirst().flatMap(cell -> facts.figures(cell).recovery(Stage.REDUNDANCY))
-                .map(worst -> new Prose().strong("Suggestion, not tested:")
-                        .text(" the slow recovery of "
-                                + Words.list(
-                                        slow.stream().map(cell -> RecoveryText.configuration(facts, cell)).toList())
-                                + " fits TCP’s retransmission back-off. To test whether " + SUGGESTED
-                                + " shortens it, run ")
-                        .code(repeat(worst.length()).replaceAll(" -Dsysctls=\\S*", "") + " -Dsysctls=default,"
-                                + SUGGESTED));
+                .map(worst -> repeat(worst.length()).replaceAll(" -Dsysctls=\\S*", ""))
+                .map(command -> new Hint(text, Optional.of(command + " -Dsysctls=default," + SUGGESTED)));
     }
 }

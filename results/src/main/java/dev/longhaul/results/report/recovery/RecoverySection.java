@@ -77,7 +77,8 @@ public record RecoverySection(Facts facts) {
         String title = RecoveryText.marked(
                 RecoveryText.name(stage) + (facts.worlds().size() > 1 ? " in " + topology : ""), facts.header());
         String description = "Each mark is one trial, and a line joins the medians of one configuration. TCP backs off "
-                + "in steps, so recovery after an untested length may lie far from the line.";
+                + "in steps, so recovery after an untested length may lie far from the line. The true median "
+                + "may lie above the line where a trial gave only a lower bound.";
         return Stream.of(new Picture(id, title, description, RecoveryChart.draw(id, title, description,
                 RecoveryText.marked("Time after the heal, s", facts.header()), series), false,
                 table(cells, RecoveryTimes::fixedLength, stage)));

@@ -43,7 +43,9 @@ final class Summary {
             costs(top);
             verdicts(top);
         }
-        new KernelAdvice(facts).paragraphs().forEach(top::text);
+        KernelAdvice kernel = new KernelAdvice(facts);
+        kernel.findings().forEach(top::text);
+        kernel.addHints(top);
         top.strip(SafetySummary.checks(facts));
         if (!top.isEmpty() && facts.analysis.cells().stream().anyMatch(result -> !result.trials().isEmpty())) {
             top.note(legend());
