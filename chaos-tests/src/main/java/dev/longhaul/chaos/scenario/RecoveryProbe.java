@@ -30,8 +30,11 @@ final class RecoveryProbe {
     /** The interval grows with the wait, up to this length, so that the probe does not overload a struggling system. */
     private static final long LONGEST_INTERVAL = 250_000_000;
     private static final int WAIT_PER_INTERVAL = 10;
+    /** A node that the fault did not hit gets this long to answer before the next attempt. */
+    private static final long PATIENCE = Trials.SECOND;
 
     private final Cluster cluster;
+    private final List<Integer> hit;
     private final boolean followersReport;
     private final boolean readsLocally;
     private final List<NodeCheck> nodes;
@@ -39,9 +42,13 @@ final class RecoveryProbe {
     private boolean forwards;
     private volatile boolean stopped;
 
-    /** @param followersReport whether the system's followers name their leader */
-    RecoveryProbe(Cluster cluster, boolean followersReport, boolean readsLocally) {
+    /**
+     * @param hit the nodes that return from the fault
+     * @param followersReport whether the system's followers name their leader
+     */
+    RecoveryProbe(Cluster cluster, List<Integer> hit, boolean followersReport, boolean readsLocally) {
         this.cluster = cluster;
+        this.hit = hit;
         this.followersReport = followersReport;
         this.readsLocally = readsLocally;
         nodes = IntStream.range(0, cluster.world().nodes().size()).mapToObj(NodeCheck::new).toList();
@@ -92,6 +99,8 @@ final class RecoveryProbe {
         private long timeout;
         private long interval;
         private long begun;
+        /** Until when the latest request holds up further attempts. */
+        private long busyUntil;
         private volatile long served;
         private volatile long rejoined;
         private volatile boolean caughtUp;
@@ -120,6 +129,9 @@ final class RecoveryProbe {
             }
             long grown = Math.min(LONGEST_INTERVAL, (transport.now() - begun) / WAIT_PER_INTERVAL);
             transport.schedule(Math.max(interval, grown), this::attempt);
+            if (transport.now() < busyUntil) {
+                return;
+            }
             if (!isWitness()) {
                 send(id, put(), this::answered);
             } else if (follows()) {
@@ -183,9 +195,11 @@ final class RecoveryProbe {
             if (node == RunEvent.NO_LEADER || transport.full(node)) {
                 return;
             }
+            busyUntil = hit.contains(id) ? 0 : transport.now() + PATIENCE;
             transport.send(node, call, timeout, new Transport.Exchange() {
                 @Override
                 public void answered(Answer answer) {
+                    busyUntil = 0;
                     if (!stopped && rejoined == 0) {
                         then.accept(answer);
                     }
@@ -193,7 +207,7 @@ final class RecoveryProbe {
 
                 @Override
                 public void failed(boolean sent) {
-                    // The next attempt is already scheduled.
+                    busyUntil = 0;
                 }
             });
         }

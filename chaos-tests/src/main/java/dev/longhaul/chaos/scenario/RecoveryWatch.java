@@ -85,7 +85,7 @@ final class RecoveryWatch {
         length = length < chosenLength + PROMPT && chosenLength > 0 ? chosenLength : length;
         backoffEnd = Math.max(backoffEnd, from + TcpBackoff.after(length));
         String name = "heal" + ++heals;
-        RecoveryProbe next = new RecoveryProbe(cluster, followersReport, trials.traits().readsLocally());
+        RecoveryProbe next = new RecoveryProbe(cluster, returned(), followersReport, trials.traits().readsLocally());
         probe = load.filter(clients -> clients.alongside((workload, ways) -> next.start(name, workload, ways)))
                 .map(clients -> next);
     }
@@ -138,8 +138,7 @@ final class RecoveryWatch {
             cluster.advanceTo(Math.min(deadline, cluster.now() + POLL));
         }
         running.stop();
-        List<Integer> hit = faults.stream().flatMap(fault -> fault.nodes().stream()).distinct().toList();
-        List<Integer> returned = hit.isEmpty() ? allNodes().boxed().toList() : hit;
+        List<Integer> returned = returned();
         long voters = last(cluster.world().votingNodes(), running::rejoined);
         long redundant = voters == 0 || restoreFailed != 0 ? 0 : Math.max(voters, restored);
         measured.add(new RecoveryRecord(length, from, last(returned, running::served), redundant,
@@ -149,6 +148,12 @@ final class RecoveryWatch {
         return absent.isEmpty()
                 ? Optional.of("the cluster was not restored").filter(text -> restoreFailed != 0)
                 : Optional.of(String.join(", ", absent) + " did not rejoin");
+    }
+
+    /** Returns the nodes that the faults hit, or all nodes if the faults name none. */
+    private List<Integer> returned() {
+        List<Integer> hit = faults.stream().flatMap(fault -> fault.nodes().stream()).distinct().toList();
+        return hit.isEmpty() ? allNodes().boxed().toList() : hit;
     }
 
     private List<String> absent(RecoveryProbe running) {
