@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
+import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
@@ -17,6 +18,7 @@ import dev.longhaul.chaos.system.SystemFiles;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.testcontainers.DockerClientFactory;
 
 /**
  * Whether tests can have containers. Where there is no engine they are left out, which is said in one line, unless {@code -Dcontainers=required}:
@@ -41,6 +43,15 @@ public final class Containers {
     /** The pods of a cluster in containers. */
     public static PodSet pods(Cluster cluster) {
         return ((ContainerRuntime) ((RealCluster) cluster).runtime()).pods();
+    }
+
+    /** The id of the container in which the proxy or the packet router of these pods runs. */
+    public static String gateway(PodSet pods) {
+        return DockerClientFactory.lazyClient().listContainersCmd().withLabelFilter(List.of(Engine.LABEL)).exec()
+                .stream()
+                .filter(container -> container.getNetworkSettings().getNetworks().values().stream()
+                        .anyMatch(network -> pods.gatewayAddress(0).equals(network.getIpAddress())))
+                .findFirst().orElseThrow().getId();
     }
 
     /** The engine and its images; ends the test where there is none. */

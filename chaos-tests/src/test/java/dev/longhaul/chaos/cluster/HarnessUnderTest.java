@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.real.ClusterNode;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
@@ -20,7 +21,9 @@ final class HarnessUnderTest {
     }
 
     public static void main(String[] args) throws InterruptedException {
-        RealBackend backend = (RealBackend) Backend.open(args[1], ImageNames.DEFAULTS);
+        RealBackend backend = (RealBackend) (args[1].equals("packets")
+                ? SharedBackend.ofContainers(LinkServer.PACKETS)
+                : Backend.open(args[1], ImageNames.DEFAULTS));
         RealCluster cluster = (RealCluster) Cluster.open(backend, World.load("single-zone"),
                 new NodeOptions(new Timeouts(150 * MILLI, 300 * MILLI, 75 * MILLI), "all"), new Streams(3),
                 line -> {});

@@ -57,6 +57,25 @@ class NothingLeftIT {
         ofContainers(end);
     }
 
+    @Tag("acceptance")
+    @ParameterizedTest
+    @ValueSource(strings = {"INT", "KILL"})
+    void ofPacketLinks(String end) throws Exception {
+        Containers.setup();
+        List<String> before = hostRouting();
+        assertEquals(1, nothingIsLeft(end, "packets").labels().size());
+        assertEquals(before, hostRouting());
+    }
+
+    /** The host's routes, routing rules and TUN devices. The engine's own devices come and go with its networks. */
+    private static List<String> hostRouting() throws IOException, InterruptedException {
+        Process ip = new ProcessBuilder("sh", "-ec", "ip route show table all; ip rule; ip tuntap").start();
+        List<String> lines = ip.inputReader().lines().filter(line -> !line.matches(".* dev (br-|veth|podman).*"))
+                .map(line -> line.replaceAll(" expires \\d+sec| linkdown", "")).toList();
+        assertEquals(0, ip.waitFor(), "exit code of ip");
+        return lines;
+    }
+
     private static Left nothingIsLeft(String end, String backend) throws Exception {
         Process harness = JavaProgram.of(HarnessUnderTest.class, end, backend)
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();

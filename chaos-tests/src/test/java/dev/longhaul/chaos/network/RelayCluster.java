@@ -36,8 +36,8 @@ final class RelayCluster implements AutoCloseable {
     private static final String DATA = "data";
     private static final String CONTROL = "control";
     private static final String START = "mkdir -p \"$0/dev/longhaul/chaos/network\" && printf %s \"$RELAY\" | base64 -d"
-            + " > \"$0/dev/longhaul/chaos/network/Relay.class\" && exec \"$JAVA\" -XX:TieredStopAtLevel=1 -cp \"$0\" "
-            + Relay.class.getName() + " \"$@\"";
+            + " > \"$0/dev/longhaul/chaos/network/$MAIN.class\" && exec \"$JAVA\" -XX:TieredStopAtLevel=1 -cp \"$0\" "
+            + Relay.class.getPackageName() + ".$MAIN \"$@\"";
 
     private final NodeRuntime runtime;
     private final String image;
@@ -83,11 +83,16 @@ final class RelayCluster implements AutoCloseable {
 
     /** Connects these links, and starts nodes 0 and 1. */
     Network start(List<LinkId> links) throws IOException {
+        return start(links, Relay.class);
+    }
+
+    /** The same with another program of this package, which takes the arguments of a {@link Relay}. */
+    Network start(List<LinkId> links, Class<?> program) throws IOException {
         runtime.prepare();
         links.forEach(link -> addresses.put(link, runtime.network().connect(link, DATA)));
         String java = image.isEmpty() ? Path.of(System.getProperty("java.home"), "bin", "java").toString() : "java";
-        try (InputStream relay = Relay.class.getResourceAsStream("Relay.class")) {
-            Map<String, String> environment = Map.of("JAVA", java, "RELAY",
+        try (InputStream relay = program.getResourceAsStream(program.getSimpleName() + ".class")) {
+            Map<String, String> environment = Map.of("JAVA", java, "MAIN", program.getSimpleName(), "RELAY",
                     Base64.getEncoder().encodeToString(relay.readAllBytes()));
             for (int node = 0; node < 2; node++) {
                 runtime.start(node, new Launch(image, List.of("sh", "-c", START), List.of(runtime.dataDirectory(node),
@@ -100,6 +105,20 @@ final class RelayCluster implements AutoCloseable {
         return runtime.network();
     }
 
+    NodeRuntime runtime() {
+        return runtime;
+    }
+
+    /** Where the link's sender dials. */
+    String address(LinkId link) {
+        return addresses.get(link);
+    }
+
+    /** Connects to a node's control port, past all links. */
+    Socket control(int node) throws IOException {
+        return dial(runtime.address(node, CONTROL).direct().orElseThrow());
+    }
+
     /** Opens a connection over a link. The test itself is every client. */
     Connection connect(LinkId link) throws IOException {
         Socket sender = link.betweenNodes()
@@ -109,7 +128,7 @@ final class RelayCluster implements AutoCloseable {
     }
 
     private Socket borrow(int node, String target) throws IOException {
-        Socket socket = dial(runtime.address(node, CONTROL).direct().orElseThrow());
+        Socket socket = control(node);
         new DataOutputStream(socket.getOutputStream()).writeUTF(target);
         if (socket.getInputStream().read() < 0) {
             socket.close();

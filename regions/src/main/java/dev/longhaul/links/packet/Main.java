@@ -28,17 +28,19 @@ final class Main {
 
     /** The only argument is the name of an existing TUN device. */
     public static void main(String[] arguments) throws IOException {
-        new Main(new TunDevice(arguments[0])).run();
+        Main main = new Main(new TunDevice(arguments[0]));
+        do {
+            main.forward();
+        } while (!main.device.hasStandardInput() || main.executeCommands());
     }
 
-    private void run() throws IOException {
-        do {
-            device.await(Math.min(deliver(), router.errors().longestSleep()));
-            long now = System.nanoTime();
-            if (!device.hasPackets() || receive()) {
-                router.errors().queueWasEmpty(now);
-            }
-        } while (!device.hasStandardInput() || executeCommands());
+    /** This is a method of its own, because the JVM would interpret the body of an endless loop for minutes. */
+    private void forward() throws IOException {
+        device.await(Math.min(deliver(), router.errors().longestSleep()));
+        long now = System.nanoTime();
+        if (!device.hasPackets() || receive()) {
+            router.errors().queueWasEmpty(now);
+        }
     }
 
     /** Returns the time until the next packet is due. */
