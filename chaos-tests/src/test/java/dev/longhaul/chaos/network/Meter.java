@@ -75,7 +75,7 @@ final class Meter {
         }
     }
 
-    /** Answers each message, as a follower does. Returns the median and the p99 of the one-way times, in nanoseconds. */
+    /** Answers each message. Returns the median and the p99 of the one-way times, in nanoseconds. */
     private static String receive(ServerSocket data) throws IOException {
         try (Socket socket = data.accept()) {
             socket.setTcpNoDelay(true);
