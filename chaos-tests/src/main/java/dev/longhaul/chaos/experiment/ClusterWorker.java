@@ -82,7 +82,7 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
         }
     }
 
-    private static boolean isHarnessFailure(Throwable failure) {
+    static boolean isHarnessFailure(Throwable failure) {
         return failure instanceof EngineException || isLinkFailure(failure);
     }
 

@@ -2,7 +2,9 @@ package dev.longhaul.chaos.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
+import dev.longhaul.links.LinkException;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
@@ -51,6 +53,14 @@ class RetryTest {
         assertThat(Files.readString(run.report())).contains("<h1>" + TITLE + "</h1>");
         assertThat(Files.readString(run.directory().resolve("report.md"))).startsWith("# Longhaul: " + TITLE + "\n")
                 .containsOnlyOnce(PlantedFailures.CAUSE);
+    }
+
+    @Test
+    void aFailureOfTheLinksIsNeverBlamedOnTheProduct() {
+        ClusterFailure found = new ClusterFailure("the links failed", new LinkException("overloaded"));
+
+        assertThat(ClusterWorker.isHarnessFailure(new ClusterFailure("rethrown by the journal", found))).isTrue();
+        assertThat(ClusterWorker.isHarnessFailure(new ClusterFailure("a node exited"))).isFalse();
     }
 
     @Tag("long")
