@@ -23,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +37,7 @@ final class Header {
     private final String startedAt;
     private final List<WorldRecord> worlds;
     private final List<SystemRecord> systems;
+    private final Map<String, String> machine = new ConcurrentSkipListMap<>(Machine.facts());
     private volatile Optional<EarlierTrials> earlier = Optional.empty();
     private volatile long wall;
     private volatile double insideTrials;
@@ -57,6 +60,11 @@ final class Header {
     /** From now on it speaks of the earlier trials, too. */
     void adding(EarlierTrials before) {
         earlier = Optional.of(before);
+        Optional.ofNullable(before.header().machine().get(RunHeader.BUSY_AT_START)).ifPresent(this::startsOnBusyHost);
+    }
+
+    void startsOnBusyHost(String load) {
+        machine.putIfAbsent(RunHeader.BUSY_AT_START, load);
     }
 
     /**
@@ -107,7 +115,7 @@ final class Header {
                 .map(system -> system.withKernel(backend.kernel(system.name()))).toList();
         RunHeader own = new RunHeader(RunHeader.FORMAT, id, startedAt, config.command(), config.seed(),
                 backend.name(), backend.reason(), backend.facts(), worlds, withKernels, cells, config.objectives(),
-                Machine.facts(), Machine.versions(), status, exitCode, wall, insideTrials, List.of(), failures,
+                new TreeMap<>(machine), Machine.versions(), status, exitCode, wall, insideTrials, List.of(), failures,
                 backend.description(), config.settings());
         return earlier.map(before -> before.with(own)).orElse(own);
     }

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.Plan;
+import java.util.Optional;
 
 /** Watches the load of the host from before the first trial to after the last one, and derives the cluster limit. */
 final class HostMonitor implements AutoCloseable {
@@ -22,6 +23,7 @@ final class HostMonitor implements AutoCloseable {
     /** Null before {@link #limit} and while the monitor is not active. */
     private LagWatch watch;
     private long waited;
+    private Optional<String> loadAtStart = Optional.empty();
 
     /**
      * Creates a monitor. The time budget counts from now.
@@ -59,13 +61,19 @@ final class HostMonitor implements AutoCloseable {
         try {
             watch.awaitFirst();
             int resamples = (int) Math.min(MAX_RESAMPLES, MAX_WAIT * runLength / SAMPLE);
-            initial = new MachineCheck(() -> BackgroundLoad.during(SAMPLE, watch), resamples, console::line)
-                    .carries(ceiling);
+            MachineCheck check = new MachineCheck(() -> BackgroundLoad.during(SAMPLE, watch), resamples, console::line);
+            initial = check.carries(ceiling);
+            loadAtStart = check.busyLoad();
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
         }
         waited = System.nanoTime() - from;
         return new ClusterLimit(initial, ceiling, watch::since, System::nanoTime, console::line);
+    }
+
+    /** Describes the load of other programs if the host was still busy when {@link #limit} returned. */
+    Optional<String> loadAtStart() {
+        return loadAtStart;
     }
 
     /** Returns the rest of a budget. Preparing the nodes costs at most half of it, and sampling the load is free. */

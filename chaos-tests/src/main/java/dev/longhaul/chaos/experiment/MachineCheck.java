@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Says before the first trial how busy the machine is and what that costs, after a short wait for quiet where it is. */
@@ -12,6 +13,7 @@ final class MachineCheck {
     private final Look look;
     private final int patience;
     private final Consumer<String> told;
+    private BackgroundLoad last;
 
     /**
      * @param look takes about 2 s
@@ -35,10 +37,16 @@ final class MachineCheck {
                 load = look.load();
             }
         }
+        last = load;
         int carries = Math.min(worlds, load.carries());
         told.accept((load.busy() ? "The host is busy: " : "The host is idle: ") + load.told()
                 + cost(load, carries, worlds));
         return carries;
+    }
+
+    /** Describes the load under which the run starts, if {@link #carries} left the host busy. */
+    Optional<String> busyLoad() {
+        return Optional.ofNullable(last).filter(BackgroundLoad::busy).map(BackgroundLoad::told);
     }
 
     private static String cost(BackgroundLoad load, int carries, int worlds) {

@@ -47,6 +47,16 @@ class MachineCheckTest {
     }
 
     @Test
+    void onlyALoadThatOutlastsTheWaitIsKeptForTheReport() throws InterruptedException {
+        Deque<BackgroundLoad> looks = new ArrayDeque<>(List.of(ONE_CORE_TAKEN, QUIET, ONE_CORE_TAKEN, ONE_CORE_TAKEN));
+        MachineCheck check = new MachineCheck(looks::remove, 1, told::add);
+        check.carries(3);
+        assertTrue(check.busyLoad().isEmpty());
+        check.carries(3);
+        assertEquals(ONE_CORE_TAKEN.told(), check.busyLoad().orElseThrow());
+    }
+
+    @Test
     void oneFreeCoreCarriesTwoWorldsWhileLinksArePunctual() throws InterruptedException {
         assertEquals(2, carries(new BackgroundLoad(2, 1.04, new Lag(MILLI / 5, MILLI / 2))));
     }

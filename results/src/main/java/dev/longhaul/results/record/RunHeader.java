@@ -46,6 +46,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> settings) {
     /** The format that is written. */
     public static final int FORMAT = 6;
+    /** The key in {@link #machine} that describes the load of other programs, if the run started on a busy host. */
+    public static final String BUSY_AT_START = "busy_at_start";
     /** The oldest format that is read. */
     static final int OLDEST = 5;
 

@@ -61,6 +61,12 @@ public final class RunNotes {
                     .text(" The affected figures are excluded. Repeat the run on an idle host, or simulate it with ")
                     .code("-Dcluster=simulated").text("."));
         }
+        String load = facts.header().machine().get(RunHeader.BUSY_AT_START);
+        // Trials of products do not probe their links, so nothing else shows that other programs slowed them.
+        if (load != null && facts.analysis.cells().stream().anyMatch(result -> !result.cell().own())) {
+            top.warning(new Prose().strong("The host was busy when the run started: ").text(load
+                    + ". The products may look slower than they are. Repeat the run on an idle host."));
+        }
     }
 
     private static String unfinished(RunHeader run) {
