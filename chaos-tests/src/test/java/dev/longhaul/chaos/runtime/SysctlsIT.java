@@ -26,13 +26,20 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sysctls on the real runtimes. No product starts, because the pods alone hold the values. */
 @Timeout(180)
 class SysctlsIT {
-    private static final World WORLD = World.load("scenarios/worlds/two-regions.yaml");
     private static final int DATABASE = 2;
 
+    private World world;
     private DescribedSystem tuned;
 
     @BeforeEach
     void describe(@TempDir Path folder) throws IOException {
+        world = World.load(Files.writeString(folder.resolve("pair.yaml"), """
+                title: Two regions
+                nodes: [a, b]
+                source: assumed
+                roundTrips: {a: {b: 18}}
+                local: {roundTrip: 0.2, source: assumed}
+                """).toString());
         tuned = DescribedSystem.load(Files.writeString(folder.resolve("tuned.yaml"), """
                 like: openbao-postgres
                 title: Tuned
@@ -42,8 +49,8 @@ class SysctlsIT {
                 """).toString());
     }
 
-    private static ClusterSpec cluster(String name, DescribedSystem system) {
-        return new ClusterSpec(name, new Layout(WORLD, system), system, Settings.defaults());
+    private ClusterSpec cluster(String name, DescribedSystem system) {
+        return new ClusterSpec(name, new Layout(world, system), system, Settings.defaults());
     }
 
     @Test
