@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters of a run that keeps spare processes, one after the other in the same containers. */
-@Tag("long")
+@Tag("acceptance")
 class SharedContainersIT {
     private static final long MILLI = 1_000_000;
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -192,6 +192,7 @@ class SystemsIT {
     }
 
     /** The run also falls back to the proxy. */
+    @Tag("acceptance")
     @Test
     void systemsThatCannotRunAreNamedAndTheOthersAreMeasured() throws IOException {
         Containers.system("etcd");

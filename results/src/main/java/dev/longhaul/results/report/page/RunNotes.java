@@ -57,14 +57,14 @@ public final class RunNotes {
         }
         MachineLoad host = facts.analysis.machine();
         if (host.busy()) {
-            top.warning(new Prose().strong("Other programs kept the host busy. ").add(symptoms(host))
+            top.warning(new Prose().strong("Other programs kept the host busy.").text(" ").add(symptoms(host))
                     .text(" The affected figures are excluded. Repeat the run on an idle host, or simulate it with ")
                     .code("-Dcluster=simulated").text("."));
         }
         String load = facts.header().machine().get(RunHeader.BUSY_AT_START);
         // Trials of products do not probe their links, so nothing else shows that other programs slowed them.
         if (load != null && facts.analysis.cells().stream().anyMatch(result -> !result.cell().own())) {
-            top.warning(new Prose().strong("The host was busy when the run started: ").text(load
+            top.warning(new Prose().strong("The host was busy when the run started:").text(" " + load
                     + ". The products may look slower than they are. Repeat the run on an idle host."));
         }
     }
