@@ -17,12 +17,12 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 
 /** How lines are spelled on disk: snake_case fields, enum constants in lower case (roles as they are), seeds as text. */
 final class RunFormat {
@@ -33,6 +33,8 @@ final class RunFormat {
     static final int MAX_LINE = 4 << 20;
 
     static final JsonMapper MAPPER = JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+            // By type, because Jackson 2.15 ignores a deserializer that a mix-in sets on a record's field.
+            .addModule(new SimpleModule().addDeserializer(Optional.class, new RecoveryReader()))
             .annotationIntrospector(new Spelling()).addMixIn(RunEvent.class, TypedEvent.class)
             .addMixIn(HistoryLine.class, TypedHistory.class)
             .addMixIn(TrialRecord.class, TrialKeys.class).addMixIn(RunHeader.class, TextSeed.class)
@@ -115,7 +117,6 @@ final class RunFormat {
     private abstract static class TrialKeys extends TextSeed {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonSerialize(using = RecoveryWriter.class)
-        @JsonDeserialize(using = RecoveryReader.class)
         Optional<RecoveryRecord> recovery;
     }
 
