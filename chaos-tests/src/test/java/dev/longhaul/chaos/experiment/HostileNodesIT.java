@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,10 +71,12 @@ class HostileNodesIT {
         Finished finished = run(BrokenNode.of("answers-no-client", "dev/longhaul/node/RestApi.java",
                 "protocol.kv.handle(request, sink);", "path.size();"));
         assertNotEquals(ExitCode.HARNESS_FAILED, finished.exit(), () -> told.toString(StandardCharsets.UTF_8));
-        assertEquals(List.of(Outcome.FAILED_TO_START),
+        // A stall of the host makes the first trial imprecise, and an imprecise trial is repeated once.
+        boolean repeated = !finished.analysis().trials().get(0).exact();
+        assertEquals(Collections.nCopies(repeated ? 2 : 1, Outcome.FAILED_TO_START),
                 finished.analysis().trials().stream().map(trial -> trial.trial().outcome()).toList());
         assertTold("no leader or no acknowledged write within 10.0 s");
-        assertTold("Not enough data");
+        assertTold(repeated ? "2/2 trials" : "Not enough data");
     }
 
     @Test
