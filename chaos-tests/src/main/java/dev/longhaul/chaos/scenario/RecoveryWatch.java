@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Waits until a cluster has recovered from a trial's faults, and measures the recovery if clients are running. One per
@@ -37,6 +38,8 @@ final class RecoveryWatch {
     /** When the last active fault began to heal; 0 while a fault is active, and after {@link #await}. */
     private long from;
     private long length;
+    /** Whether the heal waits for the harness to start a built-in node, which says nothing about that node. */
+    private boolean awaitsOurStart;
     private long backoffEnd;
     private long restored;
     private long restoreFailed;
@@ -81,6 +84,7 @@ final class RecoveryWatch {
             return;
         }
         from = cluster.now();
+        awaitsOurStart = trials.isBuiltIn() && !cluster.view().allUp();
         length = from - faults.get(0).inEffect();
         length = length < chosenLength + PROMPT && chosenLength > 0 ? chosenLength : length;
         backoffEnd = Math.max(backoffEnd, from + TcpBackoff.after(length));
@@ -114,7 +118,9 @@ final class RecoveryWatch {
             return Optional.empty();
         }
         long deadline = mayWait ? Math.min(latestEnd, Math.max(healed, restored) + limit()) : 0;
-        Optional<String> missing = probe.isPresent() ? measure(probe.get(), deadline) : awaitFollowers(deadline);
+        Optional<String> missing = probe.isPresent()
+                ? measure(probe.get(), healed, deadline)
+                : awaitFollowers(deadline);
         if (missing.isEmpty()) {
             // No request shows whether two followers can reach each other, but the next election depends on it.
             TcpBackoff.await(cluster, deadline);
@@ -133,7 +139,7 @@ final class RecoveryWatch {
                         : Optional.of("not every node rejoined");
     }
 
-    private Optional<String> measure(RecoveryProbe running, long deadline) {
+    private Optional<String> measure(RecoveryProbe running, long healed, long deadline) {
         while (!absent(running).isEmpty() && cluster.now() < deadline) {
             cluster.advanceTo(Math.min(deadline, cluster.now() + POLL));
         }
@@ -141,7 +147,11 @@ final class RecoveryWatch {
         List<Integer> returned = returned();
         long voters = last(cluster.world().votingNodes(), running::rejoined);
         long redundant = voters == 0 || restoreFailed != 0 ? 0 : Math.max(voters, restored);
-        measured.add(new RecoveryRecord(length, from, last(returned, running::served), redundant,
+        long served = last(returned, running::served);
+        long begin = awaitsOurStart
+                ? LongStream.of(healed, served, redundant).filter(instant -> instant >= from).min().orElse(from)
+                : from;
+        measured.add(new RecoveryRecord(length, begin, served, redundant,
                 restoreFailed == 0 ? cluster.now() : restoreFailed,
                 redundant != 0 && returned.stream().allMatch(running::caughtUp)));
         List<String> absent = absent(running);

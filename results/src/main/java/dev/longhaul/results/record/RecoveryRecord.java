@@ -8,7 +8,7 @@ import org.apiguardian.api.API;
  *
  * @param length how many nanoseconds the fault lasted; in a {@link TrialKind#RECOVERY} trial, exactly the chosen length
  * unless manual steps took longer
- * @param from when healing began
+ * @param from when healing began, or when a killed built-in node was up again
  * @param served when the last node that the fault hit served its region again; 0 if that was not seen
  * @param redundant when every voter took part again, so that the cluster could survive another failure; 0 if that was
  * not seen
