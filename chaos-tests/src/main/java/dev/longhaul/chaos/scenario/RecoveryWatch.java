@@ -110,7 +110,7 @@ final class RecoveryWatch {
      * Waits until the cluster is ready for another fault. Returns at once if no heal is being watched.
      *
      * @param healed when the heal was verified
-     * @param mayWait false if the trial has already waited in vain for the cluster to serve
+     * @param mayWait false if the trial has already timed out waiting for the cluster to serve
      * @return what has not recovered; empty if the cluster has
      */
     Optional<String> await(long healed, boolean mayWait) {

@@ -48,7 +48,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private long to;
     private long healed;
     private long live;
-    /** Whether {@link #live} has waited in vain. */
+    /** Whether {@link #live} timed out. */
     private boolean lifeless;
 
     /** Creates the steps of a trial that began at {@code begun}, without probing the links first. */
