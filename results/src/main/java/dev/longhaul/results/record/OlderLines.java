@@ -130,6 +130,7 @@ final class OlderLines {
             older.putIfAbsent("descriptor", older.textNode(""));
             older.putIfAbsent("sysctls", older.objectNode());
             older.putIfAbsent("kernel", older.objectNode());
+            older.putIfAbsent("services", older.arrayNode());
         }
     }
 

@@ -21,6 +21,16 @@ class OlderLinesTest {
                 RunFormat.MAPPER.treeToValue(system, SystemRecord.class));
     }
 
+    @Test
+    void onlyAComposeProjectRecordsServices() throws IOException {
+        SystemRecord plain = new SystemRecord("shop", "Shop", "", "", "", "", new Timeouts(2, 4, 1));
+        assertEquals(false, RunFormat.MAPPER.valueToTree(plain).has("services"));
+        SystemRecord project = plain.withServices(List.of("db", "lb")).withKernel(Map.of()).withSysctls("", Map.of());
+        JsonNode header = RunFormat.MAPPER.valueToTree(Map.of("systems", List.of(project)));
+        JsonNode system = OlderLines.header(header, RunHeader.class).at("/systems/0");
+        assertEquals(List.of("db", "lb"), RunFormat.MAPPER.treeToValue(system, SystemRecord.class).services());
+    }
+
     /** The text is part of a sweep's fingerprint, which decides whether an older sweep can be resumed. */
     @Test
     void aCellPrintsAsInEarlierVersions() {
