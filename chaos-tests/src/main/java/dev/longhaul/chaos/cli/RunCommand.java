@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
                         "  longhaul run my-scenario.yaml"})
 final class RunCommand extends RunOptions {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "A scenario file with a topology, timeouts, a workload and a"
-            + " fault schedule. Properties override the file.")
+            + " fault schedule, or the file that 'longhaul init' wrote for a Compose project. Properties override the file.")
     private Path scenario;
 
     @Override

@@ -13,6 +13,7 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.SystemChoice;
+import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
 import dev.longhaul.chaos.system.SystemDescriptor;
@@ -63,7 +64,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         return List.of(
                 Settings.REGIONS.byDefault("single-zone").help(
                         "The topology for --try. A system that spans regions uses three-az unless you set this."),
-                Settings.LINKS.byDefault("packets"), Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY,
+                Settings.PRIVILEGED, Settings.LINKS.byDefault("packets"), Settings.IMAGE_NODE, Settings.IMAGE_TOXIPROXY,
                 Settings.IMAGE_JRE, Settings.IMAGE_LINKS, Settings.IMAGE_PACKETS);
     }
 
@@ -127,6 +128,10 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
             if (system.descriptor().needsPackets() && setup.whyNoPackets().isPresent()) {
                 return setup.whyNoPackets().map(why -> "packet links are unavailable: " + why);
             }
+            Optional<String> unbuilt = system.descriptor().compose().flatMap(ComposeFile::build);
+            if (unbuilt.isPresent()) {
+                return unbuilt;
+            }
             products(system).forEach(kind -> Images.anyOf(engine.get(), kind.images(), cure(kind)));
             return Optional.empty();
         } catch (EngineException missing) {
@@ -138,7 +143,8 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         // A process that is placed in a second region needs a world that has one.
         boolean placed = products(system).stream().flatMap(kind -> kind.regions().stream())
                 .anyMatch(region -> !region.equals("1"));
-        RunConfig selection = selection(name, placed ? "three-az" : "single-zone");
+        RunConfig selection = selection(name, system.descriptor().compose().map(ComposeFile::topology)
+                .orElse(placed ? "three-az" : "single-zone"));
         Optional<String> missing = provide(selection.images(), system);
         if (missing.isPresent()) {
             System.out.println("    not tested: " + missing.get());
@@ -153,13 +159,17 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
 
     private void tell(String name, DescribedSystem system) {
         SystemDescriptor told = system.descriptor();
-        tell(name, told.title() + ", version " + told.version() + ", " + told.licence(),
-                "default election timeout "
-                        + system.usual().map(usual -> usual.label() + " ms").orElse("not given in the descriptor")
-                        + (told.tried() ? "; tested with Longhaul" : "; not yet tested with Longhaul")
-                        + told.timing().filter(timing -> timing.timer() != FollowerTimer.RESET)
-                                .map(timing -> "; " + timing.timer().text(timing.usual())).orElse(""),
-                here(system));
+        told.compose().ifPresentOrElse(
+                file -> tell(name, "Compose project with the services " + String.join(", ", file.stack().names()),
+                        here(system)),
+                () -> tell(name, told.title() + ", version " + told.version() + ", " + told.licence(),
+                        "default election timeout "
+                                + system.usual().map(usual -> usual.label() + " ms")
+                                        .orElse("not given in the descriptor")
+                                + (told.tried() ? "; tested with Longhaul" : "; not yet tested with Longhaul")
+                                + told.timing().filter(timing -> timing.timer() != FollowerTimer.RESET)
+                                        .map(timing -> "; " + timing.timer().text(timing.usual())).orElse(""),
+                        here(system)));
         if (told.needsPackets()) {
             System.out.println("    needs packet links: 'longhaul doctor' checks for them");
         }
@@ -186,7 +196,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         }
         List<String> steps = steps(kinds);
         lines.add(0, steps.isEmpty()
-                ? "can run here, from image " + String.join(", ", present)
+                ? "can run here, from image " + String.join(", ", present.stream().distinct().toList())
                 : "needs images: a run " + String.join("; ", steps));
         return String.join(System.lineSeparator() + "    ", lines);
     }

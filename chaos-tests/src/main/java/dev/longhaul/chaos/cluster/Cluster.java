@@ -126,6 +126,16 @@ public interface Cluster extends AutoCloseable {
         return List.of();
     }
 
+    /** The nodes through which a client's request can reach a node: the node itself, or else a load balancer. */
+    default List<Integer> entries(int client, int node) {
+        return List.of(node);
+    }
+
+    /** The container whose network namespace is a client region's; empty unless the links carry packets. */
+    default Optional<String> clientContainer(int client) {
+        return Optional.empty();
+    }
+
     /** Measures the round trip of each pair of nodes against what is configured; pairs with a node down or a link cut are left out. */
     Calibration calibrate();
 

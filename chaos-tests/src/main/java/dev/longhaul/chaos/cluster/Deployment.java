@@ -156,6 +156,15 @@ public interface Deployment {
         return OptionalLong.empty();
     }
 
+    /**
+     * The nodes to which a region's clients connect, in the order in which they try them. Empty if any node will do.
+     *
+     * @param nearest all nodes, by their distance from that region
+     */
+    default Optional<List<Integer>> endpoints(int client, List<Integer> nearest) {
+        return Optional.empty();
+    }
+
     /** Whether an answer may take longer than the distance between clients and nodes explains: clients wait until their time-out then. */
     default boolean answersLate() {
         return false;

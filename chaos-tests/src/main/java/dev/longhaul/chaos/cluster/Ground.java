@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.regions.NodeRole;
@@ -82,6 +83,11 @@ public interface Ground {
      */
     default Process startClient(String region, ClientLaunch launch) {
         throw new ClusterFailure("this cluster's network has no place for client programs");
+    }
+
+    /** The Compose project of the cluster, if Compose starts it. */
+    default Optional<RunningProject> project() {
+        return Optional.empty();
     }
 
     /** The folder in which a node is to keep its data, as it sees it itself. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.NodeRole;
@@ -102,6 +103,11 @@ public interface SystemUnderTest {
 
     /** What Longhaul's own nodes can be asked and told: echoes, traffic, faults of clock and disk. Nobody else's can. */
     default Optional<NodeRest> rest() {
+        return Optional.empty();
+    }
+
+    /** The Compose project that defines its processes; empty if its {@link Deployment} launches them. */
+    default Optional<ComposeStack> compose() {
         return Optional.empty();
     }
 

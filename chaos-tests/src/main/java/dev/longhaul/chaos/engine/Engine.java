@@ -98,6 +98,12 @@ public final class Engine {
         return message.lines().findFirst().orElse("").replaceAll("\\.? *Please see.*", "");
     }
 
+    /** The value of {@code DOCKER_HOST} that leads another program to the engine that {@link #find()} finds. */
+    public static String address() {
+        find();
+        return DockerClientFactory.instance().getTransportConfig().getDockerHost().toString();
+    }
+
     DockerClient client() {
         return client;
     }

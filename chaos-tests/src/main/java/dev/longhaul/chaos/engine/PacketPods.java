@@ -14,9 +14,13 @@ final class PacketPods {
 
     /** The holder of a node's pod. It runs the {@link PodHelper} once it is wired. */
     static UnreapedContainer forNode(Owner owner, String image, PodNetwork network) {
-        return new UnreapedContainer(owner, image)
-                .withEnv(Map.of("SUBNET", network.subnet(), "ENGINE", network.engine(), "ROUTER", network.gateway(),
-                        "OWN", network.pod()))
+        return wired(owner, image, Map.of("SUBNET", network.subnet(), "ENGINE", network.engine(), "ROUTER",
+                network.gateway(), "OWN", network.pod()));
+    }
+
+    /** A holder that {@link #SCRIPT} wires according to these variables. */
+    static UnreapedContainer wired(Owner owner, String image, Map<String, String> variables) {
+        return new UnreapedContainer(owner, image).withEnv(variables)
                 .withCreateContainerCmdModifier(create -> {
                     PodHelper.runIn(create, BuiltImage.script(SCRIPT));
                     create.getHostConfig().withCapAdd(Capability.NET_ADMIN);
@@ -30,7 +34,8 @@ final class PacketPods {
      */
     static UnreapedContainer startForClients(Owner owner, String image, PodNetwork network,
             Map<Integer, String> nodes) {
-        String targets = nodes.entrySet().stream().map(node -> node.getValue() + ":" + node.getKey())
+        String targets = nodes.entrySet().stream()
+                .map(node -> node.getKey() + "=" + node.getValue() + ":" + node.getKey())
                 .collect(Collectors.joining(" "));
         UnreapedContainer pod = forNode(owner, image, network).withEnv("FORWARD", targets)
                 .withCreateContainerCmdModifier(

@@ -14,7 +14,7 @@ public final class PacketSupport {
     private static final String PASSED = "passed";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> ADDRESSES = List.of("SUBNET=198.18.0.0/28", "ENGINE=198.18.0.1",
-            "ROUTER=198.18.0.2", "OWN=198.18.0.3", "FORWARD=198.18.0.4:7000");
+            "ROUTER=198.18.0.2", "OWN=198.18.0.3", "FORWARD=7000=198.18.0.4:7000");
     private static final Map<String, Optional<String>> CHECKED = new ConcurrentHashMap<>();
 
     private PacketSupport() {

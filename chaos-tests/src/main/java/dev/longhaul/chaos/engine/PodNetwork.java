@@ -78,8 +78,13 @@ record PodNetwork(String id, int first, int size, int index) {
 
     /** Whether this machine is in it, as the engine's bridge: it can then dial the containers there. */
     boolean isHere() {
+        return isLocal(engine());
+    }
+
+    /** Whether this machine has the address. */
+    static boolean isLocal(String address) {
         try {
-            return NetworkInterface.getByInetAddress(InetAddress.getByName(engine())) != null;
+            return NetworkInterface.getByInetAddress(InetAddress.getByName(address)) != null;
         } catch (IOException unknown) {
             return false;
         }

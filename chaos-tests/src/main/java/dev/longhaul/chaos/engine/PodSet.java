@@ -2,6 +2,7 @@ package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.model.ContainerNetwork;
 import dev.longhaul.links.packet.RouterClient;
+import dev.longhaul.regions.Site;
 import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.stream.IntStream;
  * <p>With the packet router, all pods share one network, and {@code n<j>} is the real address of node {@code j}. Each
  * client region has a pod too. {@link PacketPods} routes each pod's traffic through the gateway.
  */
-public final class PodSet implements AutoCloseable {
+public final class PodSet implements PacketEnds, AutoCloseable {
     /** @deprecated each node has ports of its own, see {@link #port} */
     @Deprecated
     public static final int REST = 8080;
@@ -100,7 +101,8 @@ public final class PodSet implements AutoCloseable {
     private UnreapedContainer startGateway() {
         if (shape.carriesPackets()) {
             RouterContainer router = new RouterContainer(owner, shape.gateway());
-            router.open(networks.get(0));
+            router.join(networks.get(0).id(), networks.get(0).gateway(), List.of());
+            router.open();
             return router;
         }
         ProxyContainer started = new ProxyContainer(owner, shape, networks);
@@ -159,6 +161,7 @@ public final class PodSet implements AutoCloseable {
     }
 
     /** Controls the packet router. Only pods that {@link PodShape#carriesPackets()} have one. */
+    @Override
     public RouterClient router() {
         return ((RouterContainer) gateway).client();
     }
@@ -178,6 +181,16 @@ public final class PodSet implements AutoCloseable {
                 image, launch);
     }
 
+    @Override
+    public Map<String, String> addresses(Site site) {
+        return Map.of(networks.get(0).id(), site.isNode() ? nodeAddress(site.index()) : clientAddress(site.index()));
+    }
+
+    @Override
+    public List<String> retransmittingTo(int node) {
+        return pod(node).retransmittingTo();
+    }
+
     /** The address from which the nodes see a client region connect. */
     public String clientAddress(int region) {
         return clientNetwork(region).pod();
@@ -187,6 +200,7 @@ public final class PodSet implements AutoCloseable {
      * Where the harness reaches a node's published port over the links of a client region. The pod's own address is
      * better than its published port, where the engine accepts connections even during a partition.
      */
+    @Override
     public InetSocketAddress throughClientPod(int region, int port) {
         return networksHere
                 ? new InetSocketAddress(clientAddress(region), port)

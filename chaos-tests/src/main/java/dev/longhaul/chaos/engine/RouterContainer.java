@@ -52,9 +52,9 @@ final class RouterContainer extends UnreapedContainer {
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE, Map.of("max-size", "1m")));
     }
 
-    /** Starts the router, and waits until it answers. */
-    void open(PodNetwork network) {
-        startIn(network, network.gateway(), List.of(), List.of());
+    /** Starts the router in the networks that it has joined, and waits until it answers. */
+    void open() {
+        startPublishing(List.of());
         channel = LineChannel.attach(dockerClient, getContainerId(), "the packet router");
         client.clear(0);
     }

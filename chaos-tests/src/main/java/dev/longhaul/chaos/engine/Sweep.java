@@ -1,12 +1,14 @@
 package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Removes all containers and networks of a run from the engine. As a command of its own it is what the janitor runs. */
 public final class Sweep {
@@ -62,14 +64,17 @@ public final class Sweep {
         return empty >= 2;
     }
 
-    /** Removes the containers and then the networks that have this label, and returns how many there were. */
+    /** Removes the containers, and then the networks and volumes, that have this label, and returns how many there were. */
     private static int remove(DockerClient client, String key, String value) {
         List<Container> containers = client.listContainersCmd().withShowAll(true).withLabelFilter(Map.of(key, value))
                 .exec();
         containers(client, containers.stream().map(Container::getId).toList());
         List<Network> networks = client.listNetworksCmd().withFilter("label", List.of(key + "=" + value)).exec();
         EngineCalls.each(networks, network -> gone(() -> client.removeNetworkCmd(network.getId()).exec()));
-        return containers.size() + networks.size();
+        List<InspectVolumeResponse> volumes = Objects.requireNonNullElse(
+                client.listVolumesCmd().withFilter("label", List.of(key + "=" + value)).exec().getVolumes(), List.of());
+        EngineCalls.each(volumes, volume -> gone(() -> client.removeVolumeCmd(volume.getName()).exec()));
+        return containers.size() + networks.size() + volumes.size();
     }
 
     /**

@@ -3,12 +3,14 @@ package dev.longhaul.chaos.engine;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.DockerClientDelegate;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports.Binding;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
@@ -24,6 +26,9 @@ import org.testcontainers.utility.ImageNameSubstitutor;
  */
 class UnreapedContainer extends GenericContainer<UnreapedContainer> {
     private final Owner owner;
+    private final List<Membership> networks = new ArrayList<>();
+
+    private record Membership(String network, String address, List<String> aliases) {}
 
     UnreapedContainer(Owner owner, String image) {
         super(present(image));
@@ -57,12 +62,34 @@ class UnreapedContainer extends GenericContainer<UnreapedContainer> {
 
     /** Starts the container at a static address in a network, and publishes the given ports. */
     void startIn(PodNetwork network, String address, List<String> aliases, List<Integer> ports) {
+        join(network.id(), address, aliases);
+        startPublishing(ports);
+    }
+
+    /** Gives the container a static address in one more network. Call this before the container starts. */
+    void join(String network, String address, List<String> aliases) {
+        networks.add(new Membership(network, address, aliases));
+    }
+
+    /** Starts the container in the networks that it has joined, and publishes the given ports. */
+    void startPublishing(List<Integer> ports) {
+        Membership first = networks.get(0);
         withExposedPorts(ports.toArray(Integer[]::new)).withCreateContainerCmdModifier(create -> {
             Binding binding = Binding.bindIp(owner.engine().publishedOn());
-            create.getHostConfig().withNetworkMode(network.id()).withPortBindings(
+            create.getHostConfig().withNetworkMode(first.network()).withPortBindings(
                     ports.stream().map(port -> new PortBinding(binding, ExposedPort.tcp(port))).toList());
-            create.withAliases(aliases).withIpv4Address(address);
+            create.withAliases(first.aliases()).withIpv4Address(first.address());
         }).start();
+    }
+
+    /** The engine accepts only one network when it creates a container. */
+    @Override
+    protected void containerIsCreated(String id) {
+        networks.stream().skip(1).forEach(further -> dockerClient.connectToNetworkCmd().withContainerId(id)
+                .withNetworkId(further.network()).withContainerNetwork(new ContainerNetwork()
+                        .withAliases(further.aliases())
+                        .withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(further.address())))
+                .exec());
     }
 
     /** Where the harness reaches a published port. */

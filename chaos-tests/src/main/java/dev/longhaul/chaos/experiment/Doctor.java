@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.cluster.PortRange;
+import dev.longhaul.chaos.compose.ComposeCli;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Host;
@@ -63,6 +64,7 @@ public final class Doctor {
         report.accept(engine.get(0).status() == Status.OK
                 ? packets(Engine.find(), ImageNames.DEFAULTS, build)
                 : new Check(Status.SKIP, "packets", NO_ENGINE));
+        report.accept(compose());
         report.accept(directory("runs", runs, "choose another directory with --runs DIR"));
         report.accept(directory("temp", Path.of(System.getProperty("java.io.tmpdir")),
                 "choose another directory with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR"));
@@ -149,6 +151,14 @@ public final class Doctor {
         } catch (EngineException unavailable) {
             return new Check(Status.WARN, "packets",
                     "products fall back to a TCP proxy: " + unavailable.getMessage());
+        }
+    }
+
+    private static Check compose() {
+        try {
+            return new Check(Status.OK, "compose", "Docker Compose " + ComposeCli.find().version() + " is new enough");
+        } catch (EngineException unavailable) {
+            return new Check(Status.WARN, "compose", "Compose projects cannot run: " + unavailable.getMessage());
         }
     }
 

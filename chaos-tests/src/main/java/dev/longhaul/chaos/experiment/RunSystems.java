@@ -15,6 +15,7 @@ import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.SystemChoice;
+import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
 import dev.longhaul.chaos.system.SystemDescriptor;
@@ -112,14 +113,15 @@ public final class RunSystems {
     private void described(DescribedSystem system, List<Timeouts> chosen) {
         SystemDescriptor of = system.descriptor();
         boolean lacksPackets = of.needsPackets() && !backend.description().packets();
-        (lacksPackets ? Optional.of(withoutPackets()) : of.prepare())
+        (lacksPackets ? Optional.of(withoutPackets()) : of.prepare().or(() -> of.compose().flatMap(ComposeFile::build)))
                 .ifPresent(lacking -> missing.put(of.name(), of.name() + " " + lacking));
         List<Image> images = lacksPackets
                 ? List.of()
                 : of.containers().stream().flatMap(kind -> image(of, kind).stream()).toList();
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         records.add(record(system, images.stream().map(Image::text).distinct().collect(Collectors.joining(", ")),
-                backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls()));
+                backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls())
+                .withServices(of.compose().map(file -> file.stack().names()).orElse(List.of())));
     }
 
     private String withoutPackets() {
@@ -150,7 +152,8 @@ public final class RunSystems {
     private Optional<Image> image(SystemDescriptor system, ProcessKind kind) {
         String cure = kind.build()
                 .map(name -> "build one with chaos-tests/images/build " + name).orElse("pull the image from a registry")
-                + ", or list a local image under 'images' in the descriptor";
+                + ", or list a local image under 'images' in "
+                + (system.compose().isPresent() ? system.file() : "the descriptor");
         try {
             return Optional
                     .of(backend.image(kind.isOwnNode() ? kind.images() : earlierFirst(system, kind.images()), cure));

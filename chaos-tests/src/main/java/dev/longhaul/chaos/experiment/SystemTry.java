@@ -70,7 +70,7 @@ public final class SystemTry {
 
     private Optional<String> run(Backend backend) {
         SystemChoice system = config.systems().get(0);
-        World world = config.worlds().get(0);
+        World world = system.place(config.worlds().get(0));
         Timeouts timeouts = system.timeouts().get(0);
         Streams random = new Streams(config.seed());
         RunSystems systems = new RunSystems(config, backend);
@@ -82,7 +82,34 @@ public final class SystemTry {
             told.accept(
                     world.nodes().size() + " nodes started, completed setup, and served a write and a read in "
                             + Numbers.duration(backend.now() - begun));
-            return lose(cluster, new Trials(timeouts, world, true).leaderWait());
+            long cap = new Trials(timeouts, world, true).leaderWait();
+            return system.compose().isPresent() ? restartEach(cluster, system, cap) : lose(cluster, cap);
+        }
+    }
+
+    /** Checks that each service of a Compose project can be killed, and that the file brings it back. */
+    private Optional<String> restartEach(Cluster cluster, SystemChoice system, long cap) {
+        try (Load load = cluster.start(config.workload().withKeyPrefix("try-"))) {
+            for (int node = -1; node < cluster.world().nodes().size(); node++) {
+                String step = node < 0 ? "the clients started" : system.nodeName(node) + " was killed and restarted";
+                if (node >= 0) {
+                    Effect kill = cluster.apply(new Fault.Kill(Target.node(node)));
+                    Optional<String> undone = cluster.heal(kill).healed() == 0
+                            ? Optional.of("it did not become healthy. If it needs a setup step after each start, such"
+                                    + " as an unseal, add 'restart: yes' to that step")
+                            : cluster.attend(kill, Purpose.RETURN);
+                    if (undone.isPresent()) {
+                        return Optional.of(step + ", but " + undone.get());
+                    }
+                }
+                long since = cluster.now();
+                if (!cluster.await(since + cap, view -> load.everyClientAcknowledgedSince(since))) {
+                    return Optional.of(step + ", but not every region could write within " + cap / SECOND + " s. Check"
+                            + " 'clients.connect', and the setup steps that need 'restart: yes'");
+                }
+                told.accept(step + ", and every region can write");
+            }
+            return Optional.empty();
         }
     }
 

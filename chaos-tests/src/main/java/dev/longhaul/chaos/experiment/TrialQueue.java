@@ -153,7 +153,9 @@ final class TrialQueue {
     }
 
     private Optional<Lane> nextFault() {
-        Optional<Lane> failover = pending(Stage.FAILOVER).min(Comparator.comparingInt(lane -> lane.taken));
+        // If one kind of fault visits all services without interruption, one of its trials must hit the leader.
+        boolean byKind = trials.traits().isCompose() && !trials.hasBudget();
+        Optional<Lane> failover = pending(Stage.FAILOVER).min(Comparator.comparingInt(lane -> byKind ? 0 : lane.taken));
         return failover.filter(lane -> !plan.cell().own() || lane.taken < ROUNDS_BEFORE_ASYMMETRIC)
                 .or(() -> pending(Stage.ASYMMETRIC).findFirst()).or(() -> failover);
     }

@@ -163,7 +163,9 @@ final class TrialRunner {
     }
 
     private void giveUpIfFutile(TrialType type, TrialResult result) {
-        boolean leaderless = endedWithoutLeader(result);
+        // Each trial of a Compose project has another target, so one outage says nothing about the next.
+        boolean leaderless = endedWithoutLeader(result)
+                && !(trials.traits().isCompose() && result.outcome() == Outcome.CENSORED);
         leaderlessStreak = leaderless ? leaderlessStreak + 1 : 0;
         leaderlessStreaks.merge(type.kind(), leaderless ? 1 : 0, (streak, one) -> leaderless ? streak + 1 : 0);
         if (overloadStreak >= MAX_STREAK) {
@@ -188,7 +190,7 @@ final class TrialRunner {
             throw new ClusterFailure("a node of " + cell.system() + " exited unexpectedly or did not restart: "
                     + cluster.view().nodes().stream().filter(node -> !node.up()).map(node -> {
                         String output = cluster.lastWords(node.id());
-                        return "n" + node.id() + (output.isEmpty() ? "" : " with " + output);
+                        return queue.plan().system().nodeName(node.id()) + (output.isEmpty() ? "" : " with " + output);
                     }).collect(Collectors.joining(", ")));
         }
     }

@@ -41,7 +41,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
     private static final String OWN_PROTECTION = "all";
     private static final String PREFIX = "longhaul.";
     private static final Pattern REPETITION = Pattern.compile("\\[test-template-invocation:#(\\d+)]");
-    private static final List<String> OVERRIDABLE = List.of("cluster", "seed");
+    private static final List<String> OVERRIDABLE = List.of("cluster", "seed", "privileged");
     private static final List<String> IMAGES = List.of("image.node", "image.toxiproxy", "image.jre", "image.links",
             "image.packets");
 
@@ -86,7 +86,9 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             if (beside) {
                 TestSystem.demandCommandAlone(read.others().get(0).descriptor());
             }
-            World world = sized(place, read.worlds().get(0), asked.nodes());
+            World world = read.systems().get(0).compose().isPresent()
+                    ? placed(place, read)
+                    : sized(place, read.worlds().get(0), asked.nodes());
             service.ifPresent(system -> requireRoles(place, system, world));
             read.others().forEach(system -> requireRoles(place, system, world));
             return new ClusterChoice(world, read.timeouts().get(0), read.protection(),
@@ -150,6 +152,14 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
         return override.isPresent()
                 ? "configuration parameter " + PREFIX + name + " = " + override.get() + ": " + cure
                 : place.told(attribute, '"' + wrong.value() + '"') + ": " + cure;
+    }
+
+    private static World placed(Place place, RunConfig config) {
+        if (place.annotation().nodes() != 0) {
+            throw place.refused("nodes", Integer.toString(place.annotation().nodes()),
+                    "the Compose file decides which services run. Remove 'nodes'.", null);
+        }
+        return config.systems().get(0).place(config.worlds().get(0));
     }
 
     private static World sized(Place place, World world, int nodes) {

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
@@ -123,9 +124,9 @@ public final class ContainerProvider implements RuntimeProvider {
     }
 
     /** Records for {@link #kernel} what the first node of a system's first cluster has. */
-    void recordKernel(String system, PodSet pods) {
+    void recordKernel(String system, Supplier<Map<String, String>> kernel) {
         if (!kernels.containsKey(system)) {
-            kernels.put(system, pods.pod(0).kernel());
+            kernels.put(system, kernel.get());
         }
     }
 
@@ -158,6 +159,9 @@ public final class ContainerProvider implements RuntimeProvider {
 
     @Override
     public NodeRuntime create(ClusterSpec cluster) {
+        if (cluster.system().compose().isPresent()) {
+            return new ComposeRuntime(this, cluster, cluster.system().compose().get(), run.label());
+        }
         Layout layout = cluster.layout();
         Gateway gateway = setup.gateway(cluster.hasBuiltInNodes());
         List<List<Integer>> published = IntStream.range(0, layout.size()).mapToObj(layout::ports)

@@ -50,7 +50,7 @@ public final class ContainerRuntime implements NodeRuntime {
     @Override
     public void prepare() {
         pods = ClusterFailure.ofEngine(() -> provider.acquire(shape, cluster.name()));
-        ClusterFailure.ofEngine(() -> provider.recordKernel(cluster.system().name(), pods));
+        ClusterFailure.ofEngine(() -> provider.recordKernel(cluster.system().name(), pods.pod(0)::kernel));
         if (!reusesContainers) {
             requireRemoved(pods.removeNodes());
         }
@@ -134,6 +134,11 @@ public final class ContainerRuntime implements NodeRuntime {
         }
         return ClusterFailure.ofEngine(() -> pods.startClient(region,
                 provider.image(launch.images(), "pull the image from a registry").name(), launch));
+    }
+
+    @Override
+    public Optional<String> clientContainer(int region) {
+        return shape.carriesPackets() ? Optional.of(pods.clientPod(region)) : Optional.empty();
     }
 
     @Override

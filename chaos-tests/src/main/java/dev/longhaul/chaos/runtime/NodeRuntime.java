@@ -3,6 +3,7 @@ package dev.longhaul.chaos.runtime;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.Ran;
@@ -60,6 +61,16 @@ public interface NodeRuntime extends AutoCloseable {
      */
     default Process startClient(OptionalInt region, ClientLaunch launch) {
         throw new ClusterFailure("a client program can run inside its region only in containers, with -Dlinks=packets");
+    }
+
+    /** The container whose network namespace is a client region's; empty unless the links carry packets. */
+    default Optional<String> clientContainer(int region) {
+        return Optional.empty();
+    }
+
+    /** The Compose project that this runtime runs, if it runs one. */
+    default Optional<RunningProject> project() {
+        return Optional.empty();
     }
 
     /** The last lines of a node's output, joined by {@code " | "}; empty if the node has never started. */

@@ -34,6 +34,11 @@ final class ClientChoices {
                 .anyMatch(system -> system.descriptor().needsManyKeys())) {
             values.defaultTo(Settings.CLIENT_KEYS, "100");
         }
+        if (systems.stream().flatMap(system -> system.running().stream())
+                .anyMatch(system -> system.descriptor().usesCommands())) {
+            // Each request starts a process.
+            values.defaultTo(Settings.CLIENT_RATE, "4");
+        }
         OptionalInt keys = values.get(Settings.CLIENT_KEYS);
         Workload shared = Workload.of(kind, values.get(Settings.CLIENT_RATE), "")
                 .onKeys(keys.orElseGet(() -> USUAL.keys())).withOpTimeout(values.get(Settings.CLIENT_TIMEOUT));

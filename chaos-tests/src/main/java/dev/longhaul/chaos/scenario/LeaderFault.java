@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The trial types that inject one fault at the leader. Each of them runs as a {@link FaultTrial}. */
+/** The trial types that inject one fault. Each runs as a {@link FaultTrial} or a {@link ServiceFaultTrial}. */
 final class LeaderFault {
     static final TrialType KILL = failover(TrialKind.KILL, Fault.Kill::new, "kill", Set.of(Suite.TIME_TO_LEADER));
     static final TrialType CUT_OFF = failover(TrialKind.CUT_OFF, Fault.CutOff::new, "cut-off",
@@ -39,15 +39,32 @@ final class LeaderFault {
     private static TrialType failover(TrialKind kind, Function<Target, Fault> fault, String word, Set<Suite> suites,
             Need... needs) {
         return new TrialType(kind, Stage.FAILOVER, suites, Optional.ofNullable(word), Set.of(needs),
-                LeaderFault::failovers, trials -> FaultTrial.estimate(kind, trials),
-                request -> new FaultTrial(kind, fault, request.trials(), request.name(), request.index()));
+                configuration -> failovers(kind, configuration), trials -> estimate(kind, trials),
+                request -> trial(kind, fault, request));
     }
 
     private static TrialType asymmetric(TrialKind kind, Function<Target, Fault> fault, String word, int count,
             Need... needs) {
         return new TrialType(kind, Stage.ASYMMETRIC, Set.of(Suite.SPLIT_BRAIN), Optional.of(word), Set.of(needs),
-                configuration -> configuration.middle() ? count : 0, trials -> FaultTrial.estimate(kind, trials),
-                request -> new FaultTrial(kind, fault, request.trials(), request.name(), request.index()));
+                configuration -> configuration.middle() ? count : 0, trials -> estimate(kind, trials),
+                request -> trial(kind, fault, request));
+    }
+
+    private static Trial trial(TrialKind kind, Function<Target, Fault> fault, TrialType.Request request) {
+        return request.trials().traits().isCompose()
+                ? new ServiceFaultTrial(kind, fault, request.trials(), request.name(), request.index())
+                : new FaultTrial(kind, fault, request.trials(), request.name(), request.index());
+    }
+
+    private static long estimate(TrialKind kind, Trials trials) {
+        return trials.traits().isCompose() ? ServiceFaultTrial.estimate(trials) : FaultTrial.estimate(kind, trials);
+    }
+
+    /** By default, each service and region of a Compose project fails once. */
+    private static int failovers(TrialKind kind, Configuration configuration) {
+        return configuration.system().traits().isCompose()
+                ? configuration.config().trials().orElse(ServiceFaultTrial.targets(kind, configuration.world()).size())
+                : failovers(configuration);
     }
 
     /** Returns the number of trials of each failover type. By default, each node of a leaderless system fails. */

@@ -26,6 +26,8 @@ public enum Mode {
     WITH_PRODUCTS,
     /** The run does not test the built-in Raft node. */
     ONLY_PRODUCTS,
+    /** The run tests only Compose projects. */
+    COMPOSE,
     /** The user chose the simulation as the backend. */
     SIMULATED
 }

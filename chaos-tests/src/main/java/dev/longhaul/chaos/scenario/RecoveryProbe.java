@@ -95,6 +95,8 @@ final class RecoveryProbe {
     private final class NodeCheck {
         private final int id;
         private Transport transport;
+        private List<Integer> entries;
+        private int attempts;
         private String key;
         private long timeout;
         private long interval;
@@ -111,6 +113,7 @@ final class RecoveryProbe {
 
         void start(String name, Workload workload, Transport connections) {
             transport = connections;
+            entries = cluster.entries(nearestClient(id), id);
             key = workload.keyPrefix() + name + "-n" + id;
             timeout = workload.opTimeout();
             interval = Math.max(SHORTEST_INTERVAL, Math.round(Trials.SECOND / workload.rate()));
@@ -133,7 +136,7 @@ final class RecoveryProbe {
                 return;
             }
             if (!isWitness()) {
-                send(id, put(), this::answered);
+                send(entries.get(attempts++ % entries.size()), put(), this::answered);
             } else if (follows()) {
                 served = transport.now();
                 rejoined = served;

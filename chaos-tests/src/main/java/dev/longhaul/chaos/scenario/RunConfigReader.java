@@ -86,6 +86,11 @@ final class RunConfigReader {
     }
 
     private void readNewCluster() {
+        List<SystemChoice> chosenSystems = SystemChoices.of(values);
+        if (chosenSystems.stream().allMatch(system -> system.compose().isPresent())) {
+            values.enter(Mode.COMPOSE);
+            values.defaultTo(Settings.REGIONS, chosenSystems.get(0).compose().orElseThrow().topology());
+        }
         Set<Suite> suites = EnumSet.copyOf(values.get(Settings.SUITES));
         if (suites.equals(Set.of(Suite.SAFETY))) {
             values.defaultTo(Settings.FAULTS, "each");
@@ -93,7 +98,7 @@ final class RunConfigReader {
         EarlierSettings earlier = new EarlierSettings(values);
         earlier.takeLinks().ifPresent(links -> commandWithoutSeed += " -Dlinks=" + links);
         worlds = TopologyChoices.of(values);
-        useSystems(SystemChoices.of(values));
+        useSystems(chosenSystems);
         if (systems.stream().anyMatch(SystemChoice::isOwnNode)) {
             earlier.takeNodeImage();
         }
@@ -106,7 +111,7 @@ final class RunConfigReader {
         boolean named = suites.contains(Suite.REGION_LOSS);
         // A leaderless system has no leader's region to lose, so all systems also lose each region in turn.
         if (named || faults.contains(TrialKind.REGION_LOSS)
-                && systems.stream().anyMatch(system -> system.traits().leaderless())) {
+                && systems.stream().anyMatch(system -> system.traits().leaderless() && system.compose().isEmpty())) {
             suites.add(Suite.REGION_LOSS);
             schedules.add(new ScheduleChoice.EachRegion(named));
         }
@@ -186,6 +191,12 @@ final class RunConfigReader {
     private void useSystems(List<SystemChoice> chosen) {
         systems = chosen;
         for (SystemChoice system : systems) {
+            List<String> privileges = system.compose().map(file -> file.stack().privileges()).orElse(List.of());
+            if (!privileges.isEmpty() && !values.get(Settings.PRIVILEGED)) {
+                throw new BadChoice(Settings.SYSTEMS.name(), system.name(), "these services could take control of the"
+                        + " engine's host: " + String.join(", ", privileges) + ". Pass -Dprivileged if you trust them,"
+                        + " or list them under 'without'.");
+            }
             if (backend().equals(Backend.SIMULATED) && system.isOwnNode() && !system.isSimulated()) {
                 throw new BadChoice(Settings.CLUSTER.name(), backend(),
                         system.name() + " cannot be simulated. Use -Dcluster=processes.");

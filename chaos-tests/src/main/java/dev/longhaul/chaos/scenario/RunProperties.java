@@ -1,9 +1,13 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.regions.CloudSites;
 import dev.longhaul.regions.ProfileException;
+import dev.longhaul.regions.Yaml;
 import dev.longhaul.text.NumberText;
+import dev.longhaul.text.UserPaths;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,11 +111,18 @@ public final class RunProperties {
     }
 
     /**
-     * The configuration of {@code longhaul run FILE}. Properties override the file.
+     * The configuration of {@code longhaul run FILE}. Properties override the file. The file is a scenario, or the
+     * file of a Compose project, which runs like a system.
      *
      * @throws ProfileException if the file is invalid
      */
     public RunConfig scenario(Path file, long freshSeed) {
+        if (Files.isRegularFile(file) && ComposeFile.is(Yaml.read(file))) {
+            Map<String, String> all = new TreeMap<>(given);
+            all.merge(Settings.SYSTEMS.name(), UserPaths.isPath(file.toString()) ? file.toString() : "./" + file,
+                    (others, own) -> own + "," + others);
+            return new RunProperties(all).read("longhaul run", reader -> reader.suites(Mode.RUN, freshSeed));
+        }
         return read("longhaul run " + file, reader -> reader.scenario(file, freshSeed));
     }
 

@@ -87,15 +87,18 @@ public final class Settings {
             .of(SUBJECT, "systems", "NAMES", Parsers.namesOrPaths(SystemChoices::names)).byDefault(Cell.OWN)
             .defaultIn(DECISION, "longhaul,etcd,openbao").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .listing(SystemChoices::names)
-            .help("[Systems](systems.md) to test: names from `longhaul systems`, or descriptor files. `longhaul` is the"
-                    + " built-in node. Products need containers. A simulated run imitates only their election"
-                    + " timers."));
+            .help("[Systems](systems.md) to test: names from `longhaul systems`, descriptor files, or the files of"
+                    + " [Compose projects](compose.md). `longhaul` is the built-in node. Products need containers. A"
+                    + " simulated run imitates only their election timers."));
     public static final Setting<List<String>> OPTIONS = add(Setting.of(SUBJECT, "options", "NAMES", Parsers::words)
             .spelled("deployments", "options", "deployment").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .listing(OptionChoices::names)
             .help("[Deployments](../guides/compare-systems.md#compare-deployments) to compare: names, YAML files or"
                     + " `all`. A deployment is a system with specific settings and node placement. Deployments replace"
                     + " the built-in node unless you list it in `-Dsystems`."));
+    public static final Setting<Boolean> PRIVILEGED = add(Setting.flag(SUBJECT, "privileged")
+            .help("Lets a [Compose project](compose.md#safety) use `privileged`, the engine's socket, devices and"
+                    + " similar access to the host. Needs no value."));
     public static final Setting<InstalledSystem> INSTALLATION = add(Setting
             .of(SUBJECT, "installation", "FILE", Settings::existingCluster).spelled("existing-cluster", "installation")
             .refusedIn(CHAOS, "chaos mode" + OWN_NODES).refusedIn(SCENARIO, "a scenario" + OWN_NODES)
@@ -118,11 +121,12 @@ public final class Settings {
 
     public static final Setting<List<String>> FAULTS = add(Setting.of(TRIAL, "faults", "NAMES", Parsers::words)
             .byDefault("cold-start,kill,cut-off,one-way,bridge").defaultIn(DECISION, "kill,region,cut-off")
+            .defaultIn(Mode.COMPOSE, "kill,region,cut-off")
             .defaultIn(CHAOS, ScheduleChoice.RANDOM).defaultIn(NO_PROXY, "cold-start,kill").ignoredIn(SCENARIO)
             .listing(FaultChoices::words)
             .help("[Faults](faults.md) to inject: names, `each`, `random` or schedule files."));
     public static final Setting<Set<Suite>> SUITES = add(Setting.of(TRIAL, "suites", "NAMES", Settings::suites)
-            .byDefault(DEFAULT_SUITES)
+            .byDefault(DEFAULT_SUITES).defaultIn(Mode.COMPOSE, "TimeToLeader,WriteLatency")
             .defaultIn(DECISION, "TimeToLeader,SplitBrain,WriteLatency,ElectionFrequency,Revocation,Recovery")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO).listing(Settings::suiteNames)
             .help("[What to measure](#suites). Besides the default suites, you can choose " + suiteNames().stream()
@@ -138,6 +142,7 @@ public final class Settings {
                     + " suite."));
     public static final Setting<Long> BUDGET = add(Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
             .byDefault("290s").defaultIn(DECISION, "17m").defaultIn(Mode.WITH_PRODUCTS, "10m")
+            .defaultIn(Mode.COMPOSE, Setting.UNSET)
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("[Time limit](#time-budget) for all trials together. With products, the default is `10m`. Trials"
                     + " that do not fit are skipped."));
@@ -155,7 +160,8 @@ public final class Settings {
     /** The value is the length of the simulated steady state; 0 turns the simulations off. */
     public static final Setting<Long> TWIN = add(Setting.of(TRIAL, "twin", "MODE", Settings::simulatedTime)
             .spelled("simulation", "twin").byDefault("on").defaultIn(DECISION, "off").defaultIn(CHAOS, "off")
-            .defaultIn(SCENARIO, "off").defaultIn(EXISTING_CLUSTER, "off").ignoredIn(EXISTING_CLUSTER)
+            .defaultIn(Mode.COMPOSE, "off").defaultIn(SCENARIO, "off").defaultIn(EXISTING_CLUSTER, "off")
+            .ignoredIn(EXISTING_CLUSTER)
             .help("Whether to [simulate each configuration](../guides/simulate.md#add-simulations-to-a-real-run) after"
                     + " the real trials: `on` (4 days without faults), `month` (30 days) or `off`."));
 

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
+import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.chaos.system.Timing;
@@ -55,15 +56,16 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
      *
      * @throws BadChoice if that has no region for one of its processes, or has a role that the system lacks
      */
-    World place(World world) {
+    public World place(World world) {
         List<String> nodes = option.orElse(List.of());
-        if (!nodes.isEmpty() && world.hasRoles()) {
+        if ((!nodes.isEmpty() || compose().isPresent()) && world.hasRoles()) {
             throw new BadChoice(OptionChoices.PROPERTY, name(), "this deployment places its own nodes, so the"
                     + " non-voters and witnesses of topology " + world.name() + " would not apply. Remove the roles"
                     + " from the topology, or use -Dsystems or a deployment without 'nodes'.");
         }
         try {
-            World place = nodes.isEmpty() ? world : world.placed(name(), nodes);
+            World place = compose().map(file -> file.place(name(), world))
+                    .orElseGet(() -> nodes.isEmpty() ? world : world.placed(name(), nodes));
             described.ifPresent(system -> system.requireRoles(place));
             described.ifPresent(system -> system.beside(place));
             return place;
@@ -71,6 +73,16 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
             throw new BadChoice(option.isPresent() ? OptionChoices.PROPERTY : SystemChoices.PROPERTY, name(),
                     nowhere.getMessage());
         }
+    }
+
+    /** How messages call a node. */
+    public String nodeName(int node) {
+        return compose().map(file -> file.stack().names().get(node)).orElse("n" + node);
+    }
+
+    /** The file of the Compose project, if the system is one. */
+    public Optional<ComposeFile> compose() {
+        return described.flatMap(system -> system.descriptor().compose());
     }
 
     /** Longhaul's own node. */
@@ -164,7 +176,8 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
                 !system.descriptor().setUp().isEmpty(), system.descriptor().isAboutRegions(), true,
                 system.descriptor().timing().filter(timing -> timing.timer() == FollowerTimer.LAST_CONTACT)
                         .isPresent(),
-                system.descriptor().roles().leaderless());
+                system.descriptor().roles().leaderless(),
+                system.descriptor().compose().map(ComposeFile::failover).orElse(0L));
     }
 
     private static boolean has(DescribedSystem system, Share share) {

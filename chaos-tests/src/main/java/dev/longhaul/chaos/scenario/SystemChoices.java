@@ -124,6 +124,10 @@ final class SystemChoices {
         if (word.equals(SHIPPED)) {
             return timing.usual();
         }
+        if (system.descriptor().compose().isPresent()) {
+            throw new BadChoice(TIMEOUTS, word, "the timeouts of " + system.name() + " are in its Compose file. Use '"
+                    + SHIPPED + "', or compare two copies of the project.");
+        }
         Timeouts wanted = timeouts(TIMEOUTS, word);
         if (wanted.adaptive()) {
             throw new BadChoice(TIMEOUTS, word, "only the built-in Raft node supports adaptive timeouts. For "

@@ -10,9 +10,21 @@ package dev.longhaul.chaos.scenario;
  * @param mayAnswerCutOff whether a leader that is cut off may serve the clients on its side for a while, so that they say nothing of the next one
  * @param timersRunOn whether no heartbeat sets the followers' election timers anew: how long they wait depends on when they last ended
  * @param leaderless whether nobody ever leads: what takes a leader away hits each node in turn
+ * @param failover of a Compose project, the nanoseconds that it may need to fail over; 0 for every other system
  */
 public record Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
-        boolean mayAnswerCutOff, boolean timersRunOn, boolean leaderless) {
+        boolean mayAnswerCutOff, boolean timersRunOn, boolean leaderless, long failover) {
+    /** One that is no Compose project. */
+    public Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
+            boolean mayAnswerCutOff, boolean timersRunOn, boolean leaderless) {
+        this(readsLocally, steadiesLate, isSetUp, isCutByRegion, mayAnswerCutOff, timersRunOn, leaderless, 0);
+    }
+
+    /** Whether each service and region fails in turn, and only clients judge the outcome. */
+    public boolean isCompose() {
+        return failover > 0;
+    }
+
     /** One that has a leader. */
     public Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp, boolean isCutByRegion,
             boolean mayAnswerCutOff, boolean timersRunOn) {

@@ -38,7 +38,6 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private Outcome outcome = Outcome.OK;
     private int leader = RunEvent.NO_LEADER;
     private final List<Effect> effects = new ArrayList<>();
-    /** The latest fault of {@link #inject}. */
     private Effect injected;
     private List<Traffic> trafficAtFrom = List.of();
     private List<Traffic> traffic = List.of();
@@ -210,6 +209,11 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** Begins the measured window now. */
     void begin() {
         begin(cluster.now());
+    }
+
+    /** The latest fault of {@link #inject}. */
+    Effect injected() {
+        return injected;
     }
 
     long windowBegin() {

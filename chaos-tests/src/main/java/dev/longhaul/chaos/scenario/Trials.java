@@ -157,7 +157,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Returns the longest wait for a leader, and for recovery after healing, in nanoseconds. */
     public long leaderWait() {
-        return Math.max(10 * SECOND, 10 * timeouts.max());
+        return Math.max(10 * SECOND, traits.isCompose() ? 3 * traits.failover() : 10 * timeouts.max());
     }
 
     /** Returns how long a trial waits for all nodes to follow a new leader, or for the old one to step down. */
@@ -172,7 +172,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** How many of {@code planned} trials of this kind are likely to run: where no round can succeed, the first of each kind show it. */
     public int likely(TrialKind kind, int planned) {
-        return cap(kind) > 0 && election() >= cap(kind) ? Math.min(1, planned) : planned;
+        return !traits.isCompose() && cap(kind) > 0 && election() >= cap(kind) ? Math.min(1, planned) : planned;
     }
 
     /** @deprecated use {@link TrialType#estimate} */
@@ -195,6 +195,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     @API(status = API.Status.INTERNAL)
     public long estimateRecovery(int index) {
         return RecoveryTrial.estimate(this, index);
+    }
+
+    /** Whether the run has a time limit. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasBudget() {
+        return settings.find(Settings.BUDGET).isPresent();
     }
 
     /** Compares identities, because a product can have the same traits as the built-in node. */

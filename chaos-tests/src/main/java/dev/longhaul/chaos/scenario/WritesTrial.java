@@ -51,7 +51,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
     }
 
     private static long window(Trials trials) {
-        return ALL_WINDOWS / trials.world().nodesWith(NodeRole.VOTER).size();
+        return ALL_WINDOWS / (trials.traits().isCompose() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
     }
 
     @Override
@@ -69,7 +69,9 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
     private void write(Cluster cluster, TrialSteps course) {
         Workload chosen = trials.workload();
         // A product is warm after its setup, and could need minutes to recover from the high warm-up rate.
-        double rate = trials.traits().isSetUp() ? chosen.rate() : WARM_UP_RATE / trials.world().clients().size();
+        double rate = trials.traits().isSetUp() || trials.traits().isCompose()
+                ? chosen.rate()
+                : WARM_UP_RATE / trials.world().clients().size();
         Load warming = cluster.start(writes(rate, name + (chosen.distribution().isOwn() ? "-" : "-warm-")));
         cluster.advanceTo(cluster.now() + WARM_UP);
         warming.stop();

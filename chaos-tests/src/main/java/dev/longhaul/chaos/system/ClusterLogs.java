@@ -43,7 +43,7 @@ final class ClusterLogs {
     /** The same where no single process is known to be the cause: the errors of the first that has any. */
     String explain() {
         return logs.keySet().stream()
-                .map(process -> excerpt(process).severe("Error lines of " + ClusterNames.node(process) + ":"))
+                .map(process -> excerpt(process).severe("Error lines of " + names.label(process) + ":"))
                 .filter(errors -> !errors.isEmpty()).findFirst().orElse("") + location();
     }
 

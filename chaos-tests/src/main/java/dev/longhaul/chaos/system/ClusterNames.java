@@ -48,6 +48,15 @@ final class ClusterNames {
         SecureRandom random = new SecureRandom();
         system.secrets().forEach((name, length) -> keep(name, DrawnSecret.of(length, random)));
         system.requirements().secrets(variable -> Optional.ofNullable(System.getenv(variable))).forEach(this::keep);
+        system.compose().ifPresent(file -> {
+            file.values().forEach(this::keep);
+            everKept.addAll(file.stack().project().secrets());
+        });
+    }
+
+    /** How messages call a process: by its Compose service, or as nodes call each other. */
+    String label(int process) {
+        return system.compose().isPresent() ? kind(process).name() : node(process);
     }
 
     SystemDescriptor system() {
@@ -118,6 +127,9 @@ final class ClusterNames {
 
     /** The kind of a process. */
     ProcessKind kind(int process) {
+        if (system.compose().isPresent()) {
+            return system.processes().get(process);
+        }
         return process < ground.size()
                 ? system.nodes()
                 : system.kind(ground.beside().get(process - ground.size()).kind());
@@ -144,6 +156,7 @@ final class ClusterNames {
     Map<String, String> of(int process) {
         Map<String, String> values = seen(process, process);
         values.putAll(lists(process));
+        values.put(ComposeRequests.SERVICE, label(process));
         values.put("timeouts", system.timing().flatMap(timing -> timeouts.map(chosen -> timing.text()
                 .with(timing.values(chosen)))).orElse(""));
         return values;

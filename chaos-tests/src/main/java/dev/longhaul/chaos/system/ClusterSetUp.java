@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** Makes a started cluster usable: waits until its nodes are ready, and asks for what it needs once. */
 final class ClusterSetUp {
@@ -69,7 +70,7 @@ final class ClusterSetUp {
         for (int node = 0; node < nodes.size(); node++) {
             Map<String, String> values = names.of(node);
             for (SetUpStep step : names.roleSetup(node).join()) {
-                ask(step, names.firstVoter(), asked -> values,
+                ask(step, inTurn(step, names.firstVoter()), asked -> values,
                         "did not add " + ClusterNames.node(node) + " as a " + names.role(node).text(), goesOn);
             }
         }
@@ -101,12 +102,23 @@ final class ClusterSetUp {
      * @throws SystemFailure if it is not and nothing goes on, or in time
      */
     void ask(SetUpStep step, int first, String trouble, BooleanSupplier goesOn) throws InterruptedException {
-        ask(step, first, names::of, trouble, goesOn);
+        ask(step, inTurn(step, first), trouble, goesOn);
     }
 
-    private void ask(SetUpStep step, int first, IntFunction<Map<String, String>> variables, String trouble,
-            BooleanSupplier goesOn) throws InterruptedException {
-        int node = first;
+    private List<Integer> inTurn(SetUpStep step, int first) {
+        return IntStream.range(first, first + (step.at() == SetUpStep.At.ANY ? nodes.size() : 1))
+                .mapToObj(node -> node % nodes.size()).toList();
+    }
+
+    /** Asks these nodes in turn until one gives the expected response. */
+    void ask(SetUpStep step, List<Integer> candidates, String trouble, BooleanSupplier goesOn)
+            throws InterruptedException {
+        ask(step, candidates, names::of, trouble, goesOn);
+    }
+
+    private void ask(SetUpStep step, List<Integer> candidates, IntFunction<Map<String, String>> variables,
+            String trouble, BooleanSupplier goesOn) throws InterruptedException {
+        int node = candidates.get(0);
         HttpAsked asked = step.ask().with(variables.apply(node));
         long begun = System.nanoTime();
         String last = "none";
@@ -131,10 +143,10 @@ final class ClusterSetUp {
             if (!goesOn.getAsBoolean()) {
                 throw new SystemFailure(system.name() + " " + trouble + ": a node exited unexpectedly");
             }
-            node = step.at() == SetUpStep.At.ANY ? (node + 1) % nodes.size() : node;
+            node = candidates.get((candidates.indexOf(node) + 1) % candidates.size());
             Thread.sleep(PAUSE_MILLIS);
         }
-        throw new SystemFailure(system.name() + " " + trouble + ": " + ClusterNames.node(node)
+        throw new SystemFailure(system.name() + " " + trouble + ": " + names.label(node)
                 + " did not give the expected response to " + names.withoutSecrets(asked.toString()) + " within "
                 + BigDecimal.valueOf(step.within(), 9).stripTrailingZeros().toPlainString() + " s. Last response: "
                 + names.withoutSecrets(last));

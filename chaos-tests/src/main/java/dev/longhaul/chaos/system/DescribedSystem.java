@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.ForeignSystem;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.Simulated;
+import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.NodeRole;
@@ -82,6 +83,9 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     @Override
     public List<Companion> beside(World world) {
         List<Companion> beside = new ArrayList<>();
+        if (descriptor.compose().isPresent()) {
+            return beside;
+        }
         for (ProcessKind kind : descriptor.processes().subList(1, descriptor.processes().size())) {
             List<String> places = kind.regions().isEmpty()
                     ? world.nodes()
@@ -141,7 +145,14 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     @Override
     public Deployment deploy(Ground ground, NodeOptions options, Streams random) {
         ClusterNames names = names(ground, options, random);
-        return new DescribedDeployment(names, images, certify(names));
+        return descriptor.compose().isPresent()
+                ? new ComposeDeployment(names)
+                : new DescribedDeployment(names, images, certify(names));
+    }
+
+    @Override
+    public Optional<ComposeStack> compose() {
+        return descriptor.compose().map(file -> file.stack().withImages(images));
     }
 
     /** Fetches the client libraries, and creates the variables and secrets of a new cluster. */

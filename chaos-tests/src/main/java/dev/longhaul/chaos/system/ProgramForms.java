@@ -68,7 +68,12 @@ final class ProgramForms {
             throw program.error(COPY, "this key applies only to a program in a container. Add 'images', or remove"
                     + " 'copy'.");
         }
-        List<String> names = program.texts(COPY, 1, MOST_WORDS);
+        return copied(program);
+    }
+
+    /** Reads the files that a client's container gets. */
+    static List<String> copied(Fields program) {
+        List<String> names = program.has(COPY) ? program.texts(COPY, 1, MOST_WORDS) : List.of();
         for (String name : names) {
             if (name.startsWith("/") || name.contains("\0") || List.of(name.split("/")).contains("..")) {
                 throw program.errorAt(COPY, name, "'" + name + "' is not in the descriptor's directory. Use a relative"

@@ -62,6 +62,11 @@ public interface Protocol {
         return List.of();
     }
 
+    /** Whether each request starts a process, so that clients should send fewer. */
+    default boolean startsProcesses() {
+        return false;
+    }
+
     /** Whether addresses of an installation can begin with {@code https://}. */
     default boolean overTls() {
         return false;

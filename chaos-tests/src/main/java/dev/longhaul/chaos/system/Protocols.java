@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.system.http.Http;
+import dev.longhaul.chaos.system.program.Command;
 import dev.longhaul.chaos.system.program.Program;
 import dev.longhaul.chaos.system.sql.Sql;
 import java.util.List;
@@ -11,7 +12,8 @@ final class Protocols {
     private static final List<Protocol> ALL = List.of(
             new Http(),
             new Sql(),
-            new Program());
+            new Program(),
+            new Command());
 
     private Protocols() {
     }

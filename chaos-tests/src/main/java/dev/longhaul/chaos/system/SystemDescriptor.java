@@ -38,13 +38,25 @@ import java.util.stream.Stream;
  * @param stay nanoseconds that clients wait for an answer of the node nearest to them, which passes requests on; empty: they ask the leader
  * @param spots where its keys stand, to be named when one of them turns out to be wrong
  * @param nodeRoles how a node gets each role that the product has; empty if it has only voters
+ * @param compose present if a Compose project defines the processes; each of them is then a node or a job
  */
 public record SystemDescriptor(String name, String title, String version, String licence, boolean tried,
         List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
         Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
         Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
         Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
-        Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles) {
+        Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles, Optional<ComposeFile> compose) {
+    /** A system whose processes Longhaul launches itself. */
+    public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
+            List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
+            Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
+            Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
+            Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
+            Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles) {
+        this(name, title, version, licence, tried, processes, lists, secrets, timing, ready, setUp, roles, operations,
+                tokens, connect, program, requirements, steps, stay, spots, nodeRoles, Optional.empty());
+    }
+
     /** A system whose nodes are all voters. */
     public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
             List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
@@ -71,14 +83,16 @@ public record SystemDescriptor(String name, String title, String version, String
     /** The same by another name and title. */
     SystemDescriptor called(String otherName, String otherTitle) {
         return new SystemDescriptor(otherName, otherTitle, version, licence, tried, processes, lists, secrets, timing,
-                ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles);
+                ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles,
+                compose);
     }
 
     /** Returns this descriptor with further sysctls for all process types. */
     SystemDescriptor withSysctls(Map<String, String> more) {
         List<ProcessKind> changed = processes.stream().map(kind -> kind.withSysctls(more)).toList();
         return new SystemDescriptor(name, title, version, licence, tried, changed, lists, secrets, timing,
-                ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles);
+                ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles,
+                compose);
     }
 
     /** Returns all sysctls by short name. A name is {@code TYPE:NAME} unless all process types have the same value. */
@@ -102,7 +116,7 @@ public record SystemDescriptor(String name, String title, String version, String
     SystemDescriptor in(Path folder) {
         return new SystemDescriptor(name, title, version, licence, tried, processes, lists, secrets, timing, ready,
                 setUp, roles, operations, tokens, connect, program.map(one -> one.in(folder)),
-                requirements.in(folder), steps, stay, spots, nodeRoles);
+                requirements.in(folder), steps, stay, spots, nodeRoles, compose);
     }
 
     /**
@@ -198,12 +212,17 @@ public record SystemDescriptor(String name, String title, String version, String
 
     /** Whether it does one write of a key after the other, each with several commits: over distance a few keys take less than clients ask for. */
     public boolean needsManyKeys() {
-        return spots.has("clients.keys");
+        return spots.has("clients.keys") || compose.isPresent() && !usesCommands();
+    }
+
+    /** Whether each request of a client starts a process. */
+    public boolean usesCommands() {
+        return protocol().startsProcesses();
     }
 
     /** Whether a TCP proxy cannot carry its traffic, because it uses UDP or advertises its IP address. */
     public boolean needsPackets() {
-        return spots.has("links");
+        return spots.has("links") || compose.isPresent();
     }
 
     /** Whether a node that is asked who leads can name somebody; where no answer is said to do so clients find him by trying. */

@@ -47,7 +47,10 @@ public final class SystemFiles {
                 throw new ProfileException(nameOrPath + ": no such file in " + Path.of("").toAbsolutePath()
                         + " (built-in systems: " + String.join(", ", names()) + ")");
             }
-            return read(nameOrPath, ProjectFiles.stem(file), Yaml.read(file)).in(file.toAbsolutePath().getParent());
+            Yaml document = Yaml.read(file);
+            return ComposeFile.is(document)
+                    ? ComposeReader.read(nameOrPath, file, document)
+                    : read(nameOrPath, ProjectFiles.stem(file), document).in(file.toAbsolutePath().getParent());
         }
         String name = Aliases.WORDS.resolve(nameOrPath, names());
         // A descriptor that a user has added to 'systems' keeps its name.

@@ -22,7 +22,7 @@ public record Template(String text, List<Part> parts) {
     private static final Pattern NAME = Pattern.compile("\\$\\{([^}|]*)(?:\\|([^}]*))?}");
     private static final Map<String, UnaryOperator<String>> SPELLINGS = Map.of("base64",
             value -> Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)), "json", Template::json,
-            "sql", value -> value.replace("'", "''"), "url",
+            "sh", Template::shellWord, "sql", value -> value.replace("'", "''"), "url",
             value -> URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20"));
 
     /** A piece of it: words as they stand, or a name whose value is put there in a spelling. */
@@ -72,7 +72,7 @@ public record Template(String text, List<Part> parts) {
         }
         if (!SPELLINGS.containsKey(name)) {
             throw new IllegalArgumentException("unknown encoding '" + name + "'"
-                    + Nearest.hint(name, SPELLINGS.keySet()) + " (valid encodings: base64, json, sql, url)");
+                    + Nearest.hint(name, SPELLINGS.keySet()) + " (valid encodings: base64, json, sh, sql, url)");
         }
         return SPELLINGS.get(name);
     }
@@ -118,6 +118,11 @@ public record Template(String text, List<Part> parts) {
     Stream<String> secrets() {
         return names().filter(name -> name.startsWith(ClusterNames.SECRET))
                 .map(name -> name.substring(ClusterNames.SECRET.length()));
+    }
+
+    /** Quotes a text as one word of a POSIX shell. */
+    public static String shellWord(String value) {
+        return "'" + value.replace("'", "'\\''") + "'";
     }
 
     /** Inside a JSON text's quotes. */

@@ -35,6 +35,12 @@ final class TimingForms {
                 Optional.empty());
     }
 
+    /** For a system that is known only by the time that it needs to fail over. */
+    static Timing fixed(long failover) {
+        return fixed(failover, 1, new Heartbeat(Math.round(failover * USUAL_HEARTBEAT), USUAL_HEARTBEAT, 0, 0),
+                FollowerTimer.RESET);
+    }
+
     /** The default interval, and the fractions of MIN. The fractions are 0 if the interval does not depend on MIN. */
     private record Heartbeat(long usual, double share, double least, double most) {}
 

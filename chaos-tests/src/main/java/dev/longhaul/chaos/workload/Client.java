@@ -61,10 +61,15 @@ final class Client {
         this.nextStart = firstStart;
         interval = Math.round(1e9 / workload.rate());
         processes = new Processes(number, site.clients().size());
-        transport = transports.of(number, this::lost);
-        aim = site.stay().isPresent()
-                ? new NearestAim(transport, mine, site.leaderless(), this::dispatchWaiting)
-                : new LeaderAim(transport, mine, this::dispatchWaiting);
+        // A load balancer closes idle connections, which is no reason to leave it.
+        transport = transports.of(number, mine.fixed() ? node -> {} : this::lost);
+        if (mine.fixed()) {
+            aim = new EndpointAim(mine.nearest());
+        } else {
+            aim = site.stay().isPresent()
+                    ? new NearestAim(transport, mine, site.leaderless(), this::dispatchWaiting)
+                    : new LeaderAim(transport, mine, this::dispatchWaiting);
+        }
     }
 
     void start() {
@@ -308,6 +313,9 @@ final class Client {
         public void failed(boolean sent) {
             over();
             lost(node);
+            if (mine.fixed() && !waiting.isEmpty()) {
+                transport.schedule(0, Client.this::dispatchWaiting);
+            }
             if (op.done) {
                 return;
             }
@@ -320,7 +328,9 @@ final class Client {
 
         /** A stale read's node does not change when it fails: it waits for news instead of knocking again at once. */
         private void again() {
-            if (op.type == ClientOperation.Type.STALE_GET) {
+            if (mine.fixed()) {
+                end(op, Outcome.REFUSED, Answer.NONE);
+            } else if (op.type == ClientOperation.Type.STALE_GET) {
                 waiting.addLast(op);
             } else {
                 dispatch(op);

@@ -56,13 +56,24 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
      * @param region its region
      * @param distances nanoseconds of a round trip to each node and on to its farthest voting peer, by node id; what the client's patience goes by
      * @param nearest the nodes that serve clients, that with the shortest way to the client first
+     * @param fixed whether the client knows only these nodes, as endpoints that it tries in turn
      */
-    public record ClientSite(String region, List<Long> distances, List<Integer> nearest) {
+    public record ClientSite(String region, List<Long> distances, List<Integer> nearest, boolean fixed) {
         private static final long LEAST_PATIENCE = 400_000_000;
 
         public ClientSite {
             distances = List.copyOf(distances);
             nearest = List.copyOf(nearest);
+        }
+
+        /** A client that may use any node. */
+        public ClientSite(String region, List<Long> distances, List<Integer> nearest) {
+            this(region, distances, nearest, false);
+        }
+
+        /** Returns this client with only these endpoints. */
+        public ClientSite through(List<Integer> endpoints) {
+            return new ClientSite(region, distances, endpoints, true);
         }
 
         /** One whose ways to nodes differ as those distances do. */

@@ -37,7 +37,7 @@ class DoctorTest {
         List<String> lines = withoutEngine(runs.resolve("new"), 0);
 
         assertThat(lines).map(line -> line.split(" +")[1]).containsExactly("java", "engine", "socket", "images",
-                "packets", "runs", "temp", "ports", "load");
+                "packets", "compose", "runs", "temp", "ports", "load");
         assertThat(lines.get(1)).startsWith("WARN").contains("the built-in node still runs");
         assertThat(runs).isEmptyDirectory();
     }

@@ -48,7 +48,7 @@ public final class Roles {
         if (target instanceof Target.Client || target instanceof Target.Between) {
             return List.of();
         }
-        if (target instanceof Target.Leader && view.isLeaderless()) {
+        if (target instanceof Target.Leader && view.isLeaderless() && view.leaders().isEmpty()) {
             return oneOf(view, -1);
         }
         OptionalInt leader = leader(view);

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Companion;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.place.Layout;
+import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.runtime.NodeRuntime;
@@ -86,6 +87,11 @@ record ClusterGround(int size, Optional<Layout> layout, NodeRuntime runtime, Emu
     @Override
     public Set<String> clientHosts() {
         return links.clientHosts();
+    }
+
+    @Override
+    public Optional<RunningProject> project() {
+        return runtime.project();
     }
 
     @Override

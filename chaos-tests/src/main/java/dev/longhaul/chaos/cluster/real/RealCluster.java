@@ -248,6 +248,11 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
+    public Optional<String> clientContainer(int client) {
+        return runtime.clientContainer(client);
+    }
+
+    @Override
     public boolean retransmits() {
         return runtime.network().retransmits();
     }
@@ -276,7 +281,10 @@ public final class RealCluster extends RealTimeCluster {
 
     @Override
     protected List<ClientSite> clients() {
-        return IntStream.range(0, world().clients().size()).mapToObj(client -> ClientSite.of(world(), client)).toList();
+        return IntStream.range(0, world().clients().size()).mapToObj(client -> {
+            ClientSite site = ClientSite.of(world(), client);
+            return deployment.endpoints(client, site.nearest()).map(site::through).orElse(site);
+        }).toList();
     }
 
     /** The ends of the clients' own links, by client and node. */

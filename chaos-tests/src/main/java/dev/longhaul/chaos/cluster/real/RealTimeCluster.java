@@ -91,6 +91,12 @@ public abstract class RealTimeCluster implements Cluster {
     @Override
     public abstract List<List<InetSocketAddress>> addresses();
 
+    @Override
+    public final List<Integer> entries(int client, int node) {
+        ClientSite site = clients().get(client);
+        return site.fixed() ? site.nearest() : List.of(node);
+    }
+
     /** How clients reach it. */
     protected Transport.Maker reached(Wires wires) {
         return deployment().clients(wires);

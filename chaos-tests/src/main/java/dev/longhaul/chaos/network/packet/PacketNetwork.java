@@ -2,6 +2,7 @@ package dev.longhaul.chaos.network.packet;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.engine.LinkServer;
+import dev.longhaul.chaos.engine.PacketEnds;
 import dev.longhaul.chaos.engine.PodSet;
 import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.network.Impairment;
@@ -33,7 +34,7 @@ import org.apiguardian.api.API;
 public final class PacketNetwork implements Network {
     private static final long KILOBYTE = 1000;
 
-    private final PodSet pods;
+    private final PacketEnds pods;
     private final RouterClient router;
     private final RouterWatch watch;
     private final String description;
@@ -48,7 +49,7 @@ public final class PacketNetwork implements Network {
      * @param nodePorts gives the number of a node's named port
      * @param settings gives the seed of the random jitter and loss, and the stall watch
      */
-    public PacketNetwork(PodSet pods, String description, ToIntBiFunction<Integer, String> nodePorts,
+    public PacketNetwork(PacketEnds pods, String description, ToIntBiFunction<Integer, String> nodePorts,
             Settings settings, Object overheadKey) {
         this.pods = pods;
         this.description = description;
@@ -102,7 +103,7 @@ public final class PacketNetwork implements Network {
         for (Map.Entry<LinkId, Impairment> link : impairments.entrySet()) {
             LinkProfile after = profile(link.getValue());
             LinkProfile before = applied.put(link.getKey(), after);
-            profiles.put(key(link.getKey()), after);
+            keys(link.getKey()).forEach(key -> profiles.put(key, after));
             partitionsNodes |= link.getKey().betweenNodes() && after.action() == Action.DROP
                     && (before == null || before.action() != Action.DROP);
         }
@@ -128,22 +129,23 @@ public final class PacketNetwork implements Network {
         return router;
     }
 
-    long key(LinkId link) {
-        return RouterClient.link(address(link.from()), address(link.to()));
-    }
-
-    private String address(Site site) {
-        return site.isNode() ? pods.nodeAddress(site.index()) : pods.clientAddress(site.index());
+    /** The router has one link for each network that both ends are in. */
+    List<Long> keys(LinkId link) {
+        Map<String, String> destinations = pods.addresses(link.to());
+        return pods.addresses(link.from()).entrySet().stream().filter(from -> destinations.containsKey(from.getKey()))
+                .map(from -> RouterClient.link(from.getValue(), destinations.get(from.getKey()))).toList();
     }
 
     @Override
     public String verify(Collection<LinkId> links) {
         Map<Long, RouterClient.Status> actual = router.links();
         for (LinkId link : links) {
-            RouterClient.Status status = actual.get(key(link));
-            if (applied.containsKey(link) && (status == null || !status.profile().equals(applied.get(link)))) {
-                throw new LinkException("the packet router has " + (status == null ? "no settings" : status.profile())
-                        + " for link " + link + ", but should have " + applied.get(link));
+            for (long key : keys(link)) {
+                LinkProfile profile = actual.containsKey(key) ? actual.get(key).profile() : null;
+                if (applied.containsKey(link) && !applied.get(link).equals(profile)) {
+                    throw new LinkException("the packet router has " + (profile == null ? "no settings" : profile)
+                            + " for link " + link + ", but should have " + applied.get(link));
+                }
             }
         }
         return "settings verified";
@@ -161,18 +163,19 @@ public final class PacketNetwork implements Network {
     public Map<LinkId, Long> traffic() {
         Map<Long, RouterClient.Status> actual = router.links();
         Map<LinkId, Long> bytes = new TreeMap<>();
-        applied.keySet().stream().filter(link -> link.betweenNodes() && actual.containsKey(key(link)))
-                .forEach(link -> bytes.put(link, actual.get(key(link)).deliveredBytes()));
+        applied.keySet().stream().filter(LinkId::betweenNodes).forEach(link -> keys(link).stream()
+                .filter(actual::containsKey)
+                .forEach(key -> bytes.merge(link, actual.get(key).deliveredBytes(), Long::sum)));
         return bytes;
     }
 
     @Override
     public boolean retransmits() {
-        List<Integer> nodes = applied.keySet().stream().filter(LinkId::betweenNodes).map(link -> link.from().index())
-                .distinct().toList();
-        List<String> addresses = nodes.stream().map(pods::nodeAddress).toList();
-        return ClusterFailure.ofEngine(() -> nodes.stream().flatMap(node -> pods.pod(node).retransmittingTo().stream())
-                .anyMatch(addresses::contains));
+        List<Site> nodes = applied.keySet().stream().filter(LinkId::betweenNodes).map(LinkId::from).distinct().toList();
+        List<String> addresses = nodes.stream().flatMap(node -> pods.addresses(node).values().stream()).toList();
+        return ClusterFailure
+                .ofEngine(() -> nodes.stream().flatMap(node -> pods.retransmittingTo(node.index()).stream())
+                        .anyMatch(addresses::contains));
     }
 
     @Override

@@ -13,6 +13,6 @@ public final class RouterTampering {
     /** Removes every impairment from the link from node 0 to node 1. */
     public static void changeDelay(Network network) {
         PacketNetwork packets = (PacketNetwork) network;
-        packets.router().set(Map.of(packets.key(LinkId.nodes(0, 1)), LinkProfile.OPEN));
+        packets.router().set(Map.of(packets.keys(LinkId.nodes(0, 1)).get(0), LinkProfile.OPEN));
     }
 }

@@ -1,0 +1,190 @@
+package dev.longhaul.chaos.compose;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.longhaul.chaos.engine.EngineException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apiguardian.api.API;
+
+/** A user's Compose project, after Compose has merged its files and resolved variables, paths and {@code env_file}. */
+@API(status = API.Status.INTERNAL)
+public final class ComposeProject {
+    /** Limits the containers of a project, including replicas. */
+    public static final int MAX_SERVICES = 50;
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern SECRET_NAME = Pattern.compile("(?i)pass|secret|token|key|credential|licen[cs]e");
+    /** Hiding shorter values would make logs unreadable. */
+    private static final int SHORTEST_SECRET = 4;
+    private static final int LONGEST_SECRET = 64 << 10;
+
+    private final Source source;
+    private final JsonNode model;
+    private final List<ComposeService> services = new ArrayList<>();
+    private final Map<String, String> values = new TreeMap<>();
+    private final Set<String> secrets = new HashSet<>();
+
+    /**
+     * What Compose reads.
+     *
+     * @param files later files override earlier ones
+     * @param variables for the {@code ${NAME}} placeholders in the files; they override the environment
+     */
+    public record Source(List<Path> files, Map<String, String> variables, List<String> profiles) {
+        Path directory() {
+            return files.get(0).toAbsolutePath().getParent();
+        }
+
+        /** The variables may contain secrets. */
+        @Override
+        public String toString() {
+            return files.toString();
+        }
+    }
+
+    /**
+     * Takes the output of {@code docker compose config --format json}.
+     *
+     * @param withoutEnvFiles the output with {@code --no-env-resolution}
+     * @param variables the variables that Compose knew, including those of {@code .env}
+     */
+    public ComposeProject(Source source, JsonNode model, JsonNode withoutEnvFiles, Map<String, String> variables) {
+        this.source = source;
+        this.model = model;
+        ComposeService.fields(model.path("services")).forEach(this::addReplicas);
+        collectEnvironments(withoutEnvFiles);
+        ComposeService.fields(model.path("secrets")).forEach((name, secret) -> {
+            String value = secret.has("file")
+                    ? read(ComposeService.text(secret.get("file")))
+                    : variables.getOrDefault(ComposeService.text(secret.path("environment")), "");
+            values.put(name, value);
+            secrets.add(value);
+        });
+        variables.keySet().stream().filter(SECRET_NAME.asPredicate()).map(variables::get).forEach(secrets::add);
+        secrets.removeIf(value -> value.length() < SHORTEST_SECRET || value.matches("(?i)true|false"));
+    }
+
+    /**
+     * Has Compose read the project. No container engine is needed.
+     *
+     * @throws EngineException if Compose is missing or rejects the files
+     */
+    public static ComposeProject load(Source source) {
+        Map<String, String> variables = new HashMap<>();
+        config(source, "--environment").lines().map(line -> line.split("=", 2)).filter(pair -> pair.length == 2)
+                .forEach(pair -> variables.put(pair[0], pair[1]));
+        try {
+            return new ComposeProject(source, JSON.readTree(config(source, "--format=json")),
+                    JSON.readTree(config(source, "--format=json", "--no-env-resolution")), variables);
+        } catch (JsonProcessingException garbled) {
+            throw new EngineException("'docker compose config' did not print JSON. Update Docker Compose");
+        }
+    }
+
+    private static String config(Source source, String... options) {
+        List<String> arguments = new ArrayList<>();
+        source.files().forEach(file -> arguments.add("--file=" + file.toAbsolutePath()));
+        source.profiles().forEach(profile -> arguments.add("--profile=" + profile));
+        arguments.add("config");
+        arguments.addAll(List.of(options));
+        ComposeCli.Result result = ComposeCli.find().run(arguments, source.variables());
+        if (result.status() != 0) {
+            // Compose quotes the text that it cannot parse, which in an env_file is a secret.
+            String reason = result.reason();
+            throw new EngineException("Docker Compose rejected " + source.files().get(0) + ": "
+                    + (reason.contains("failed to read") ? reason.replaceAll("(line \\d+): .*", "$1") : reason));
+        }
+        return result.output();
+    }
+
+    private void addReplicas(String name, JsonNode definition) {
+        int replicas = definition.path("scale").asInt(definition.at("/deploy/replicas").asInt(1));
+        if (replicas > MAX_SERVICES - services.size()) {
+            throw new EngineException(source.files().get(0) + " defines more than " + MAX_SERVICES
+                    + " containers. Lower the number of replicas, or use profiles");
+        }
+        for (int replica = 1; replica <= replicas; replica++) {
+            services.add(new ComposeService(replicas == 1 ? name : name + "-" + replica, name, definition));
+        }
+    }
+
+    private void collectEnvironments(JsonNode withoutEnvFiles) {
+        Set<String> ambiguous = new HashSet<>();
+        for (ComposeService service : services) {
+            JsonNode inline = withoutEnvFiles.path("services").path(service.service()).path("environment");
+            service.mapping("environment").forEach((name, value) -> {
+                values.put(service.service() + "." + name, value);
+                if (!value.equals(values.computeIfAbsent(name, first -> value))) {
+                    ambiguous.add(name);
+                }
+                if (!inline.hasNonNull(name) || SECRET_NAME.matcher(name).find()) {
+                    secrets.add(value);
+                }
+            });
+        }
+        values.keySet().removeAll(ambiguous);
+    }
+
+    /** The engine may be able to read a file that this user cannot. */
+    private static String read(String file) {
+        try (InputStream content = Files.newInputStream(Path.of(file))) {
+            return new String(content.readNBytes(LONGEST_SECRET), StandardCharsets.UTF_8).strip();
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
+    public Source source() {
+        return source;
+    }
+
+    JsonNode model() {
+        return model;
+    }
+
+    /** The name under which the user's own {@code docker compose up} would run the project. */
+    public String name() {
+        return model.path("name").asText();
+    }
+
+    /** All containers, ordered by service. */
+    public List<ComposeService> services() {
+        return List.copyOf(services);
+    }
+
+    /** The container with this name, or all replicas of the service with this name. */
+    public List<ComposeService> named(String name) {
+        return services.stream().filter(one -> one.name().equals(name) || one.service().equals(name)).toList();
+    }
+
+    /** Whether another service waits for this one to complete, which makes it an init container. */
+    public boolean isAwaited(ComposeService job) {
+        return services.stream()
+                .anyMatch(other -> "service_completed_successfully".equals(other.dependencies().get(job.service())));
+    }
+
+    /**
+     * What requests can use: each Compose secret by name, and each environment variable as {@code SERVICE.NAME}, and
+     * also as {@code NAME} if it has the same value in all services that set it.
+     */
+    public Map<String, String> values() {
+        return Map.copyOf(values);
+    }
+
+    /** The values that no output may show: of secrets, of {@code env_file}, and of variables named like secrets. */
+    public Set<String> secrets() {
+        return Set.copyOf(secrets);
+    }
+}

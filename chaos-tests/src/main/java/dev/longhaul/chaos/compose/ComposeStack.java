@@ -1,0 +1,131 @@
+package dev.longhaul.chaos.compose;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.engine.EngineException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * The part of a Compose project that a test runs.
+ *
+ * @param nodes the services that have a region, by node id
+ * @param jobs init containers, sidecars and other services that no fault targets
+ * @param images the image of each container, by its name
+ * @param shared the targets of mounts that several regions may write, because they carry no cluster data
+ */
+@API(status = API.Status.INTERNAL)
+public record ComposeStack(ComposeProject project, List<Node> nodes, List<ComposeService> jobs,
+        Map<String, String> images, List<String> shared) {
+    /** The name of the port to which clients connect. Other ports of a node are named by their number. */
+    public static final String CLIENT_PORT = "client";
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
+
+    /**
+     * A service that has a region.
+     *
+     * @param region the region's position in the topology, from 0
+     * @param ports the ports to which Longhaul connects; the first is the one for clients
+     */
+    public record Node(ComposeService service, int region, List<Integer> ports) {
+        /** The number of a named port. */
+        public int port(String name) {
+            return name.equals(CLIENT_PORT) ? ports.get(0) : Integer.parseInt(name);
+        }
+    }
+
+    /** The nodes, followed by the jobs. */
+    public List<ComposeService> services() {
+        return Stream.concat(nodes.stream().map(Node::service), jobs.stream()).toList();
+    }
+
+    /** The names of the nodes, by node id. */
+    public List<String> names() {
+        return nodes.stream().map(node -> node.service().name()).toList();
+    }
+
+    /** Returns this stack with the images of its {@link #services()}, in that order. */
+    public ComposeStack withImages(List<String> resolved) {
+        List<ComposeService> all = services();
+        return new ComposeStack(project, nodes, jobs, IntStream.range(0, all.size()).boxed()
+                .collect(Collectors.toMap(index -> all.get(index).name(), resolved::get)), shared);
+    }
+
+    /** Names each service that needs {@code -Dprivileged}, with the reason. */
+    public List<String> privileges() {
+        return services().stream().flatMap(service -> Hazards.privileges(service).stream()
+                .map(privilege -> service.service() + " (" + privilege + ")")).distinct().toList();
+    }
+
+    /** The image that the Compose file gives a service. A build gets a tag of ours, so it replaces no user's image. */
+    public static String imageOf(ComposeProject project, ComposeService service) {
+        return builder(project, service).map(built -> "longhaul/compose:" + UUID.nameUUIDFromBytes(
+                built.definition().get("build").toString().getBytes(StandardCharsets.UTF_8)))
+                .orElse(service.text("image"));
+    }
+
+    /** One service may build an image that others only name. */
+    private static Optional<ComposeService> builder(ComposeProject project, ComposeService service) {
+        return Stream.concat(Stream.of(service), project.services().stream()
+                .filter(other -> other.definition().has("image") && other.text("image").equals(service.text("image"))))
+                .filter(candidate -> candidate.definition().has("build")).findFirst();
+    }
+
+    /**
+     * Builds the images of the services that have a {@code build} key, unless the user has replaced them.
+     *
+     * @throws EngineException if a build fails; the message may contain secrets
+     */
+    public void build() {
+        ObjectNode model = JsonNodeFactory.instance.objectNode();
+        ObjectNode builds = model.putObject("services");
+        Set<String> tags = new HashSet<>();
+        for (ComposeService service : services()) {
+            String tag = imageOf(project, service);
+            builder(project, service).filter(built -> tag.equals(images.get(service.name())) && tags.add(tag))
+                    .ifPresent(built -> builds.putObject(built.service()).put("image", tag).set("build",
+                            built.definition().get("build").<ObjectNode>deepCopy().without("tags")));
+        }
+        if (builds.isEmpty()) {
+            return;
+        }
+        Optional.ofNullable(project.model().get("secrets")).ifPresent(secrets -> model.set("secrets", secrets));
+        ComposeCli.Result result = ComposeCli.await(compose("longhaul-build", model, Map.of(), "build"), BUILD_TIMEOUT);
+        if (result.status() != 0) {
+            throw new EngineException("'docker compose build' failed: " + result.reason());
+        }
+    }
+
+    /** Has Compose create and start the containers of a model, in the order of their dependencies. */
+    public CompletableFuture<ComposeCli.Result> up(String name, JsonNode model, String run) {
+        // The janitor kills every process that has the run's label in its environment.
+        return compose(name, model, Map.of(Engine.RUN, run), "up", "--detach", "--no-build", "--pull=never");
+    }
+
+    /** The model goes through the standard input, so that its secrets reach no file. */
+    private CompletableFuture<ComposeCli.Result> compose(String name, JsonNode model, Map<String, String> more,
+            String... command) {
+        Map<String, String> environment = new HashMap<>(project.source().variables());
+        environment.putAll(more);
+        environment.put("DOCKER_HOST", Engine.address());
+        List<String> arguments = new ArrayList<>(List.of("--ansi=never", "--project-name=" + name,
+                "--project-directory=" + project.source().directory(), "--file=-"));
+        arguments.addAll(List.of(command));
+        return ComposeCli.find().start(arguments, environment, model.toString());
+    }
+}

@@ -1,0 +1,149 @@
+package dev.longhaul.chaos.compose;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.chaos.engine.NetworkPlan;
+import dev.longhaul.chaos.engine.PodPlan;
+import dev.longhaul.chaos.engine.ServicePods;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * Rewrites a project for one cluster. Each service joins the network namespace of a pod, which takes over the service's
+ * names and addresses. Containers and volumes get the cluster's names, and writable bind mounts go to copies.
+ */
+@API(status = API.Status.INTERNAL)
+public final class IsolatedModel {
+    /** The pod has taken these keys over, or they would reach beyond the cluster. */
+    private static final List<String> REMOVED = List.of("networks", "ports", "expose", "hostname", "domainname",
+            "extra_hosts", "dns", "dns_search", "dns_opt", "mac_address", "links", "external_links", "build",
+            "pull_policy", "profiles", "scale", "develop", "restart", "label_file");
+    private static final String DEFAULT_NETWORK = "default";
+
+    private final ComposeStack stack;
+    private final Mounts mounts;
+
+    public IsolatedModel(ComposeStack stack, Mounts mounts) {
+        this.stack = stack;
+        this.mounts = mounts;
+    }
+
+    /** The networks that the nodes are in. */
+    public List<NetworkPlan> networks() {
+        return stack.nodes().stream().flatMap(node -> attachments(node.service()).keySet().stream()).distinct()
+                .map(name -> {
+                    JsonNode range = ComposeService
+                            .items(stack.project().model().path("networks").path(name).at("/ipam/config")).stream()
+                            .filter(config -> config.path("subnet").asText().contains(".")).findFirst()
+                            .orElse(MissingNode.getInstance());
+                    return new NetworkPlan(name, optional(range.path("subnet")), optional(range.path("gateway")));
+                }).toList();
+    }
+
+    private static Optional<String> optional(JsonNode text) {
+        return Optional.of(ComposeService.text(text)).filter(value -> !value.isEmpty());
+    }
+
+    /** The pod of a node. */
+    public PodPlan pod(int node, Map<String, String> sysctls) {
+        ComposeService service = stack.nodes().get(node).service();
+        Map<String, String> ownSysctls = service.mapping("sysctls");
+        ownSysctls.keySet().removeIf(name -> !name.startsWith("net."));
+        return new PodPlan(attachments(service), service.text("hostname"), service.text("domainname"),
+                service.texts("extra_hosts").stream().map(entry -> entry.replaceFirst("=", ":")).toList(),
+                service.texts("dns_search"), ownSysctls, sysctls, stack.nodes().get(node).ports());
+    }
+
+    private Map<String, PodPlan.Attachment> attachments(ComposeService service) {
+        Map<String, JsonNode> networks = ComposeService.fields(service.definition().path("networks"));
+        if (networks.isEmpty()) {
+            networks.put(DEFAULT_NETWORK, MissingNode.getInstance());
+        }
+        Map<String, PodPlan.Attachment> attachments = new LinkedHashMap<>();
+        networks.forEach((name, settings) -> attachments.put(name, new PodPlan.Attachment(
+                Stream.concat(names(service), ComposeService.items(settings.path("aliases")).stream()
+                        .map(ComposeService::text)).filter(alias -> !alias.isEmpty()).distinct().toList(),
+                optional(settings.path("ipv4_address")))));
+        return attachments;
+    }
+
+    /** Every name under which the service could be found in the user's own project. */
+    private Stream<String> names(ComposeService service) {
+        int replica = stack.project().named(service.service()).indexOf(service) + 1;
+        Stream<String> links = stack.services().stream().flatMap(other -> other.texts("links").stream())
+                .map(link -> link.split(":")).filter(link -> link[0].equals(service.service()))
+                .map(link -> link[link.length - 1]);
+        return Stream.concat(links, Stream.of(service.name(), service.service(), "tasks." + service.service(),
+                service.text("container_name"), service.text("hostname"),
+                stack.project().name() + "-" + service.service() + "-" + replica));
+    }
+
+    /**
+     * Returns the model for {@code docker compose up}.
+     *
+     * @param copies the directory on the engine's host that holds the copies of {@link Mounts#copied()}
+     */
+    public ObjectNode model(ServicePods pods, String copies) {
+        ObjectNode model = JsonNodeFactory.instance.objectNode();
+        ObjectNode services = model.putObject("services");
+        stack.services().forEach(service -> services.set(service.name(), service(service, pods, copies)));
+        ObjectNode volumes = model.putObject("volumes");
+        // A volume's name, driver and options could lead to the user's data.
+        stack.project().model().path("volumes").fieldNames()
+                .forEachRemaining(name -> pods.labels().forEach(volumes.putObject(name).putObject("labels")::put));
+        Stream.of("configs", "secrets").filter(stack.project().model()::has)
+                .forEach(key -> model.set(key, stack.project().model().get(key)));
+        return model;
+    }
+
+    private ObjectNode service(ComposeService service, ServicePods pods, String copies) {
+        ObjectNode copy = service.definition().deepCopy();
+        int node = stack.names().indexOf(service.name());
+        copy.remove(REMOVED);
+        copy.put("image", stack.images().get(service.name())).put("container_name", pods.container(service.name()));
+        copy.withObject("/deploy").retain("resources");
+        pods.labels().forEach(copy.withObject("/labels")::put);
+        copy.putObject("logging").put("driver", "json-file").putObject("options").put("max-size", "512m");
+        ObjectNode sysctls = copy.withObject("/sysctls");
+        sysctls.remove(service.mapping("sysctls").keySet().stream().filter(name -> name.startsWith("net.")).toList());
+        if (!service.texts("cap_drop").toString().matches("(?i).*(ALL|NET_RAW).*")) {
+            copy.withArray("cap_drop").add("NET_RAW");
+        }
+        int host = service.sidecarOf().map(stack.names()::indexOf).orElse(node);
+        copy.put("network_mode", "container:" + (host < 0 ? pods.clientPod(0) : pods.pod(host)));
+        if (node < 0) {
+            // Longhaul itself restarts a node that has crashed, because the engine would also undo a kill.
+            copy.put("restart", jobRestart(service));
+        } else if (!copy.has("pid") && pods.canSignal(stack.images().get(service.name()), service.texts("entrypoint"),
+                service.texts("command"))) {
+            copy.put("pid", "container:" + pods.pod(node));
+        }
+        copy.set("depends_on", dependencies(service));
+        for (JsonNode mount : copy.path("volumes")) {
+            if (Mounts.isBind(mount)) {
+                mounts.inCopy(mount).ifPresent(path -> ((ObjectNode) mount)
+                        .put("source", (copies + "/" + path).replace("$", "$$")));
+            }
+        }
+        return copy;
+    }
+
+    /** A job must not start again when the engine does. */
+    private static String jobRestart(ComposeService job) {
+        return job.restartsAfter(1, 0) ? "on-failure" : "no";
+    }
+
+    /** Replaces a service by its replicas, and drops the services that the test leaves out. */
+    private ObjectNode dependencies(ComposeService service) {
+        ObjectNode all = JsonNodeFactory.instance.objectNode();
+        ComposeService.fields(service.definition().path("depends_on")).forEach((name, how) -> stack.services().stream()
+                .filter(other -> other.service().equals(name)).forEach(other -> all.set(other.name(), how)));
+        return all;
+    }
+}

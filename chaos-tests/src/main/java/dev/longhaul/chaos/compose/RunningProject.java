@@ -1,0 +1,28 @@
+package dev.longhaul.chaos.compose;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** What the container engine knows about the services of a cluster that Compose has started. */
+@API(status = API.Status.INTERNAL)
+public interface RunningProject {
+    /** How far the start of a node has come. */
+    enum State {
+        /** The node waits for its dependencies, or has exited. */
+        STOPPED,
+        /** The node runs, but its health check does not pass. */
+        UNHEALTHY,
+        /** The node runs, and passes its health check if it has one. */
+        HEALTHY
+    }
+
+    State state(int node);
+
+    /** Possible reasons why the cluster does not work, such as failed jobs. They may contain secrets. */
+    List<String> hints();
+
+    /** Describes a way around the links that the nodes have had or used in this recent period; empty if none. */
+    Optional<String> bypass(Duration period);
+}

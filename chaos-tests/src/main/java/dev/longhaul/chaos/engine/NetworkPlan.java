@@ -1,0 +1,13 @@
+package dev.longhaul.chaos.engine;
+
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * A network of a Compose project.
+ *
+ * @param subnet in CIDR notation; empty if the engine may choose
+ * @param gateway the engine's own address; empty for the first address of the subnet
+ */
+@API(status = API.Status.INTERNAL)
+public record NetworkPlan(String name, Optional<String> subnet, Optional<String> gateway) {}

@@ -1,0 +1,23 @@
+package dev.longhaul.chaos.engine;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * The network identity of a Compose service, which its pod takes over.
+ *
+ * @param networks by the name of a {@link NetworkPlan}
+ * @param hostname empty for the engine's default, like {@code domain}
+ * @param extraHosts each as {@code NAME:ADDRESS}
+ * @param ownSysctls those of the Compose file, by full name
+ * @param sysctls those of the run, by the short names of {@link Sysctls}; they take precedence
+ * @param ports the ports to which the harness connects; the first is the one for clients
+ */
+@API(status = API.Status.INTERNAL)
+public record PodPlan(Map<String, Attachment> networks, String hostname, String domain, List<String> extraHosts,
+        List<String> searchDomains, Map<String, String> ownSysctls, Map<String, String> sysctls, List<Integer> ports) {
+    /** The names of a pod in one network, and its static address there. */
+    public record Attachment(List<String> aliases, Optional<String> address) {}
+}

@@ -1,0 +1,96 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.TrialKind;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Fails one service or one region of a Compose project, whose internals Longhaul cannot see. The fault lasts at least
+ * as long as a failover may take, because an outage can begin late, for example when a primary demotes itself.
+ *
+ * @param index the number of valid trials of this kind so far, which selects the target
+ */
+record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, String name, int index)
+        implements
+            Trial {
+    /** Returns what the trials of a kind hit in turn. A region with one service needs no partition of its own. */
+    static List<Target> targets(TrialKind kind, World world) {
+        List<String> regions = world.nodes().stream().distinct().toList();
+        Stream<Target> services = IntStream.range(0, world.nodes().size()).mapToObj(Target::node);
+        return switch (kind) {
+            case REGION_LOSS -> regions.stream().<Target>map(Target.Region::new).toList();
+            case CUT_OFF -> Stream.concat(services, regions.stream()
+                    .filter(region -> regions.size() > 1 && Collections.frequency(world.nodes(), region) > 1)
+                    .map(Target.Region::new)).toList();
+            default -> services.toList();
+        };
+    }
+
+    /** The fault, the recovery and the rest after it. */
+    static long estimate(Trials trials) {
+        return Trials.OVERHEAD + 2 * trials.traits().failover();
+    }
+
+    @Override
+    public TrialResult run(Cluster cluster, Streams random) {
+        TrialSteps steps = TrialSteps.start(cluster, trials);
+        try {
+            if (steps.warm(trials.workload().withKeyPrefix(name + "-"))) {
+                List<Target> targets = targets(kind, cluster.world());
+                steps.inject(fault.apply(targets.get(index % targets.size())))
+                        .ifPresent(before -> hold(cluster, steps));
+                steps.end();
+                if (steps.heal()) {
+                    steps.attend(ManualStep.Purpose.RETURN);
+                    steps.live();
+                    rest(cluster, steps);
+                }
+            }
+            return steps.finish();
+        } finally {
+            steps.stopClients();
+        }
+    }
+
+    private void hold(Cluster cluster, TrialSteps steps) {
+        long begun = steps.windowBegin();
+        long held = begun + trials.traits().failover();
+        cluster.advanceTo(held);
+        Set<String> cutOff = cutOffClients(cluster.world(), steps.injected());
+        if (!cluster.await(begun + trials.leaderWait(),
+                view -> steps.clients().everyClientAcknowledgedSince(held, cutOff))) {
+            steps.censored();
+        }
+    }
+
+    /** A region's clients are cut off with its services only if the fault isolates all of those. */
+    private static Set<String> cutOffClients(World world, Effect effect) {
+        return world.nodes().stream().filter(region -> effect.fault().kind().nature()
+                .cutsOffClients(effect.nodes().size())
+                && IntStream.range(0, world.nodes().size()).filter(node -> world.nodes().get(node).equals(region))
+                        .allMatch(effect.nodes()::contains))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Clients cannot show that a returned service has rejoined. Without this pause, the next fault could hit a cluster
+     * that has no redundancy yet, and the final reads could reach a primary that is about to step down.
+     */
+    private void rest(Cluster cluster, TrialSteps steps) {
+        if (steps.awaitRecovery()) {
+            cluster.advanceTo(cluster.now() + trials.traits().failover() / 2);
+        }
+    }
+}

@@ -1,0 +1,288 @@
+package dev.longhaul.chaos.system;
+
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.Watch;
+import dev.longhaul.chaos.cluster.Withdrawable;
+import dev.longhaul.chaos.compose.RunningProject;
+import dev.longhaul.chaos.compose.RunningProject.State;
+import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.system.ComposeFile.Endpoint;
+import dev.longhaul.results.record.Role;
+import dev.longhaul.results.record.RunEvent.RoleChanged;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** A cluster that Compose starts. This class runs the setup steps, keeps the logs and explains failures. */
+final class ComposeDeployment extends DescribedNodes {
+    /** Health conditions and init containers can hold a service back for minutes. */
+    private static final long START_TIMEOUT = TimeUnit.MINUTES.toNanos(5);
+    private static final long POLL_MILLIS = 200;
+
+    private final ComposeFile file;
+    private final RunningProject project;
+    private final Map<Integer, Watch.Running> processes = new ConcurrentHashMap<>();
+    private final AtomicLong terms = new AtomicLong();
+    private final FutureTask<Void> steps = new FutureTask<>(this::runSteps);
+    private final AtomicBoolean stepsStarted = new AtomicBoolean();
+    private volatile ClusterLogs logs;
+    private volatile boolean usable;
+
+    ComposeDeployment(ClusterNames names) {
+        super(names, Optional.of(names.system().requirements()).filter(Requirements::tls)
+                .map(tls -> UnverifiedTls.context()));
+        file = system.compose().orElseThrow();
+        project = ground.project().orElseThrow();
+        logs = new ClusterLogs(names, Optional.empty());
+    }
+
+    @Override
+    public void keepLogs(Optional<Path> run, String cluster) {
+        logs = new ClusterLogs(names,
+                run.map(at -> at.resolve("logs").resolve(cluster + "-" + ClusterLogs.fileName(system.name()))));
+    }
+
+    @Override
+    public Optional<String> explain(int process) {
+        return Optional.of(logs.explain(process) + hints());
+    }
+
+    private String hints() {
+        return project.hints().stream().map(hint -> "\n  " + names.redaction().applyToLog(hint))
+                .collect(Collectors.joining());
+    }
+
+    @Override
+    public boolean asksByPrograms() {
+        return system.program().isPresent();
+    }
+
+    /** The runtime ignores the launch. */
+    @Override
+    public Launch launch(int process) {
+        return new Launch(names.label(process), List.of(), List.of(), Map.of(), Map.of());
+    }
+
+    @Override
+    public long startsWithin() {
+        return START_TIMEOUT;
+    }
+
+    @Override
+    Optional<DescribedWatch> life(int node) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Watch watch(int node) {
+        return (process, told) -> {
+            processes.put(node, process);
+            Thread asking = inBackground("longhaul-polls-" + node, () -> greet(node, process, told));
+            // A service may pass its health check only after the setup, so the setup cannot wait for all services.
+            if (stepsStarted.compareAndSet(false, true)) {
+                inBackground("longhaul-setup", steps);
+            }
+            try {
+                process.lines(logs.nextStart(node));
+            } catch (ClusterFailure failed) {
+                throw new ClusterFailure(shown(failed.getMessage()) + logs.explain() + hints(), failed.getCause());
+            } finally {
+                asking.interrupt();
+            }
+            if (!usable && !process.ending()) {
+                throw new ClusterFailure("the service " + names.label(node) + " exited before the first fault. If it"
+                        + " only sets the cluster up, list it under 'jobs'." + explain(node).orElseThrow());
+            }
+            return System.nanoTime();
+        };
+    }
+
+    private static Thread inBackground(String name, Runnable work) {
+        Thread thread = new Thread(work, name);
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+
+    /** Reports the service as up once it runs and has had the steps of a restart, then polls it for leadership. */
+    private void greet(int node, Watch.Running process, Watch.Told told) {
+        try {
+            boolean restarted = usable;
+            await(node, State.UNHEALTHY, process::alive);
+            if (restarted) {
+                run(SetUpStep::restart, target -> target.node() == node, "setup failed after a restart",
+                        process::alive);
+            }
+            told.answered(System.nanoTime());
+            for (Endpoint target : file.leaderAt()) {
+                if (target.node() == node) {
+                    pollLeadership(target, process, told);
+                }
+            }
+        } catch (InterruptedException | SystemFailure | ClusterFailure over) {
+            // Whoever waits for the service reports that it did not come up.
+        }
+    }
+
+    private void await(int node, State least, BooleanSupplier goesOn) throws InterruptedException {
+        while (project.state(node).compareTo(least) < 0 && goesOn.getAsBoolean()) {
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    /** A service that does not respond keeps its last role, because a stale leader may be slow. */
+    private void pollLeadership(Endpoint target, Watch.Running process, Watch.Told told) throws InterruptedException {
+        Poll poll = system.roles().polls().get(0);
+        for (long term = 0; process.alive(); Thread.sleep(TimeUnit.NANOSECONDS.toMillis(poll.every()))) {
+            boolean leads = steps.isDone() && claimsLeadership(target).orElse(term > 0);
+            if (leads != term > 0) {
+                long claimed = leads ? terms.incrementAndGet() : term;
+                told.event(System.nanoTime(), (t, cluster, trial, id) -> new RoleChanged(t, cluster, trial, id,
+                        leads ? Role.Leader : Role.Follower, claimed));
+                term = leads ? claimed : 0;
+            }
+        }
+    }
+
+    /** Sends the leader request; empty if the service does not respond. */
+    Optional<Boolean> claimsLeadership(Endpoint target) throws InterruptedException {
+        Poll poll = system.roles().polls().get(0);
+        Map<String, String> values = names.of(target.node());
+        try {
+            return Optional.of(poll.when()
+                    .holds(connector.ask(address(target), poll.ask().with(values), Duration.ofSeconds(1)), values));
+        } catch (IOException silent) {
+            return Optional.empty();
+        }
+    }
+
+    private InetSocketAddress address(Endpoint target) {
+        return ground.reached(target.node(), target.port());
+    }
+
+    private Void runSteps() throws InterruptedException {
+        run(step -> true, target -> true, "setup failed", this::allRun);
+        return null;
+    }
+
+    private boolean allRun() {
+        return !steps.isCancelled() && processes.values().stream().allMatch(Watch.Running::alive);
+    }
+
+    private void run(Predicate<SetUpStep> chosen, Predicate<Endpoint> at, String trouble, BooleanSupplier goesOn)
+            throws InterruptedException {
+        for (int index = 0; index < system.setUp().size(); index++) {
+            SetUpStep step = system.setUp().get(index);
+            List<Endpoint> targets = file.steps().get(index).stream().filter(at).toList();
+            if (chosen.test(step) && !targets.isEmpty()) {
+                List<InetSocketAddress> addresses = new ArrayList<>(nodes);
+                targets.forEach(target -> addresses.set(target.node(), address(target)));
+                List<Integer> ids = targets.stream().map(Endpoint::node).toList();
+                String place = trouble + " at " + system.spots().at("setup[" + (index + 1) + "]");
+                for (List<Integer> group : step.at() == SetUpStep.At.EACH
+                        ? ids.stream().map(List::of).toList()
+                        : List.of(ids)) {
+                    await(group.get(0), State.UNHEALTHY, goesOn);
+                    new ClusterSetUp(system, names, addresses, connector).ask(step, group, place, goesOn);
+                }
+            }
+        }
+    }
+
+    @Override
+    public void setUp() {
+        explaining(() -> {
+            try {
+                steps.get();
+            } catch (ExecutionException failed) {
+                throw failed.getCause() instanceof RuntimeException known ? known : new IllegalStateException(failed);
+            }
+        });
+    }
+
+    @Override
+    public void rehearse() {
+        explaining(() -> new ComposeProof(this, file, project).run());
+        usable = true;
+    }
+
+    private interface Requests {
+        void send() throws InterruptedException;
+    }
+
+    /** Before the first fault, a failure is one of the file or the host, and never a result of the product. */
+    private void explaining(Requests requests) {
+        try {
+            requests.send();
+        } catch (SystemFailure failure) {
+            throw new DescriptorFailure(failure.getMessage()
+                    + (failure instanceof DescriptorFailure ? logs.location() : logs.explain() + hints()));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new SystemFailure("interrupted while setting up " + system.name(), interrupted);
+        }
+    }
+
+    @Override
+    public void compareLeaders() {
+        // The proof has checked the leader request, and no verdict depends on it.
+    }
+
+    @Override
+    public void settle(int node, Watch.Running life) throws InterruptedException {
+        await(node, State.HEALTHY, life::alive);
+    }
+
+    @Override
+    public Optional<String> restored() {
+        return ClusterFailure.whileDoing("waiting for " + system.name() + " to recover", () -> {
+            try {
+                run(SetUpStep::restored, target -> true, "did not recover after the fault", () -> true);
+                return Optional.empty();
+            } catch (SystemFailure missing) {
+                return Optional.of(missing.getMessage());
+            }
+        });
+    }
+
+    @Override
+    public boolean answers(int node, Duration patience) {
+        return project.state(node) != State.STOPPED;
+    }
+
+    @Override
+    public List<Withdrawable> withdrawables() {
+        return List.of();
+    }
+
+    @Override
+    public boolean readsLocally() {
+        return !system.operations().get(Operation.Kind.GET).strict();
+    }
+
+    @Override
+    public Optional<List<Integer>> endpoints(int client, List<Integer> nearest) {
+        return Optional.of(file.endpoints(client, nearest));
+    }
+
+    @Override
+    public void end() {
+        steps.cancel(true);
+        super.end();
+        logs.write();
+    }
+}

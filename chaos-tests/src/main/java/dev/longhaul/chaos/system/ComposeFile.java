@@ -1,0 +1,81 @@
+package dev.longhaul.chaos.system;
+
+import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.regions.World;
+import dev.longhaul.regions.Yaml;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * What a {@code longhaul.yaml} with a {@code compose} key says in addition to an ordinary {@link SystemDescriptor}.
+ *
+ * @param topology the default of {@code -Dregions}: a name, a list of sites, or an absolute path
+ * @param failover nanoseconds that the cluster may need to fail over; each fault lasts at least this long
+ * @param endpoints the nodes to which clients connect, by the position of their region; see {@link #ANY_REGION}
+ * @param steps where each of the descriptor's setup steps is sent
+ * @param leaderAt the services that are asked whether they are the leader
+ * @param values the values of the project that requests use as secrets, by name
+ */
+@API(status = API.Status.INTERNAL)
+public record ComposeFile(ComposeStack stack, String topology, long failover, Map<Integer, List<Integer>> endpoints,
+        List<List<Endpoint>> steps, List<Endpoint> leaderAt, Map<String, String> values) {
+    /** The key that marks such a file. */
+    static final String KEY = "compose";
+    /** In {@link #endpoints}: the nodes for every region that has no entry, which use the nearest one first. */
+    static final int ANY_REGION = -1;
+
+    /** A port of a node, named as for {@link ComposeStack.Node#port}. */
+    public record Endpoint(int node, String port) {}
+
+    /** Whether a YAML document describes a Compose project. */
+    public static boolean is(Yaml document) {
+        return document instanceof Yaml.Mapping mapping && mapping.fields().containsKey(KEY);
+    }
+
+    /**
+     * Places the services in a topology, which may differ from the file's. Regions correspond by position, and a
+     * topology with one region takes all services.
+     *
+     * @throws IllegalArgumentException if the topology has too few regions
+     */
+    public World place(String name, World other) {
+        boolean single = other.nodes().stream().distinct().count() == 1;
+        return other.placed(name,
+                stack.nodes().stream().map(node -> Integer.toString(single ? 1 : node.region() + 1)).toList());
+    }
+
+    /**
+     * The nodes to which the clients of a region connect, in the order in which they try them.
+     *
+     * @param region the region's position among the topology's clients
+     * @param nearest all nodes, by their distance from that region
+     */
+    List<Integer> endpoints(int region, List<Integer> nearest) {
+        return endpoints.getOrDefault(region, nearest.stream()
+                .filter(endpoints.getOrDefault(ANY_REGION, allEndpoints())::contains).toList());
+    }
+
+    /** The nodes to which any client connects. */
+    List<Integer> allEndpoints() {
+        return endpoints.values().stream().flatMap(List::stream).distinct().toList();
+    }
+
+    /** Builds the project's own images, and returns why that failed; empty if it did not. */
+    public Optional<String> build() {
+        try {
+            stack.build();
+            return Optional.empty();
+        } catch (EngineException failed) {
+            return Optional.of("cannot start: " + new Redaction(stack.project().secrets()).apply(failed.getMessage()));
+        }
+    }
+
+    /** The values are secrets. */
+    @Override
+    public String toString() {
+        return stack.names().toString();
+    }
+}

@@ -1,0 +1,183 @@
+package dev.longhaul.chaos.system;
+
+import dev.longhaul.chaos.compose.RunningProject;
+import dev.longhaul.chaos.system.Ask.HttpAsked;
+import dev.longhaul.chaos.system.ComposeFile.Endpoint;
+import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.Belief;
+import dev.longhaul.chaos.workload.Transport.Call;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Checks a Compose project's file against the running cluster, before any fault. A mistake in the file would otherwise
+ * look like downtime, a lost write or a stale read of the product.
+ */
+final class ComposeProof {
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final long FIRST_WRITE = TimeUnit.MINUTES.toNanos(2);
+    private static final long CONVERGENCE = TimeUnit.SECONDS.toNanos(10);
+    private static final long PAUSE_MILLIS = 250;
+    /** A load balancer must have had the chance to use each of its backends. */
+    private static final int ROUNDS = 8;
+
+    private final ComposeDeployment cluster;
+    private final ComposeFile file;
+    private final RunningProject project;
+    private final String key = "longhaul-" + UUID.randomUUID().toString().substring(0, 8);
+    private String last = "no request was sent";
+    private HttpAnswer lastAnswer = HttpAnswer.of(0, "");
+    private int writes;
+
+    ComposeProof(ComposeDeployment cluster, ComposeFile file, RunningProject project) {
+        this.cluster = cluster;
+        this.file = file;
+        this.project = project;
+    }
+
+    /** @throws SystemFailure with the key of the file that is probably wrong */
+    void run() throws InterruptedException {
+        long timeout = Math.max(FIRST_WRITE, 2 * file.failover());
+        if (!eventually(timeout, this::writesSteadily)) {
+            throw new SystemFailure(place("write") + "the cluster did not accept " + ROUNDS + " writes in a row within "
+                    + TimeUnit.NANOSECONDS.toSeconds(timeout) + " s, although no fault was active. " + last
+                    + ". Check 'write', 'clients' and 'setup'.");
+        }
+        long begun = System.nanoTime();
+        if (!eventually(CONVERGENCE, () -> read(key + "-" + (writes - 1)).equals(Optional.of(value(writes - 1))))) {
+            throw wrong("read", "a read did not return the value that was just written. " + last + where());
+        }
+        if (!eventually(CONVERGENCE, () -> read(key + "-unwritten").filter(String::isEmpty).isPresent())) {
+            throw wrong("read.absent", "a read of a key that was never written did not count as absent. " + last
+                    + ". Describe that response under 'absent'.");
+        }
+        requireFreshReads();
+        requireOneLeader();
+        project.bypass(Duration.ofNanos(System.nanoTime() - begun)).ifPresent(way -> {
+            throw wrong(ComposeFile.KEY, way);
+        });
+    }
+
+    private interface Check {
+        boolean holds() throws InterruptedException;
+    }
+
+    private static boolean eventually(long timeout, Check check) throws InterruptedException {
+        for (long begun = System.nanoTime(); !check.holds(); Thread.sleep(PAUSE_MILLIS)) {
+            if (System.nanoTime() - begun > timeout) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean writesSteadily() throws InterruptedException {
+        for (int round = 0; round < ROUNDS; round++) {
+            if (!write()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private String value(int write) {
+        return key + ".v" + write;
+    }
+
+    /** Each write has a key of its own, so that an earlier write that was delayed cannot overwrite it. */
+    private boolean write() throws InterruptedException {
+        Call put = new Call.Put(key + "-" + writes, value(writes++), REQUEST_TIMEOUT.toNanos());
+        for (int node : file.allEndpoints()) {
+            if (send(node, put).kind() == Answer.Kind.DONE) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the value that the first responding endpoint has, which is empty for an absent key. */
+    private Optional<String> read(String name) throws InterruptedException {
+        for (int node : file.allEndpoints()) {
+            Answer answer = send(node, new Call.Get(name, false, REQUEST_TIMEOUT.toNanos()));
+            if (isRead(answer)) {
+                return Optional.of(answer.body());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isRead(Answer answer) {
+        return answer.kind() == Answer.Kind.DONE || answer.kind() == Answer.Kind.ABSENT;
+    }
+
+    private void requireFreshReads() throws InterruptedException {
+        for (int round = 0; round < ROUNDS; round++) {
+            Call get = new Call.Get(key + "-" + writes, false, REQUEST_TIMEOUT.toNanos());
+            if (write() && !cluster.readsLocally()) {
+                for (int node : file.allEndpoints()) {
+                    Answer answer = send(node, get);
+                    if (isRead(answer) && !answer.body().equals(value(writes - 1))) {
+                        throw wrong("read", cluster.names.label(node) + " returned a stale value although no fault was"
+                                + " active. If that is by design, add 'consistency: local'. Otherwise send reads to the"
+                                + " leader.");
+                    }
+                }
+            }
+        }
+    }
+
+    private void requireOneLeader() throws InterruptedException {
+        List<String> leaders = new ArrayList<>();
+        if (!file.leaderAt().isEmpty() && !eventually(CONVERGENCE, () -> {
+            leaders.clear();
+            for (Endpoint target : file.leaderAt()) {
+                if (cluster.claimsLeadership(target).orElse(false)) {
+                    leaders.add(cluster.names.label(target.node()));
+                }
+            }
+            return leaders.size() == 1;
+        })) {
+            throw wrong("leader", "exactly one service must give the expected response while no fault is active, but "
+                    + (leaders.isEmpty() ? "none" : String.join(" and ", leaders)) + " did");
+        }
+    }
+
+    private Answer send(int node, Call call) throws InterruptedException {
+        Dialect dialect = cluster.dialect();
+        HttpAsked asked = dialect.request(call);
+        String service = cluster.names.label(node);
+        try {
+            lastAnswer = cluster.send(node, asked, REQUEST_TIMEOUT);
+            last = service + " answered " + cluster.shown(asked) + " with " + cluster.setUp.shown(lastAnswer);
+            return dialect.answer(call, node, lastAnswer.status(), lastAnswer.body());
+        } catch (IOException silent) {
+            last = service + " did not answer " + cluster.shown(asked) + " ("
+                    + cluster.shown(Objects.requireNonNullElse(silent.getMessage(), "no connection")) + ")";
+            return new Answer(Answer.Kind.UNKNOWN, 0, Belief.NOBODY, 0, "");
+        }
+    }
+
+    private String where() {
+        String value = value(writes - 1);
+        String coded = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
+        return Shape.place(lastAnswer.json(), value::equals)
+                .or(() -> Shape.place(lastAnswer.json(), coded::equals).map(place -> place + ", coded: base64"))
+                .map(place -> ". Use 'value: " + place + "'.").orElse("");
+    }
+
+    private String place(String path) {
+        return cluster.system.spots().at(path) + ": ";
+    }
+
+    private DescriptorFailure wrong(String path, String what) {
+        return new DescriptorFailure(place(path) + what);
+    }
+}

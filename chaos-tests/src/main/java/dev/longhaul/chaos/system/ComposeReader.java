@@ -1,0 +1,211 @@
+package dev.longhaul.chaos.system;
+
+import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
+import dev.longhaul.chaos.compose.ComposeProject;
+import dev.longhaul.chaos.compose.ComposeService;
+import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.system.ComposeFile.Endpoint;
+import dev.longhaul.chaos.system.Operation.Kind;
+import dev.longhaul.chaos.system.SystemDescriptor.RoleSources;
+import dev.longhaul.chaos.system.program.Command;
+import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.ProfileException;
+import dev.longhaul.regions.World;
+import dev.longhaul.regions.Yaml;
+import dev.longhaul.text.UserPaths;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads a file with a {@code compose} key into a descriptor that has one process type for each service. The descriptor
+ * declares no leader, so the system is judged by what its clients see. Keys: {@code docs/reference/compose.md}.
+ */
+final class ComposeReader {
+    static final List<String> KEYS = List.of(ComposeFile.KEY, "name", "title", "variables", "profiles", "images",
+            "topology", "regions", "jobs", "without", "shared", "failover", "clients", "setup", "write", "read",
+            "leader");
+    static final String[] CLIENTS = {"connect", "tls", "headers", "jdbc", "libraries", "vendored", "program", "image",
+            "environment", "copy"};
+    private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
+    private static final long SECOND = 1_000_000_000;
+    private static final long DEFAULT_FAILOVER = 15 * SECOND;
+    private static final long MAX_FAILOVER = 600 * SECOND;
+    private static final Pattern SECRET = Pattern.compile("\\$\\{secret\\.([^}|]+)");
+
+    private final Path path;
+    private final Fields file;
+    private final Fields clients;
+    private final Spots spots;
+    private final ComposeProject project;
+    private final Map<String, String> values = new HashMap<>();
+    private final Set<String> secrets = new HashSet<>();
+
+    private ComposeReader(String shownName, Path path, Yaml document) {
+        this.path = path.toAbsolutePath().normalize();
+        file = Fields.of(shownName, "", document, KEYS);
+        clients = file.fields("clients", CLIENTS);
+        spots = Spots.of(shownName, document);
+        project = loadProject();
+        // Only the values that a request uses are secrets of the cluster. The others may be as common as "1".
+        SECRET.matcher(document.toString()).results().map(match -> match.group(1))
+                .filter(project.values()::containsKey).forEach(name -> values.put(name, project.values().get(name)));
+        project.values().keySet().forEach(name -> secrets.add(ClusterNames.SECRET + name));
+    }
+
+    /** @throws ProfileException with the place of the mistake and its fix */
+    static SystemDescriptor read(String shownName, Path path, Yaml document) {
+        return new ComposeReader(shownName, path, document).descriptor();
+    }
+
+    private ComposeProject loadProject() {
+        List<Path> files = new ArrayList<>();
+        for (String name : ComposePlacement.oneOrMore(file, ComposeFile.KEY)) {
+            files.add(path.resolveSibling(name).normalize());
+            if (!Files.isRegularFile(files.get(files.size() - 1))) {
+                throw file.errorAt(ComposeFile.KEY, name, "no such file in " + path.getParent());
+            }
+        }
+        if (files.isEmpty()) {
+            throw file.error(ComposeFile.KEY, "name the Compose file, such as compose.yaml");
+        }
+        Map<String, String> variables = new HashMap<>();
+        Forms.optional(file, "variables", file::fields).ifPresent(named -> named.keys().forEach(name -> {
+            if (!name.matches("(?!DOCKER_|COMPOSE_|LD_|PATH$|HOME$)[A-Za-z_]\\w*")) {
+                throw named.error(name, "this file cannot set that variable. Export it in your shell instead.");
+            }
+            variables.put(name, Forms.whole(named, name));
+        }));
+        try {
+            return ComposeProject
+                    .load(new ComposeProject.Source(files, variables, ComposePlacement.oneOrMore(file, "profiles")));
+        } catch (EngineException rejected) {
+            throw file.error(ComposeFile.KEY, rejected.getMessage());
+        }
+    }
+
+    private SystemDescriptor descriptor() {
+        String topology = topology();
+        ComposePlacement placement = new ComposePlacement(file, project, load(topology));
+        Map<Integer, List<Integer>> endpoints = placement.connect(clients);
+        ComposeRequests requests = new ComposeRequests(file, clients, placement, secrets,
+                endpoints.values().stream().flatMap(List::stream).distinct().toList());
+        Operation write = requests.write();
+        Operation read = requests.read();
+        if (Protocols.of(write.ask().method()) != Protocols.of(read.ask().method())) {
+            throw file.error("read", "the write and the read must use the same protocol");
+        }
+        List<Endpoint> leaderAt = requests.leaderTargets();
+        ComposeStack stack = placement.stack(service -> images(service).get(0));
+        long failover = file.has("failover") ? file.duration("failover", SECOND, MAX_FAILOVER) : DEFAULT_FAILOVER;
+        Stream<Ask> asks = Stream.of(Stream.of(write.ask()), requests.steps().stream().map(SetUpStep::ask),
+                requests.leader().stream().map(Poll::ask)).flatMap(each -> each);
+        Set<String> methods = asks.map(Ask::method).collect(Collectors.toSet());
+        String name = name();
+        return new SystemDescriptor(name, file.has("title") ? file.text("title") : name, "", "", false,
+                stack.services().stream().map(this::kind).toList(), Map.of(), Map.of(),
+                Optional.of(TimingForms.fixed(failover)),
+                new SetUpStep(SetUpStep.At.ANY, false, false, read.ask(), read.answers().get(0).when(), failover,
+                        Map.of()),
+                requests.steps(), new RoleSources(Optional.empty(), requests.leader().stream().toList(), false, true),
+                Map.of(Kind.PUT, write, Kind.GET, read), Optional.empty(), jdbc(methods), program(methods),
+                new Requirements(new Libraries(ComposePlacement.oneOrMore(clients, "libraries"), Optional.empty(),
+                        spots.at("clients.libraries"), Forms.optional(clients, "vendored", clients::text)), Map.of(),
+                        Forms.yes(clients, "tls")),
+                List.of(), OptionalLong.empty(), spots, Map.of(),
+                Optional.of(new ComposeFile(stack, topology, failover, endpoints, requests.stepTargets(), leaderAt,
+                        Map.copyOf(values))))
+                .in(path.getParent());
+    }
+
+    /** A file called {@code longhaul.yaml} takes the name of its project. */
+    private String name() {
+        String stem = ProjectFiles.stem(path);
+        String name = file.has("name") ? file.text("name") : stem.equals(SystemFiles.OWN) ? project.name() : stem;
+        if (!name.matches("\\w[\\w.-]{0,62}") || name.equals(SystemFiles.OWN)) {
+            throw file.error("name", "'" + name + "' cannot name a system. Set 'name' to a word of letters, digits and"
+                    + " hyphens, such as my-cluster.");
+        }
+        return name;
+    }
+
+    private String topology() {
+        String text = file.has("topology") ? file.text("topology") : DEFAULT_TOPOLOGY;
+        return UserPaths.isPath(text) ? path.resolveSibling(text).toString() : text;
+    }
+
+    private World load(String topology) {
+        try {
+            return World.load(topology);
+        } catch (ProfileException wrong) {
+            throw file.error("topology", wrong.getMessage());
+        }
+    }
+
+    private ProcessKind kind(ComposeService service) {
+        return new ProcessKind(service.name(), images(service), Optional.empty(), Optional.empty(), List.of(),
+                List.of(new Port(ComposeStack.CLIENT_PORT, false, true)), List.of(), Map.of(), Map.of(),
+                Optional.empty());
+    }
+
+    /** An entry of {@code images} names a service, or an image of the Compose file. */
+    private List<String> images(ComposeService service) {
+        Optional<Fields> replaced = Forms.optional(file, "images", file::fields);
+        replaced.ifPresent(named -> named.keys().stream()
+                .filter(key -> project.services().stream()
+                        .noneMatch(one -> key.equals(one.service()) || key.equals(one.text("image"))))
+                .findFirst().ifPresent(key -> {
+                    throw named.error(key, "the Compose file has no service or image with this name");
+                }));
+        return replaced.flatMap(named -> Stream.of(service.service(), service.text("image")).filter(named::has)
+                .map(key -> ComposePlacement.oneOrMore(named, key)).filter(names -> !names.isEmpty()).findFirst())
+                .orElseGet(() -> List.of(ComposeStack.imageOf(project, service)));
+    }
+
+    private Optional<Template> jdbc(Set<String> methods) {
+        if (!methods.contains("SQL")) {
+            return Optional.empty();
+        }
+        require("jdbc", "SQL", "jdbc:postgresql://${address}/postgres?user=postgres");
+        Set<String> known = new HashSet<>(secrets);
+        known.add(SystemReader.ADDRESS);
+        return Optional.of(Forms.template(clients, "jdbc", known));
+    }
+
+    private Optional<ClientProgram> program(Set<String> methods) {
+        if (methods.contains("PROGRAM")) {
+            if (methods.contains(Command.IN_REGION)) {
+                throw file.error("clients", "a file cannot have both PROGRAM and RUN requests. Use EXEC in steps.");
+            }
+            require("program", "PROGRAM", "{command: [python3, client.py], images: [python:3]}");
+            return Optional.of(new ProgramForms(clients.fields("program", ProgramForms.KEYS), secrets, Map.of())
+                    .read(spots, true));
+        }
+        if (!methods.contains(Command.IN_REGION)) {
+            return Optional.empty();
+        }
+        require("image", Command.IN_REGION, "the name of a service whose image has the command");
+        List<String> images = project.named(clients.text("image")).stream().findFirst().map(this::images)
+                .orElse(List.of(clients.text("image")));
+        return Optional.of(new ClientProgram(List.of("/bin/sh"), Forms.templatesByName(clients, "environment", secrets),
+                Optional.empty(), spots.at("clients.image"), images, ProgramForms.copied(clients)));
+    }
+
+    private void require(String key, String method, String example) {
+        if (!clients.has(key)) {
+            throw file.error("clients", "the key '" + key + "' is missing, and " + method + " requests need it."
+                    + " Example: " + example);
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package dev.longhaul.chaos.system;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.system.ComposeFile.Endpoint;
+import dev.longhaul.chaos.system.Condition.Statuses;
+import dev.longhaul.chaos.system.Operation.Kind;
+import dev.longhaul.chaos.system.program.Command;
+import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.regions.Fields;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the write, the read, the setup steps and the leader request of a Compose project's file. */
+final class ComposeRequests {
+    /** In setup steps and the leader request: the name of the service that receives the request. */
+    static final String SERVICE = "service";
+    private static final String AT = "at";
+    private static final String ANY = "any";
+    private static final String[] WRITE = keys("version");
+    private static final String[] READ = keys("value", "coded", "version", "absent", "consistency");
+    private static final String[] STEP = keys(AT, ANY, "restart", "restored", "within", "keep");
+    private static final String[] LEADER = keys(AT);
+    private static final long POLL_INTERVAL = 100_000_000;
+    private static final long STEP_TIMEOUT = 120_000_000_000L;
+    private static final int MAX_STEPS = 100;
+    private static final List<Statuses> NOT_FOUND = List.of(new Statuses(404, 404));
+
+    private final Fields file;
+    private final Fields clients;
+    private final ComposePlacement placement;
+    private final Set<String> secrets;
+    private final List<SetUpStep> steps = new ArrayList<>();
+    private final List<List<Endpoint>> stepTargets = new ArrayList<>();
+
+    /**
+     * Reads the setup steps.
+     *
+     * @param secrets the variables that requests can use; the secrets that steps keep are added
+     * @param clientNodes where a step without a target is sent
+     */
+    ComposeRequests(Fields file, Fields clients, ComposePlacement placement, Set<String> secrets,
+            List<Integer> clientNodes) {
+        this.file = file;
+        this.clients = clients;
+        this.placement = placement;
+        this.secrets = secrets;
+        if (file.has("setup")) {
+            file.list("setup", 0, MAX_STEPS, List.of(STEP)).forEach(step -> addStep(step, clientNodes));
+        }
+    }
+
+    private static String[] keys(String... own) {
+        return Stream.of(RequestForms.ASK, RequestForms.CONDITION, List.of(own)).flatMap(List::stream)
+                .toArray(String[]::new);
+    }
+
+    private Set<String> known(String... more) {
+        return Stream.concat(secrets.stream(), Stream.of(more)).collect(Collectors.toSet());
+    }
+
+    private void addStep(Fields step, List<Integer> clientNodes) {
+        if (step.has(AT) && step.has(ANY)) {
+            throw step.error(ANY, "a step goes either to each service under 'at' or to one under 'any'. Keep one key.");
+        }
+        if (step.has(AT) || step.has(ANY) || runsInService(step)) {
+            stepTargets.add(placement.endpoints(step, step.has(ANY) ? ANY : AT, needsPort(step)));
+        } else {
+            stepTargets.add(clientNodes.stream().map(node -> new Endpoint(node, ComposeStack.CLIENT_PORT)).toList());
+        }
+        Map<String, JsonPointer> keep = new LinkedHashMap<>();
+        if (step.has("keep")) {
+            Fields named = step.fields("keep");
+            named.keys().forEach(name -> keep.put(name, RequestForms.placeOrBody(named, name).orElseThrow()));
+        }
+        Set<String> known = known(SERVICE);
+        steps.add(new SetUpStep(step.has(AT) ? SetUpStep.At.EACH : SetUpStep.At.ANY, Forms.yes(step, "restart"),
+                Forms.yes(step, "restored"), RequestForms.step(step, known), success(step, known),
+                step.has("within") ? Forms.within(step) : STEP_TIMEOUT, keep));
+        keep.keySet().forEach(name -> secrets.add(ClusterNames.SECRET + name));
+    }
+
+    private static boolean runsInService(Fields request) {
+        return request.text("ask").startsWith(Command.IN_SERVICE + " ");
+    }
+
+    /** Commands and client programs find a service by its node id. */
+    private static boolean needsPort(Fields request) {
+        return RequestForms.protocol(request).body(List.of()).isEmpty();
+    }
+
+    private static Condition success(Fields request, Set<String> known) {
+        return RequestForms.condition(request, SystemReader.GOOD, known);
+    }
+
+    List<SetUpStep> steps() {
+        return List.copyOf(steps);
+    }
+
+    List<List<Endpoint>> stepTargets() {
+        return List.copyOf(stepTargets);
+    }
+
+    /** The request whose expected response means that the service is the leader. */
+    Optional<Poll> leader() {
+        return Forms.optional(file, "leader", key -> file.fields(key, LEADER))
+                .map(leader -> new Poll(RequestForms.ask(leader, Map.of(), known(SERVICE)), POLL_INTERVAL,
+                        success(leader, known(SERVICE)), Optional.empty()));
+    }
+
+    List<Endpoint> leaderTargets() {
+        return Forms.optional(file, "leader", key -> file.fields(key, LEADER))
+                .map(leader -> placement.endpoints(leader, AT, needsPort(leader))).orElse(List.of());
+    }
+
+    /** A write that gets any other response than the expected one may still have taken effect. */
+    Operation write() {
+        Fields write = file.fields("write", WRITE);
+        Set<String> known = known("key", "value");
+        return operation(Kind.PUT, false, write, known,
+                List.of(meaning(success(write, known), Answer.Kind.DONE, write, Optional.empty())));
+    }
+
+    Operation read() {
+        Fields read = file.fields("read", READ);
+        Set<String> known = known("key");
+        JsonPointer place = RequestForms.placeOrBody(read, "value").orElse(JsonPointer.empty());
+        Condition found = success(read, known);
+        Condition absent = read.has("absent")
+                ? RequestForms.condition(read.fields("absent", RequestForms.CONDITION.toArray(String[]::new)),
+                        List.of(), known)
+                : new Condition(NOT_FOUND, Optional.empty(), List.of(), Map.of(), List.of(), Map.of());
+        Condition empty = new Condition(found.statuses(), place.matches()
+                ? Optional.of(Pattern.compile("\\A\\s*\\z"))
+                : found.text(), found.has(), place.matches() ? found.where() : withEmpty(found.where(), place),
+                found.same(), found.sizes());
+        boolean strict = !read.has("consistency")
+                || read.word("consistency", List.of("linearizable", "local")).equals("linearizable");
+        return operation(Kind.GET, strict, read, known,
+                List.of(meaning(absent, Answer.Kind.ABSENT, read, Optional.empty()),
+                        meaning(empty, Answer.Kind.ABSENT, read, Optional.empty()),
+                        meaning(found, Answer.Kind.DONE, read, Optional.of(place))));
+    }
+
+    private static Map<JsonPointer, Template> withEmpty(Map<JsonPointer, Template> where, JsonPointer place) {
+        Map<JsonPointer, Template> all = new HashMap<>(where);
+        all.put(place, Template.of("", List.of()));
+        return all;
+    }
+
+    private static Meaning meaning(Condition when, Answer.Kind kind, Fields request, Optional<JsonPointer> value) {
+        // Commands end their output with a line break.
+        Meaning.Coded coded = request.has("coded")
+                ? Forms.constant(request, "coded", Meaning.Coded.class)
+                : Meaning.Coded.LINE;
+        return new Meaning(when, kind, value, coded, RequestForms.place(request, "version"), Optional.empty(), false,
+                Optional.empty());
+    }
+
+    private Operation operation(Kind kind, boolean strict, Fields request, Set<String> known, List<Meaning> meanings) {
+        if (runsInService(request)) {
+            throw request.error("ask", "EXEC runs inside a service, so no link would delay it. Use RUN, which runs the"
+                    + " command in each client's region.");
+        }
+        Ask ask = RequestForms.ask(request, Forms.templatesByName(clients, "headers", secrets), known);
+        List<String> used = Stream.concat(Stream.of(ask.path(), ask.body()), ask.headers().values().stream())
+                .flatMap(Template::names).toList();
+        Stream.of("key", "value").filter(known::contains).filter(name -> !used.contains(name)).findFirst()
+                .ifPresent(name -> {
+                    throw request.error("ask", "the request does not use ${" + name + "}. Add it.");
+                });
+        List<Meaning> own = RequestForms.protocol(request).answers();
+        return new Operation(kind, strict, ask, own.isEmpty() ? meanings : own);
+    }
+}
