@@ -54,7 +54,8 @@ final class FigureTables {
 
     FigureTables(Analysis analysis) {
         facts = new Facts(analysis);
-        all = analysis.cells().stream().map(result -> facts.figures(result.cell())).toList();
+        all = analysis.cells().stream().filter(result -> result.project().isEmpty())
+                .map(result -> facts.figures(result.cell())).toList();
         // As on the pages, a product is judged against the RTO and RPO, and a timeout setting against its objectives.
         Column verdict = new Column("Verdict", "", figures -> verdict(
                 facts.products() ? DecisionTitle.status(facts, figures.result().cell()) : Status.of(figures.result())));
@@ -63,11 +64,20 @@ final class FigureTables {
 
     /** The headline figures and the verdicts. */
     String main() {
+        if (all.isEmpty() && !facts.projects().isEmpty()) {
+            return "";
+        }
         boolean simulated = all.stream().anyMatch(figures -> spurious(figures).endsWith("*"));
         return table("Configuration\n(timeouts in ms)", main)
                 + Stream.concat(measured(main).stream().map(Column::note), Stream.of(simulated ? "* Simulated." : ""))
                         .filter(note -> !note.isEmpty()).map(note -> note + System.lineSeparator())
                         .collect(Collectors.joining());
+    }
+
+    /** One table for each Compose project. The other tables leave these out. */
+    String projects() {
+        return facts.projects().stream().map(result -> ServiceTable.of(facts, result))
+                .collect(Collectors.joining(System.lineSeparator()));
     }
 
     /** Write downtime by fault, which is how products are compared; empty for other runs without a region loss. */

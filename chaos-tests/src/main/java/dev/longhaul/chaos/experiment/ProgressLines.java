@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Decides which lines a run prints about its trials: one per configuration and warnings, or one per trial. */
 final class ProgressLines {
@@ -32,12 +33,19 @@ final class ProgressLines {
 
     private final Console console;
     private final RunProgress progress;
+    private final Function<Cell, String> label;
     private final Map<Cell, Tally> tallies = new HashMap<>();
     private final Set<List<Object>> warned = new HashSet<>();
     private final Map<TrialKind, Integer> lackedTime = new EnumMap<>(TrialKind.class);
     private int configurations;
 
     ProgressLines(Console console, RunProgress progress) {
+        this(console, progress, Cell::label);
+    }
+
+    /** @param label names a configuration */
+    ProgressLines(Console console, RunProgress progress, Function<Cell, String> label) {
+        this.label = label;
         this.console = console;
         this.progress = progress;
     }
@@ -56,18 +64,20 @@ final class ProgressLines {
         tally.untimed += trial.valid() && imprecise ? 1 : 0;
         tally.unrecovered += unrecovered ? 1 : 0;
         if (console.verbose()) {
-            console.line(String.format(Locale.ROOT, "%-4s %-32s %-16s %s  (%s)", trial.trial(), trial.cell().label(),
-                    kind, result, progress.now().text()));
+            console.line(
+                    String.format(Locale.ROOT, "%-4s %-32s %-16s %s  (%s)", trial.trial(), label.apply(trial.cell()),
+                            kind, result, progress.now().text()));
         } else if ((!trial.valid() || unrecovered) && warned.add(List.of(trial.cell(), trial.kind(), unrecovered))) {
             console.line(
-                    "Warning: " + trial.cell().label() + ", trial " + trial.trial() + " (" + kind + "): " + result);
+                    "Warning: " + label.apply(trial.cell()) + ", trial " + trial.trial() + " (" + kind + "): "
+                            + result);
         }
     }
 
     /** Planned trials will not run. Lack of time is common, so it is reported once, by {@link #skippedForTime()}. */
     synchronized void skipped(Cell cell, Map<TrialKind, Integer> trials, String reason) {
         tally(cell).skipped += TrialWords.total(trials);
-        String line = cell.label() + ": skipped " + TrialWords.count(TrialWords.total(trials), "trial") + " ("
+        String line = label.apply(cell) + ": skipped " + TrialWords.count(TrialWords.total(trials), "trial") + " ("
                 + TrialWords.byKind(trials) + "): " + reason;
         if (reason.equals(TrialLog.NO_TIME)) {
             trials.forEach((kind, count) -> lackedTime.merge(kind, count, Integer::sum));
@@ -86,7 +96,7 @@ final class ProgressLines {
         tally.reported = tally.trials;
         tally.number = tally.number == 0 ? ++configurations : tally.number;
         Progress now = progress.now();
-        console.line(tally.number + "/" + progress.configurations() + " " + cell.label() + ": "
+        console.line(tally.number + "/" + progress.configurations() + " " + label.apply(cell) + ": "
                 + TrialWords.count(tally.trials, "trial") + " run" + some(tally.discarded, "discarded")
                 + some(tally.untimed, "too imprecise to time") + some(tally.unrecovered, "without recovery")
                 + some(tally.skipped, "skipped") + some(postponed, "postponed")

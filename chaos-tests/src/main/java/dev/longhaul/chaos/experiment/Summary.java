@@ -33,7 +33,9 @@ public final class Summary {
         // Schedules measure no setting, so its verdict would always be "Not enough data".
         String main = ScenarioFigures.onlySchedules(analysis) ? "" : figures.main() + missingLeaders(analysis);
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
-        return Stream.of(main, figures.downtime(), figures.recovery(), schedules(Schedules.of(analysis)),
+        return Stream.of(main, figures.downtime(), figures.recovery(),
+                ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
+                schedules(analysis.run().header(), Schedules.of(analysis)),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), table(ServedTable.of(analysis.run())),
                 table(ScenarioTables.clientRegions(scenarios)))
                 .filter(table -> !table.isEmpty())
@@ -80,7 +82,7 @@ public final class Summary {
         return text.toString();
     }
 
-    private static String schedules(List<Schedules> schedules) {
+    private static String schedules(RunHeader header, List<Schedules> schedules) {
         if (schedules.isEmpty()) {
             return "";
         }
@@ -88,9 +90,9 @@ public final class Summary {
         rows.add(List.of("Fault schedules", "Run", "Unsafe", "Invalid", "Never ready", "No recovery",
                 "Time without a leader"));
         for (Schedules played : schedules) {
-            rows.add(List.of(played.cell().label(), Long.toString(played.unsafe().n()), hits(played.unsafe()),
+            rows.add(List.of(header.label(played.cell()), Long.toString(played.unsafe().n()), hits(played.unsafe()),
                     hits(played.invalid()), hits(played.unready()), hits(played.unrecovered()),
-                    Numbers.percent(played.leaderless())));
+                    header.compose(played.cell()) ? "-" : Numbers.percent(played.leaderless())));
         }
         return table(rows);
     }

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  */
 final class Freshness {
     private final CheckTally lost = new CheckTally(Safety.NOTHING_LOST);
-    private final CheckTally stale = new CheckTally("no stale read");
+    private final CheckTally stale = new CheckTally(Safety.NOTHING_STALE);
     private final List<Violation> staleLocal = new ArrayList<>();
     private final Map<Index, Operation> indices = new HashMap<>();
 

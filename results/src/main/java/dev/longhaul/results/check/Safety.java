@@ -26,6 +26,8 @@ public record Safety(List<CheckResult> checks, List<Violation> staleLocalReads, 
     /** The check that finds acknowledged writes that are gone. */
     public static final String NOTHING_LOST = "no acknowledged write is lost";
 
+    /** The check that finds stale reads among the linearizable ones. */
+    public static final String NOTHING_STALE = "no stale read";
     /** What the search for orders may take: most histories take milliseconds. */
     private static final Duration BUDGET = Duration.ofSeconds(40);
 

@@ -2,6 +2,7 @@ package dev.longhaul.results.check;
 
 import dev.longhaul.results.check.linearizability.Limits;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,16 @@ final class SafetyChecks {
         return cluster -> !own.contains(cluster);
     }
 
+    /** Longhaul numbers the terms of a Compose project itself, so they could never show two leaders in one term. */
+    private List<RunEvent> withRealTerms() {
+        Set<String> polled = run.trials().stream()
+                .filter(trial -> run.header() != null && run.header().compose(trial.cell())).map(TrialRecord::cluster)
+                .collect(Collectors.toSet());
+        return polled.isEmpty()
+                ? run.events()
+                : run.events().stream().filter(event -> !polled.contains(event.cluster())).toList();
+    }
+
     /**
      * Each check in the order of a report.
      *
@@ -48,7 +59,7 @@ final class SafetyChecks {
      */
     List<CheckResult> run(Limits limits) {
         List<CheckResult> checks = new ArrayList<>();
-        checks.add(timed(() -> ElectionSafetyCheck.check(run.events())));
+        checks.add(timed(() -> ElectionSafetyCheck.check(withRealTerms())));
         checks.add(each(freshness::accept, freshness::writes));
         checks.add(timed(freshness::reads));
         if (limits != null) {

@@ -56,7 +56,9 @@ public record Assessment(Choice choice, Goals goals, boolean multiRegion) {
         if (choice.misses(goals)) {
             return Grade.MISSES_OBJECTIVE;
         }
-        if (!choice.acceptable(goals)) {
+        boolean untested = choice.cell().project().isPresent()
+                && choice.cell().verdict().kind() == Verdict.Kind.NOT_ENOUGH_DATA;
+        if (untested || !choice.acceptable(goals)) {
             return Grade.UNKNOWN;
         }
         boolean conclusive = complete() && choice.withdrawals() >= CONCLUSIVE_TRIALS && FAULTS.stream()

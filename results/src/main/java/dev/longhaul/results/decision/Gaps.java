@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.Wait;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
@@ -26,18 +27,20 @@ final class Gaps {
 
     private final Map<String, List<Operation>> byTrial;
     private final Lateness lateness;
+    private final RunHeader header;
 
     /** @param byTrial operations of the run */
-    private Gaps(Map<String, List<Operation>> byTrial, Lateness lateness) {
+    private Gaps(Map<String, List<Operation>> byTrial, Lateness lateness, RunHeader header) {
         this.byTrial = byTrial;
         this.lateness = lateness;
+        this.header = header;
     }
 
     /** Of all clients of a run. */
     static Gaps of(Run run) {
         Map<String, List<Operation>> operations = new HashMap<>();
         run.operations().forEach(o -> operations.computeIfAbsent(o.trial(), t -> new ArrayList<>()).add(o));
-        return new Gaps(operations, Lateness.of(run));
+        return new Gaps(operations, Lateness.of(run), run.header());
     }
 
     private interface Looking<T> {
@@ -129,7 +132,10 @@ final class Gaps {
         boolean served = byTrial.getOrDefault(trial.trial().trial(), List.of()).stream()
                 .anyMatch(o -> o.t() >= from && o.end() <= healing && o.writes()
                         && o.outcome() == Operation.Outcome.OK);
-        return served ? Math.max(healing, trial.trial().phases().end()) : healing;
+        // A Compose trial has already waited for every client, so an outage that the heal ends stays a lower bound.
+        return served && !header.compose(trial.trial().cell())
+                ? Math.max(healing, trial.trial().phases().end())
+                : healing;
     }
 
     /** The longest wait of one trial; empty where the region meant to do nothing of the kind. */

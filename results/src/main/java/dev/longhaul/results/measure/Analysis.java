@@ -71,7 +71,7 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
             for (TrialRecord trial : cluster.trials) {
                 TrialResult result = TrialMeasures.of(cluster, trial, seen);
                 own.add(result);
-                cells(cells, header, trial.cell()).accept(cluster, result);
+                cells(cells, header, trial.cell()).accept(cluster, result, seen);
             }
             trials.addAll(own);
             clients.computeIfAbsent(cluster.cell, ClientMeasures::new).accept(cluster, own,

@@ -51,8 +51,9 @@ public final class CellAnalysis {
             fold = new Fold(part.header(), cluster, ClusterRun.world(part, trial), trial.cell());
         }
         ClusterRun run = ClusterRun.part(part, fold);
-        TrialResult result = TrialMeasures.of(run, trial, check(part));
-        measures.accept(run, result);
+        List<Violation> found = check(part);
+        TrialResult result = TrialMeasures.of(run, trial, found);
+        measures.accept(run, result, found);
         return result;
     }
 

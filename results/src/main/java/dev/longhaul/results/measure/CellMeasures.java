@@ -28,6 +28,7 @@ final class CellMeasures {
     private final Cell cell;
     private final boolean expectations;
     private final boolean leaderless;
+    private final Optional<ServiceMeasures> project;
     private final QuietTime quiet = new QuietTime();
     private final Writes writes = new Writes();
     private final List<TrialResult> results = new ArrayList<>();
@@ -45,9 +46,13 @@ final class CellMeasures {
         this.cell = cell;
         this.expectations = expectations;
         leaderless = header.leaderless(cell);
+        project = Optional.of(header.services(cell)).filter(names -> !names.isEmpty())
+                .map(names -> new ServiceMeasures(world, cell, names));
     }
 
-    void accept(ClusterRun run, TrialResult result) {
+    /** @param violations includes stale local reads */
+    void accept(ClusterRun run, TrialResult result, List<Violation> violations) {
+        project.ifPresent(services -> services.accept(run, result, violations));
         TrialRecord trial = result.trial();
         TrialResult kept = kept(result);
         results.add(kept);
@@ -163,7 +168,8 @@ final class CellMeasures {
                 .map(t -> TwinMeasures.of(t, busy ? List.of() : recoveries, busy ? Quiet.NONE : seen, header.seed()));
         CellResult open = new CellResult(cell, counts, seen, recoveries, splits, writes.result(), availability,
                 List.copyOf(traffic.values()), LostRegions.of(this.world, results, leaderless), clockError, measured,
-                null, leaderless, FollowerTimer.of(header, cell));
+                null, leaderless, FollowerTimer.of(header, cell),
+                project.map(services -> services.result(counts.keySet())));
         boolean simulated = !results.isEmpty() && header.backendDescription().simulated();
         return open.with(new VerdictRules(objectives, open, world, Stalls.replacement(this.world, cell.timeouts()),
                 violations.size(), simulated).verdict());

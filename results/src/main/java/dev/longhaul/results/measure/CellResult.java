@@ -19,11 +19,21 @@ import dev.longhaul.results.record.TrialKind;
  * @param twin its simulated twin, if one ran
  * @param leaderless whether no node of its system ever leads: all that is about leaders is empty, and the nodes were hit one after the other
  * @param timer the election timer of its nodes
+ * @param project the figures by service and region, if the system is a Compose project
  */
 public record CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
         List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
         List<TrafficRate> traffic, List<LostRegion> lostRegions, OptionalLong clockError, Optional<Twin> twin,
-        Verdict verdict, boolean leaderless, FollowerTimer timer) {
+        Verdict verdict, boolean leaderless, FollowerTimer timer, Optional<ServiceFaults> project) {
+    /** Creates the result of a system that is not a Compose project. */
+    public CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
+            List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
+            List<TrafficRate> traffic, List<LostRegion> lostRegions, OptionalLong clockError, Optional<Twin> twin,
+            Verdict verdict, boolean leaderless, FollowerTimer timer) {
+        this(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions, clockError, twin,
+                verdict, leaderless, timer, Optional.empty());
+    }
+
     /** Of nodes whose election timer is reset by each heartbeat. */
     public CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
             List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
@@ -53,13 +63,13 @@ public record CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Qui
     /** The same cell judged so. */
     CellResult with(Verdict judged) {
         return new CellResult(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions,
-                clockError, twin, judged, leaderless, timer);
+                clockError, twin, judged, leaderless, timer, project);
     }
 
     /** Returns the same results for nodes with another election timer. */
     public CellResult timedBy(FollowerTimer other) {
         return new CellResult(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions,
-                clockError, twin, verdict, leaderless, other);
+                clockError, twin, verdict, leaderless, other, project);
     }
 
     /** Returns the longest leader pause that cannot cause an election, ns. */

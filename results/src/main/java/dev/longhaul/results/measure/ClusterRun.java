@@ -42,6 +42,7 @@ final class ClusterRun {
     final boolean leaderless;
     final FollowerTimer timer;
     final List<TrialRecord> trials;
+    final List<RunEvent> events;
     /** Of its events. */
     final List<RunEvent.RoleChanged> roles = new ArrayList<>();
     final List<RunEvent.Stall> stalled = new ArrayList<>();
@@ -74,7 +75,7 @@ final class ClusterRun {
         this.longest = operations.isEmpty()
                 ? 0
                 : operations.stream().mapToLong(o -> o.end() - o.t()).max().orElseThrow();
-        List<RunEvent> events = inOrder(lines.events()) ? lines.events() : sorted(lines.events(), BY_EVENT);
+        this.events = inOrder(lines.events()) ? lines.events() : sorted(lines.events(), BY_EVENT);
         this.clockError = clockError(events);
         this.found = fold.next();
         fold(events, fold.observer);

@@ -61,7 +61,7 @@ public record RecoveryTimes(TrialKind kind, Sample lengths, Sample service, Samp
                 seen.stream().allMatch(one -> one.caughtUp() || one.redundant() == 0));
     }
 
-    private static Sample sinceHeal(List<RecoveryRecord> seen, ToLongFunction<RecoveryRecord> instant) {
+    static Sample sinceHeal(List<RecoveryRecord> seen, ToLongFunction<RecoveryRecord> instant) {
         return Sample.of(
                 seen.stream().filter(one -> instant.applyAsLong(one) > 0)
                         .mapToLong(one -> instant.applyAsLong(one) - one.from()),

@@ -29,7 +29,8 @@ final class TwinFindings {
             case TIME_TO_LEADER -> RealFindings.median(Metric.TIME_TO_LEADER, losing(twin), real.limit(),
                     Finding.SIMULATED);
             case TIME_TO_FIRST_WRITE -> firstWrite(real);
-            case VIOLATIONS, LEADERLESS_SHARE, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, WRITE_FACTOR, QUIET_TIME ->
+            case VIOLATIONS, LEADERLESS_SHARE, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, WRITE_FACTOR, QUIET_TIME,
+                    SINGLE_POINTS ->
                 real;
         };
         return Double.isNaN(simulated.value()) ? real : simulated;

@@ -64,7 +64,9 @@ public record Verdict(Kind kind, Finding deciding, List<Finding> findings) {
         /** Median write latency over what round trips and a sync of a disk take, worst pair of the world; a factor. */
         WRITE_FACTOR,
         /** Fault-free time observed, ns. */
-        QUIET_TIME
+        QUIET_TIME,
+        /** Services and regions of a Compose project whose failure stopped writes until the heal. A count; limit 0. */
+        SINGLE_POINTS
     }
 
     /**

@@ -60,6 +60,9 @@ final class VerdictRules {
     }
 
     Verdict verdict() {
+        if (cell.project().isPresent()) {
+            return ServiceVerdict.of(cell.project().get(), objectives, violations());
+        }
         Optional<Twin> heard = cell.twin()
                 .filter(twin -> !twin.disagrees() && !(cell.leaderless() && real.areLaterThan(twin)));
         Optional<TwinFindings> twin = heard.map(TwinFindings::new);

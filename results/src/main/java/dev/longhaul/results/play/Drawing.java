@@ -192,7 +192,7 @@ final class Drawing {
             return "down";
         }
         if (scene.leaderless) {
-            return "up";
+            return node.leads() ? "leader" : "up";
         }
         String role = switch (node.role()) {
             case Leader -> "leader";

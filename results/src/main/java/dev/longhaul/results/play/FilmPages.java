@@ -75,7 +75,10 @@ public final class FilmPages {
         if (scene.trial.outcome() == TrialRecord.Outcome.FAILED_TO_START) {
             return "The cluster fails to start" + where;
         }
-        String who = scene.leaderless ? "A node" : "The leader";
+        String who = scene.compose
+                ? scene.fault().map(FaultRecord::nodes).filter(nodes -> nodes.size() == 1)
+                        .map(nodes -> "Service " + scene.names.all(nodes)).orElse("A region")
+                : scene.leaderless ? "A node" : "The leader";
         return switch (scene.trial.kind()) {
             case COLD_START -> "A cluster starts" + where;
             case KILL -> who + " is killed" + where;

@@ -21,10 +21,17 @@ final class Names {
             Map.entry("af-south-1", "Cape Town"), Map.entry("me-south-1", "Bahrain"));
 
     private final List<String> regions;
+    private final List<String> services;
 
     /** @param regions of node 0, 1, ... */
     Names(List<String> regions) {
+        this(regions, List.of());
+    }
+
+    /** @param services the name of each node of a Compose project; otherwise empty */
+    Names(List<String> regions, List<String> services) {
         this.regions = regions;
+        this.services = services;
     }
 
     static String place(String region) {
@@ -35,6 +42,9 @@ final class Names {
     String node(int node) {
         if (node < 0 || node >= regions.size()) {
             return "node " + node;
+        }
+        if (!services.isEmpty()) {
+            return services.get(node);
         }
         String region = regions.get(node);
         return Collections.frequency(regions, region) == 1

@@ -9,6 +9,10 @@ final class Opening {
     }
 
     static String text(Scene scene, long t) {
+        if (scene.compose) {
+            return scene.leaders(t).stream().findFirst().map(node -> scene.names.node(node) + " claims leadership. ")
+                    .orElse("") + "The clients’ requests show whether the project is available.";
+        }
         if (scene.leaderless) {
             return "This system has no leader, so only the clients’ requests show whether it is available.";
         }

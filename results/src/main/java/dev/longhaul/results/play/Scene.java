@@ -32,6 +32,7 @@ final class Scene {
     /** Whether Longhaul's own nodes stood there, whose protocol is known to the letter. */
     final boolean own;
     final boolean leaderless;
+    final boolean compose;
     final boolean simulated;
     final FollowerTimer timer;
     final Names names;
@@ -57,7 +58,8 @@ final class Scene {
         leaderless = run.header().leaderless(trial.cell());
         simulated = run.header().backendDescription().simulated();
         timer = FollowerTimer.of(run.header(), trial.cell());
-        names = new Names(world.nodes());
+        names = new Names(world.nodes(), run.header().services(trial.cell()));
+        compose = run.header().compose(trial.cell());
         Predicate<RunLine> cluster = line -> line.cluster().equals(trial.cluster());
         List<RunEvent> events = run.events().stream().filter(cluster).toList();
         nodes = new Standings(world.nodes().size(), world.nonVoters(), events,

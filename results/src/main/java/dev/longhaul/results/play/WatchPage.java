@@ -35,7 +35,7 @@ final class WatchPage {
         MapLayout layout = film.layout();
         TrialRecord trial = film.scene().trial;
         return new WatchPage(film, new Drawing(film, layout), FilmJson.of(film, layout)).page(
-                cell(trial.cell()) + ", trial " + trial.trial()
+                (film.scene().compose ? trial.cell().world() : cell(trial.cell())) + ", trial " + trial.trial()
                         + (film.scene().simulated ? ", simulated" : ""),
                 title, lesson, Legend.of(film), notes(film));
     }
@@ -139,7 +139,9 @@ final class WatchPage {
     private static String notes(Film film) {
         Scene scene = film.scene();
         StringBuilder html = new StringBuilder("<p>");
-        html.append(text("Times, roles and terms come from the nodes’ " + (scene.own ? "event records. " : "logs. ")
+        html.append(text((scene.compose
+                ? "Times come from Longhaul’s own records. "
+                : "Times, roles and terms come from the nodes’ " + (scene.own ? "event records. " : "logs. "))
                 + (!film.followed()
                         ? "The animation shows the clients’ writes but not their reads. "
                         : "The animation shows only the two writes that the captions describe. ")

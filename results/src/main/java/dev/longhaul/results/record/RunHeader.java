@@ -131,6 +131,21 @@ public record RunHeader(int format, String id, String startedAt, String command,
         return system(cell).filter(SystemRecord::leaderless).isPresent();
     }
 
+    /** Returns the service name of each node if the configuration is a Compose project, and otherwise nothing. */
+    public List<String> services(Cell cell) {
+        return system(cell).map(SystemRecord::services).orElse(List.of());
+    }
+
+    /** Returns whether the configuration is a Compose project. Its timeouts are then only a failover estimate. */
+    public boolean compose(Cell cell) {
+        return !services(cell).isEmpty();
+    }
+
+    /** Returns the configuration's label for people. A Compose project has no timeouts to show. */
+    public String label(Cell cell) {
+        return compose(cell) ? cell.world() : cell.label();
+    }
+
     /** A run whose trials a later one has, too; the fields are those of its {@code run.json}. */
     public record EarlierRun(String id, String startedAt, String command, long seed) {}
 

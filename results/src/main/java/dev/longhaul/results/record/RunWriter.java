@@ -40,6 +40,7 @@ public final class RunWriter implements AutoCloseable {
     private static final int ROOM = 1 << 16;
 
     private final Path directory;
+    private final RunHeader plan;
     private final long packAbove;
     private final Opener opener;
     private final Map<Lines, OutputStream> files = new EnumMap<>(Lines.class);
@@ -75,6 +76,7 @@ public final class RunWriter implements AutoCloseable {
 
     RunWriter(Path directory, RunHeader header, long packAbove, Opener opener) throws IOException {
         this.directory = directory;
+        plan = header;
         this.packAbove = packAbove;
         this.opener = opener;
         if (Files.exists(directory.resolve(RunFormat.HEADER))) {
@@ -96,6 +98,11 @@ public final class RunWriter implements AutoCloseable {
             return thread;
         });
         flusher.scheduleAtFixedRate(this::flushQuietly, 500, 500, TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns the {@link RunHeader#label label} of one of this run's configurations. */
+    public String label(Cell cell) {
+        return plan.label(cell);
     }
 
     private void begin(Path draft, RunHeader header) throws IOException {

@@ -4,13 +4,16 @@ import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.decision.Interruptions;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.CellClients;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ClientView;
+import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
+import dev.longhaul.results.measure.StaleReads;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
@@ -65,7 +68,8 @@ public final class KeyFigures {
         this.analysis = analysis;
         this.result = result;
         this.interruptions = interruptions;
-        recoveries = RecoveryTimes.of(analysis, result.cell());
+        // Healthy containers prove no redundancy, so a Compose project has only the recovery of each of its faults.
+        recoveries = result.project().isPresent() ? List.of() : RecoveryTimes.of(analysis, result.cell());
     }
 
     /** Returns the figures of each configuration, in the order of the run. */
@@ -174,6 +178,15 @@ public final class KeyFigures {
         return analysis.clients(result.cell()).stream().flatMap(clients -> clients.safety().checks().stream())
                 .filter(check -> check.name().equals(Safety.NOTHING_LOST)).findFirst().map(KeyFigures::lost)
                 .orElse(new LostWrites(0, 0));
+    }
+
+    /** Returns how many reads were stale, of all local reads and the linearizable reads that could be checked. */
+    public Proportion staleReads() {
+        List<StaleReads> all = analysis.clients(result.cell()).map(CellClients::staleReads).orElse(List.of());
+        long checked = analysis.clients(result.cell()).stream().flatMap(clients -> clients.safety().checks().stream())
+                .filter(check -> check.name().equals(Safety.NOTHING_STALE)).mapToLong(RunTotals::decided).sum();
+        return Proportion.of(all.stream().mapToLong(reads -> reads.ages().n()).sum(),
+                checked + all.stream().filter(StaleReads::local).mapToLong(StaleReads::reads).sum());
     }
 
     private static LostWrites lost(CheckResult check) {

@@ -112,7 +112,7 @@ public final class ComparisonPage {
                 Value.of("Second ÷ first").link("rules"), Value.of("Result")));
         for (Change change : changes.stream().limit(FIRST_SCREEN_ROWS).toList()) {
             Difference one = change.difference();
-            grid.row(List.of(Value.of(name(one)).note(Words.cell(change.cell())).link(id(change.cell())),
+            grid.row(List.of(Value.of(name(one)).note(first.label(change.cell())).link(id(change.cell())),
                     Value.of(value(first, change, one.before()).text()).note("n = " + Numbers.count(one.nBefore())),
                     Value.of(value(second, change, one.after()).text()).note("n = " + Numbers.count(one.nAfter())),
                     Value.of(ratio(change)).note(one.ratio().bounded() ? "CI " + interval(one) : ""),
@@ -130,7 +130,7 @@ public final class ComparisonPage {
             Optional<Status> before = status(first, cell.cell());
             Optional<Status> after = status(second, cell.cell());
             boolean both = before.isPresent() && after.isPresent();
-            grid.row(List.of(Value.of(Words.cell(cell.cell())), verdict(before), verdict(after),
+            grid.row(List.of(Value.of(first.label(cell.cell())), verdict(before), verdict(after),
                     both && !before.equals(after) ? Value.of("Yes") : Value.missing(both ? "No" : "–")));
         }
         section.grid(grid);
@@ -168,7 +168,7 @@ public final class ComparisonPage {
                     distance.distance() > distance.critical() ? answer(Answer.DIFFERENT) : "No difference found");
         }
         String id = id(cell.cell());
-        String title = Words.cell(cell.cell());
+        String title = first.label(cell.cell());
         String description = "Each bar is the second run’s figure divided by the first run’s, with its 95% confidence "
                 + "interval. The dashed mark at 1 means no difference.";
         return new Picture(id, title, description,

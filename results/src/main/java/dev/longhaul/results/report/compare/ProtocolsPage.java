@@ -119,7 +119,7 @@ public final class ProtocolsPage {
     }
 
     private String leader(Cell cell, Keys keys) {
-        return first.leaderless(cell)
+        return first.leaderless(cell) && !first.compose(cell)
                 ? Words.NO_LEADER
                 : "leader in " + runs.steady(cell, keys).leader().orElse("an unknown region");
     }

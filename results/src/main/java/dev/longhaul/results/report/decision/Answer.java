@@ -31,6 +31,11 @@ final class Answer {
         return new Answer(Words.sentence(text), true);
     }
 
+    /** Returns an answer that starts with a user's name, whose case must not change. */
+    static Answer names(String text) {
+        return new Answer(text, true);
+    }
+
     static Answer missing(String text) {
         return new Answer(text, false);
     }

@@ -13,6 +13,7 @@ enum Column {
     KILL(Question.DIES, "downtime", product -> product.downtime(TrialKind.KILL)),
     REGION_LOSS(Question.REGION, "downtime", product -> product.downtime(TrialKind.REGION_LOSS)),
     PARTITION(Question.CUT_OFF, "downtime", product -> product.downtime(TrialKind.CUT_OFF)),
+    SINGLE_POINTS("single_points", "Single points of failure", "downtime", Product::singlePoints),
     RECOVERY("recovery", RecoveryText.name(Stage.SERVICE), "recovery", product -> product.recovery(Stage.SERVICE)),
     REDUNDANCY("redundancy", RecoveryText.name(Stage.REDUNDANCY), "recovery",
             product -> product.recovery(Stage.REDUNDANCY)),
@@ -45,6 +46,11 @@ enum Column {
     Value heading(Facts facts) {
         return Value.of(head(facts.nobodyLeads()))
                 .note(isRecovery() ? RecoveryText.mark(facts.header()) : "");
+    }
+
+    /** Only a Compose project has each of its services tested. */
+    boolean appliesTo(Facts facts) {
+        return this != SINGLE_POINTS || !facts.projects().isEmpty();
     }
 
     boolean isRecovery() {

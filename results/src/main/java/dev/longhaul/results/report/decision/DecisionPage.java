@@ -85,7 +85,7 @@ public final class DecisionPage {
 
     private void recovery(Section section) {
         RecoverySection details = new RecoverySection(facts);
-        if (details.measured() || Stream.of(Column.values()).filter(Column::isRecovery)
+        if (details.measured() || !facts.projects().isEmpty() || Stream.of(Column.values()).filter(Column::isRecovery)
                 .anyMatch(column -> documented.stream().anyMatch(one -> one.figures().containsKey(column.key)))) {
             section.grid(figures("recovery"));
         }
@@ -114,7 +114,9 @@ public final class DecisionPage {
     }
 
     private Grid figures(String section) {
-        List<Column> columns = Stream.of(Column.values()).filter(column -> column.section.equals(section)).toList();
+        List<Column> columns = Stream.of(Column.values())
+                .filter(column -> column.section.equals(section) && column.appliesTo(facts))
+                .toList();
         Grid grid = new Grid(
                 FirstScreen.line(Value.of("Product"), columns, column -> column.heading(facts)));
         products.forEach(product -> grid.row(figures(product, columns)));

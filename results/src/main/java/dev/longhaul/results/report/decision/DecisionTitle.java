@@ -3,10 +3,13 @@ package dev.longhaul.results.report.decision;
 import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Assessment.Grade;
 import dev.longhaul.results.decision.Ranking;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
@@ -30,6 +33,10 @@ public final class DecisionTitle {
 
     /** Returns which product to choose and why, in one line. */
     public static String of(Facts facts) {
+        Optional<ServiceFaults> sole = facts.soleProject().flatMap(CellResult::project);
+        if (sole.isPresent() && facts.analysis.safety().violations().isEmpty()) {
+            return ServiceText.headline(sole.get());
+        }
         Optional<String> recovery = RecoveryText.title(facts);
         if (recovery.isPresent() && facts.analysis.safety().violations().isEmpty()) {
             return recovery.get();
@@ -37,7 +44,17 @@ public final class DecisionTitle {
         DecisionTitle title = new DecisionTitle(facts.header());
         List<Ranking> rankings = Ranking.of(facts.header(), facts.decision());
         return SlowRecovery.append(rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings), facts,
-                rankings.stream().flatMap(ranking -> ranking.best().stream()).map(one -> one.choice().cell().cell()));
+                rankings.stream().flatMap(ranking -> ranking.best().stream()).map(one -> one.choice().cell().cell()))
+                + title.singlePoints(facts);
+    }
+
+    private String singlePoints(Facts facts) {
+        List<String> names = facts.projects().stream()
+                .filter(result -> !result.project().orElseThrow().singlePoints().isEmpty())
+                .map(result -> new ChoiceNames(run).of(result.cell())).distinct().toList();
+        return names.isEmpty()
+                ? ""
+                : ". " + Words.list(names) + (names.size() == 1 ? " has" : " each have") + " a single point of failure";
     }
 
     /** Returns whether a product meets the objectives. */

@@ -57,6 +57,9 @@ final class FirstScreen {
         List<Column> columns = new ArrayList<>();
         Set<String> unmeasured = new LinkedHashSet<>();
         for (Column column : EnumSet.range(Column.KILL, Column.STEPS)) {
+            if (!column.appliesTo(facts)) {
+                continue;
+            }
             if (products.stream().allMatch(product -> column.answer.apply(product).text.equals(Answer.NOT_MEASURED))) {
                 unmeasured.add(column.isRecovery()
                         ? "recovery"

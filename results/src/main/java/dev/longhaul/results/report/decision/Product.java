@@ -10,6 +10,8 @@ import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceFault;
+import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.measure.summary.KeyFigures;
@@ -18,6 +20,7 @@ import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
@@ -66,7 +69,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             boolean range = Assessment.bimodal(writes);
             String n = "n = " + writes.n() + (writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "");
             String interval = Words.interval(writes.median().orElseThrow());
-            answer = Answer.of(Answer.typical(writes)).brief(n + (choice().cell().leaderless() ? " · worst node" : ""))
+            answer = Answer.of(Answer.typical(writes)).brief(n + worstTarget(fault))
                     .detail(n + (interval.isEmpty() ? "" : " · 95% CI " + interval))
                     .figure(range ? "" : "write-downtime-" + fault.name().toLowerCase(Locale.ROOT));
         }
@@ -81,17 +84,39 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         return answer;
     }
 
+    private String worstTarget(TrialKind fault) {
+        if (project().isPresent()) {
+            return choice().interruptions().worstNodes(fault).map(worst -> " · worst: " + nodes(worst)).orElse("");
+        }
+        return choice().cell().leaderless() ? " · worst node" : "";
+    }
+
+    private Optional<ServiceFaults> project() {
+        return choice().cell().project();
+    }
+
+    Answer singlePoints() {
+        return project().flatMap(project -> project.worst().map(worst -> {
+            boolean found = !project.singlePoints().isEmpty();
+            String untested = ServiceText.untested(project);
+            String worstCase = "worst case: " + Words.longest(worst.writes()) + ", " + ServiceText.fault(worst);
+            return Answer.names(found ? ServiceText.names(project) : "None found").flag(found, Status.FAIL)
+                    .condition(worstCase).brief(worstCase).detail(Words.sentence(worstCase)).detail(untested);
+        })).orElseGet(() -> Answer.missing(Answer.NOT_MEASURED));
+    }
+
     private List<String> downtimeNotes(TrialKind fault) {
         List<String> notes = new ArrayList<>();
         if (choice().cell().leaderless()) {
             Optional<OfNodes> worst = choice().interruptions().worstNodes(fault);
-            worst.ifPresent(nodes -> notes.add("Leaderless. Worst of " + choice().interruptions().tried(fault)
-                    + " tried: " + nodes(nodes)));
+            worst.ifPresent(nodes -> notes.add(
+                    (project().isPresent() ? "" : "Leaderless. ") + "Worst of " + choice().interruptions().tried(fault)
+                            + " tried: " + nodes(nodes)));
             choice().interruptions().worst(fault, false).filter(reads -> !worst.get().equals(reads.nodes()))
                     .ifPresent(reads -> notes.add("Worst for reads: " + nodes(reads.nodes())));
         }
         // Older runs and simulated region losses recorded no recovery, but their clients tell this much.
-        if (fault == TrialKind.REGION_LOSS && !facts.backend().existingCluster()
+        if (fault == TrialKind.REGION_LOSS && !facts.backend().existingCluster() && project().isEmpty()
                 && figures().recoveries().stream().noneMatch(times -> times.kind() == fault)) {
             choice().returned(true).ifPresent(gap -> notes.add(RecoveryText.marked("Clients in the lost region could "
                     + "write " + Answer.typical(gap.writes()) + " after the region returned", facts.header())));
@@ -107,7 +132,10 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         return notes;
     }
 
-    private static String nodes(OfNodes lost) {
+    private String nodes(OfNodes lost) {
+        if (project().isPresent() && lost.nodes().size() == 1 && lost.fault() != TrialKind.REGION_LOSS) {
+            return facts.header().services(cell()).get(lost.nodes().get(0));
+        }
         return lost.nodes().size() == 1 ? "node " + lost.nodes().get(0) + " in " + lost.region() : lost.region();
     }
 
@@ -123,6 +151,12 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     }
 
     Answer recovery(Stage stage) {
+        Sample healed = project().map(project -> ServiceFaults.pooled(project.faults(), ServiceFault::recovery))
+                .orElse(Sample.EMPTY);
+        if (stage == Stage.SERVICE && !healed.isEmpty()) {
+            String note = "n = " + Words.n(healed) + " · all faults · max " + Words.longest(healed);
+            return Answer.of(Words.middle(healed)).brief(note).detail(note);
+        }
         return figures().recovery(stage).map(times -> {
             Sample sample = times.times(stage);
             String n = "n = " + Words.n(sample);
@@ -140,7 +174,9 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     Answer lostWrites() {
         KeyFigures.LostWrites writes = figures().lostWrites();
         if (writes.checked() == 0 && writes.lost() == 0) {
-            return Answer.missing(Answer.NOT_MEASURED);
+            return project().filter(ServiceFaults::localReads).isPresent()
+                    ? Answer.missing("Not checked").brief("reads are local").detail("Reads are local")
+                    : Answer.missing(Answer.NOT_MEASURED);
         }
         Lost lost = choice().lost();
         Choice.Status rpo = choice().loss(assessment.goals());
@@ -189,6 +225,12 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
 
     Answer splitBrain() {
         KeyFigures.TwoLeaders two = figures().twoLeaders();
+        if (project().isPresent()) {
+            return project().filter(ServiceFaults::leaderSeen)
+                    .map(project -> Answer.of(ServiceText.splitBrain(project.splitBrain()))
+                            .detail("by leader polls every 100 ms"))
+                    .orElseGet(() -> Answer.missing(Answer.NOT_MEASURED));
+        }
         if (choice().cell().leaderless()) {
             return Answer.missing("Leaderless");
         }
@@ -269,6 +311,9 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     }
 
     Answer timeouts() {
+        if (project().isPresent()) {
+            return Answer.missing("As in the Compose file");
+        }
         if (facts.header().leaderless(cell())) {
             return Answer.missing("Leaderless");
         }

@@ -7,12 +7,14 @@ import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.SlowRecovery;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The reasons for a product's verdict. */
@@ -76,6 +78,10 @@ final class Reasons {
     /** A busy host, or a trial that was never planned, says nothing about a product or its descriptor. */
     private static String unknown(Product product) {
         Choice choice = product.choice();
+        Optional<String> untested = choice.cell().project().map(ServiceText::untested).filter(text -> !text.isEmpty());
+        if (untested.isPresent()) {
+            return untested.get() + ", so a single point of failure may have been missed.";
+        }
         String kill = Words.kind(TrialKind.KILL, choice.cell().leaderless());
         if (!choice.outages(TrialKind.KILL).isEmpty()) {
             return "A " + kill + " trial was too short to show whether the product meets the RTO.";

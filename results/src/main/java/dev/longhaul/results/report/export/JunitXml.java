@@ -139,7 +139,8 @@ public final class JunitXml {
         return switch (metric) {
             case VIOLATIONS -> "SplitBrain";
             case LEADERLESS_SHARE, SPURIOUS_PER_DAY, QUIET_TIME -> "ElectionFrequency";
-            case TIME_TO_LEADER, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, TIME_TO_FIRST_WRITE -> "TimeToLeader";
+            case TIME_TO_LEADER, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, TIME_TO_FIRST_WRITE, SINGLE_POINTS ->
+                "TimeToLeader";
             case WRITE_FACTOR -> "WriteLatency";
         };
     }

@@ -111,6 +111,7 @@ public final class MetricsJson {
         }
         MetricsClients.add(node, facts.analysis.clients(cell.cell()));
         MetricsDecision.downtime(node, facts.figures(cell.cell()).interruptions());
+        cell.project().ifPresent(project -> MetricsProject.add(node, project));
         RecoveryExport.addTo(node, facts, cell.cell());
         if (facts.products()) {
             facts.decision().choices().stream().filter(choice -> choice.cell().cell().equals(cell.cell()))

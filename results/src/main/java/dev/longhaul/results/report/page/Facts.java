@@ -107,6 +107,21 @@ public final class Facts {
         return !analysis.cells().isEmpty() && analysis.cells().stream().allMatch(CellResult::leaderless);
     }
 
+    /** Returns the configurations that are Compose projects. */
+    public List<CellResult> projects() {
+        return analysis.cells().stream().filter(result -> result.project().isPresent()).toList();
+    }
+
+    /** Returns the run's only configuration, if that is a Compose project. */
+    public Optional<CellResult> soleProject() {
+        return projects().stream().findFirst().filter(any -> analysis.cells().size() == 1);
+    }
+
+    /** Returns the name of a configuration with its topology. A Compose project has no timeouts to show. */
+    public String label(Cell cell) {
+        return header().compose(cell) ? cell.world() : Words.cell(cell);
+    }
+
     /** Returns whether the run tested any system other than the built-in Raft node. */
     public boolean products() {
         return analysis.cells().stream().anyMatch(result -> !result.cell().own());

@@ -22,13 +22,19 @@ public final class FaultText {
 
     /** Returns a line such as "Network partition: all links between dc1 (node 0, clients) and dc2 (node 1)". */
     public static String of(FaultRecord fault, WorldRecord topology) {
-        return Words.sentence(name(fault)) + ": "
-                + (fault.between().isEmpty() ? target(fault, topology) : sites(fault, topology));
+        return of(fault, topology, List.of());
     }
 
-    /** Returns "node 0 (dc1)". */
-    public static String node(int node, WorldRecord topology) {
-        return "node " + node + (node >= 0 && node < topology.nodes().size()
+    /** The same, with the names of a Compose project's services, if there are any. */
+    public static String of(FaultRecord fault, WorldRecord topology, List<String> services) {
+        return Words.sentence(name(fault)) + ": "
+                + (fault.between().isEmpty() ? target(fault, topology, services) : sites(fault, topology));
+    }
+
+    /** Returns "node 0 (dc1)", or "service db (dc1)" if the nodes have service names. */
+    public static String node(int node, WorldRecord topology, List<String> services) {
+        String name = node >= 0 && node < services.size() ? "service " + services.get(node) : "node " + node;
+        return name + (node >= 0 && node < topology.nodes().size()
                 ? " (" + topology.nodes().get(node) + ")"
                 : "");
     }
@@ -56,14 +62,14 @@ public final class FaultText {
     }
 
     /** A link fault on a region that did not act on whole sites names its links, because they are a surprise. */
-    private static String target(FaultRecord fault, WorldRecord topology) {
+    private static String target(FaultRecord fault, WorldRecord topology, List<String> services) {
         Matcher links = LINKS_IN_PROOF.matcher(fault.proof());
         if (fault.nature().hits() == FaultNature.Hits.LINKS && fault.target().startsWith("region ") && links.find()) {
             return fault.target() + ", links " + links.group(1);
         }
         return fault.nodes().isEmpty()
                 ? fault.target().replaceFirst("^client ", "clients in ")
-                : Words.list(fault.nodes().stream().map(node -> node(node, topology)).toList());
+                : Words.list(fault.nodes().stream().map(node -> node(node, topology, services)).toList());
     }
 
     private static String sites(FaultRecord fault, WorldRecord topology) {

@@ -20,6 +20,7 @@ public final class Value {
     private String figure = "";
     private boolean highlighted;
     private boolean missing;
+    private boolean indented;
 
     private Value(String text) {
         this.text = text;
@@ -79,6 +80,12 @@ public final class Value {
         return this;
     }
 
+    /** Indents a row's label, to show that it belongs to the row above. */
+    public Value indent(boolean on) {
+        indented = on;
+        return this;
+    }
+
     /** Names the figure in a {@code data-figure} attribute, so that a test can check it against the raw files. */
     public Value figure(String name, Cell cell) {
         figure = name + " " + cell.label();
@@ -95,7 +102,8 @@ public final class Value {
     }
 
     String cssClass() {
-        return ((status == null ? "" : status.cssClass()) + (highlighted ? " pick" : "") + (missing ? " missing" : ""))
+        return ((status == null ? "" : status.cssClass()) + (highlighted ? " pick" : "") + (missing ? " missing" : "")
+                + (indented ? " sub" : ""))
                 .strip();
     }
 

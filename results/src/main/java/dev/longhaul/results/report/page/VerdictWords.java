@@ -47,12 +47,13 @@ public final class VerdictWords {
             case TIME_TO_FIRST_WRITE -> "time to first write";
             case WRITE_FACTOR -> "write latency relative to its network and disk minimum";
             case QUIET_TIME -> "steady state observed";
+            case SINGLE_POINTS -> "single points of failure";
         };
     }
 
     private static String value(Verdict.Metric metric, double value) {
         return switch (metric) {
-            case VIOLATIONS -> Numbers.count(Math.round(value));
+            case VIOLATIONS, SINGLE_POINTS -> Numbers.count(Math.round(value));
             case LEADERLESS_SHARE, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN -> Numbers.percent(value);
             case TIME_TO_LEADER, TIME_TO_FIRST_WRITE, QUIET_TIME -> Numbers.duration(value);
             case SPURIOUS_PER_DAY -> Numbers.significant(value) + " per day";
@@ -64,6 +65,7 @@ public final class VerdictWords {
     public static String limit(Verdict.Metric metric, double limit) {
         return switch (metric) {
             case VIOLATIONS -> "no safety violation";
+            case SINGLE_POINTS -> "no single point of failure";
             case LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, QUIET_TIME -> metric(metric) + " ≥ " + value(metric, limit);
             case SPURIOUS_PER_DAY -> "fewer than " + Numbers.significant(limit)
                     + (limit == 1 ? " spurious election per day" : " spurious elections per day");
@@ -126,6 +128,9 @@ public final class VerdictWords {
     /** Returns the reason for a verdict in a few words, for a tile. {@link #decided} gives the evidence. */
     public static String reason(Facts facts, CellResult result) {
         Verdict.Finding finding = result.verdict().deciding();
+        if (finding.metric() == Verdict.Metric.SINGLE_POINTS) {
+            return decided(result);
+        }
         return switch (Status.of(result)) {
             case FRAGILE -> "a " + Numbers.duration(result.toleratedPause())
                     + " pause can trigger an election";
@@ -165,6 +170,9 @@ public final class VerdictWords {
     public static String decided(CellResult result) {
         Verdict.Kind kind = result.verdict().kind();
         Verdict.Finding finding = result.verdict().deciding();
+        if (finding.metric() == Verdict.Metric.SINGLE_POINTS) {
+            return ServiceText.singlePoints(result.project().orElseThrow());
+        }
         if (kind == Verdict.Kind.NOT_ENOUGH_DATA) {
             return finding(finding) + (Double.isNaN(finding.value()) ? "" : ": too little for a verdict");
         }

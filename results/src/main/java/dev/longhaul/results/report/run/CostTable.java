@@ -4,11 +4,13 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
@@ -61,14 +63,17 @@ final class CostTable {
         }
         columns.add(new Column(Value.of("Write downtime").note("after " + Words.kind(fault, facts.nobodyLeads())),
                 figures -> median(figures, figures.writeDowntime(fault), true,
-                        "write-downtime-" + fault.name().toLowerCase(Locale.ROOT)).map(v -> v.link("downtime"))));
+                        "write-downtime-" + fault.name().toLowerCase(Locale.ROOT))
+                        .map(value -> figures.result().project().isPresent()
+                                ? value.note("worst service").link("faults")
+                                : value.link("downtime"))));
         for (Stage stage : Stage.values()) {
             columns.add(new Column(Value.of(RecoveryText.name(stage)).note(RecoveryText.mark(facts.header())),
                     figures -> recovery(figures, stage)));
         }
         columns.add(new Column(Value.of("Write latency").note(partial ? "slowest region measured" : "slowest region"),
                 figures -> median(figures, figures.writeLatency(), false, "write-latency")
-                        .map(value -> value.link("latency"))));
+                        .map(value -> value.link(figures.result().project().isPresent() ? "faults" : "latency"))));
         if (!facts.products()) {
             columns.add(new Column(Value.of("Spurious elections"), this::spuriousElections));
         }
@@ -90,6 +95,10 @@ final class CostTable {
     }
 
     private Optional<Value> timeToLeader(KeyFigures figures) {
+        if (figures.result().project().isPresent()) {
+            return median(figures, figures.result().project().get().timeToLeader(), true, "time-to-leader")
+                    .map(value -> value.link("faults"));
+        }
         if (figures.result().leaderless()) {
             return Optional.of(Value.missing(Words.sentence(Words.NO_LEADER)));
         }
@@ -114,6 +123,10 @@ final class CostTable {
     }
 
     private Optional<Value> splitBrain(KeyFigures figures) {
+        if (figures.result().project().isPresent()) {
+            return figures.result().project().filter(ServiceFaults::leaderSeen).map(
+                    project -> Value.of(Words.sentence(ServiceText.splitBrain(project.splitBrain()))).link("faults"));
+        }
         if (figures.result().leaderless()) {
             return Optional.of(Value.missing(Words.sentence(Words.NO_LEADER)));
         }

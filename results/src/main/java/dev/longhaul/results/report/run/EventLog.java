@@ -2,6 +2,7 @@ package dev.longhaul.results.report.run;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.summary.ViolationGroup;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Role;
@@ -28,6 +29,7 @@ final class EventLog {
     private record Entry(long t, String text) {}
 
     private final RunHeader.WorldRecord topology;
+    private final List<String> services;
     private final List<Entry> entries = new ArrayList<>();
 
     /**
@@ -36,6 +38,8 @@ final class EventLog {
      */
     EventLog(Facts facts, RunHeader.WorldRecord topology, BiPredicate<String, Long> included, long scheduleEnd) {
         this.topology = topology;
+        services = facts.projects().stream().map(CellResult::cell).filter(cell -> cell.world().equals(topology.name()))
+                .findFirst().map(facts.header()::services).orElse(List.of());
         Run run = facts.analysis.run();
         List<FaultRecord> faults = run.faults().stream()
                 .filter(fault -> included.test(fault.cluster(), fault.inEffect())).toList();
@@ -57,7 +61,8 @@ final class EventLog {
         long length = fault.healed() - fault.inEffect();
         String healing = fault.healed() > 0 && length > 0 ? "; healed after " + Numbers.duration(length) : "";
         entries.add(new Entry(fault.inEffect(),
-                FaultText.of(fault, topology) + (fault.activeAt(scheduleEnd) ? "; lasts to the end" : healing)));
+                FaultText.of(fault, topology, services)
+                        + (fault.activeAt(scheduleEnd) ? "; lasts to the end" : healing)));
     }
 
     private void addLeaders(List<RunEvent> events) {
@@ -66,7 +71,7 @@ final class EventLog {
             if (event instanceof RunEvent.RoleChanged change && change.role() == Role.Leader) {
                 leaders.add(change.node());
                 entries.add(new Entry(change.t(), Words.sentence(node(change.node())) + " becomes leader"
-                        + (change.term() > 0 ? " in term " + change.term() : "")));
+                        + (change.term() > 0 && services.isEmpty() ? " in term " + change.term() : "")));
             } else if (event instanceof RunEvent.RoleChanged change && leaders.remove(change.node())) {
                 entries.add(new Entry(change.t(), Words.sentence(node(change.node())) + " steps down"));
             } else if (event instanceof RunEvent.Down down) {
@@ -76,7 +81,7 @@ final class EventLog {
     }
 
     private String node(int node) {
-        return FaultText.node(node, topology);
+        return FaultText.node(node, topology, services);
     }
 
     /** Adds the first events and collapses the rest. The column {@code clock} counts from {@code origin}. */

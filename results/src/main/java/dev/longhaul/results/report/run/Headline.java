@@ -8,6 +8,7 @@ import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Setting;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
@@ -41,6 +42,8 @@ public final class Headline {
         }
         if (violation.isPresent()) {
             return "Unsafe" + unsafeProducts(facts) + ": " + violation.get().toLowerCase(Locale.ROOT)
+                    + facts.soleProject().flatMap(CellResult::project).filter(project -> project.worst().isPresent())
+                            .map(project -> ". " + ServiceText.headline(project)).orElse("")
                     + failure.map(cause -> ". " + cause).orElse("");
         }
         if (failure.isPresent()) {

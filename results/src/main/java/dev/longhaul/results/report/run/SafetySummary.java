@@ -77,7 +77,7 @@ final class SafetySummary {
         return facts.analysis.trials().stream().map(TrialResult::trial)
                 .filter(trial -> facts.analysis.cells().size() > 1
                         && trial.trial().equals(group.violations().get(0).trial()))
-                .findFirst().map(trial -> " (" + Words.cell(trial.cell()) + ", trial " + trial.trial() + ")")
+                .findFirst().map(trial -> " (" + facts.label(trial.cell()) + ", trial " + trial.trial() + ")")
                 .orElse("");
     }
 }

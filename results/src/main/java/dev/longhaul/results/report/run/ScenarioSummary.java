@@ -74,7 +74,7 @@ final class ScenarioSummary {
         }
         if (trials.size() > 1) {
             top.table("Schedules", table(facts));
-            top.text("The tables below describe trial " + trial.trial() + " (" + Words.cell(trial.cell())
+            top.text("The tables below describe trial " + trial.trial() + " (" + facts.label(trial.cell())
                     + "), which had the worst result.");
         }
         top.strip(SafetySummary.checks(facts));
@@ -120,10 +120,10 @@ final class ScenarioSummary {
                 "Did not recover", "Elections per hour", "Time without a leader");
         for (Schedules all : facts.schedules()) {
             String none = facts.header().leaderless(all.cell())
-                    ? Words.NO_LEADER
+                    ? facts.header().compose(all.cell()) ? "–" : Words.NO_LEADER
                     : all.elections().nanos() == 0 ? "–" : "";
             Interval unsafe = all.unsafe().interval();
-            table.row(Words.cell(all.cell()), count(all.unsafe().n()),
+            table.row(facts.label(all.cell()), count(all.unsafe().n()),
                     Table.Cell.of(Numbers.count(all.unsafe().hits()) + " (" + Numbers.percent(unsafe.low()) + "–"
                             + Numbers.percent(unsafe.high()) + ")", all.unsafe().share()),
                     count(all.invalid().hits()), count(all.unready().hits()), count(all.unrecovered().hits()),

@@ -12,6 +12,7 @@ import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Setting;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
@@ -19,6 +20,7 @@ import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.KernelAdvice;
 import dev.longhaul.results.report.recovery.RecoveryText;
+import dev.longhaul.results.report.section.ServiceSummary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +39,10 @@ final class Summary {
     }
 
     void addTo(Section top) {
+        if (facts.soleProject().isPresent()) {
+            new ServiceSummary(facts, facts.soleProject().get()).addTo(top);
+            return;
+        }
         if (facts.products()) {
             products(top);
         } else {
@@ -68,6 +74,8 @@ final class Summary {
                     + (roundTrips.isEmpty() ? "" : " in " + only + " (" + roundTrips + ")"));
             top.grid(grid);
         }
+        top.list(facts.projects().stream().map(result -> new Prose().figure(result.cell().world(), "faults")
+                .text(": " + ServiceText.headline(result.project().orElseThrow()) + ".")).toList());
         top.text(Prose.of("The ").link("decision page", Report.DECISION)
                 .text(" judges each system against the RTO and RPO, for every kind of failure."));
     }

@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.summary.RoundTrips;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FaultText;
 import dev.longhaul.results.report.page.Setting;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
@@ -16,20 +17,29 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The configurations of a run: their names, their order, and which of them a section shows without a click. */
-record Configurations(Facts facts) {
+/**
+ * The configurations of a run: their names, their order, and which of them a section shows without a click.
+ *
+ * @param projects whether Compose projects are included
+ */
+record Configurations(Facts facts, boolean projects) {
     /** A chart or grid with more rows than this shows one configuration for each topology and system. */
     private static final int MOST_ROWS = 12;
 
     /** Returns all configurations, topology by topology. */
     List<CellResult> all() {
-        return facts.worlds().stream().flatMap(topology -> facts.cells(topology).stream()).toList();
+        return facts.worlds().stream().flatMap(topology -> facts.cells(topology).stream()).filter(this::included)
+                .toList();
+    }
+
+    private boolean included(CellResult configuration) {
+        return projects || configuration.project().isEmpty();
     }
 
     /** Returns the configurations for a chart or a grid: those that have its figure, without the controls. */
     List<CellResult> shown(Predicate<CellResult> measured) {
         List<CellResult> all = facts.worlds().stream().flatMap(topology -> facts.usual(topology).stream())
-                .filter(measured).toList();
+                .filter(this::included).filter(measured).toList();
         return all.size() <= MOST_ROWS
                 ? all
                 : facts.worlds().stream().flatMap(topology -> featured(topology, measured).stream()).toList();
@@ -44,6 +54,7 @@ record Configurations(Facts facts) {
     /** Returns the recommended configuration of a topology, then the others from the longest timeout down. */
     List<CellResult> preferred(String topology) {
         List<CellResult> order = new ArrayList<>(facts.usual(topology));
+        order.removeIf(one -> !included(one));
         Collections.reverse(order);
         order.sort(Comparator.comparing(one -> !facts.isRecommended(one.cell())));
         return order;
@@ -65,6 +76,9 @@ record Configurations(Facts facts) {
 
     /** Returns "us-eu-ap, 800-1200 ms" or "us-eu-ap, etcd", without the topology if the run has only one. */
     String name(Cell cell) {
+        if (facts.worlds().size() > 1 && cell.world().endsWith("/" + cell.system()) && facts.header().compose(cell)) {
+            return cell.world();
+        }
         return (facts.worlds().size() > 1 ? cell.world() + ", " : "") + setting(cell);
     }
 
@@ -87,7 +101,7 @@ record Configurations(Facts facts) {
 
     /** Returns "node 1 (eu-west-1)". */
     String node(Cell cell, int node) {
-        return "node " + node + facts.world(cell.world()).filter(topology -> node < topology.nodes().size())
-                .map(topology -> " (" + topology.nodes().get(node) + ")").orElse("");
+        return facts.world(cell.world()).map(topology -> FaultText.node(node, topology, facts.header().services(cell)))
+                .orElse("node " + node);
     }
 }

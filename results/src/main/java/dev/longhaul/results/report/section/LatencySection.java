@@ -31,7 +31,7 @@ record LatencySection(Configurations run) {
                             ? " Some configurations were not measured with the leader in every region, so compare "
                                     + "latencies only for the same client region and leader region."
                             : ""))
-                    .grid(grid(featured)).note(clientPrograms());
+                    .grid(grid(featured)).note(clientPrograms(run.facts()));
         }
         Section more = section.details("latency-charts", "More charts of write latency");
         for (int i = 2; i < charts.size(); i += 2) {
@@ -48,8 +48,8 @@ record LatencySection(Configurations run) {
                 .filter(topology -> !WorldWrites.leadersMissing(topology, one.writes()).isEmpty()).isPresent();
     }
 
-    private String clientPrograms() {
-        String added = run.facts().header().backendFacts().getOrDefault("added_by_client_programs", "");
+    static String clientPrograms(Facts facts) {
+        String added = facts.header().backendFacts().getOrDefault("added_by_client_programs", "");
         return added.isEmpty() ? "" : "Latency also includes the overhead of your client program: " + added + ".";
     }
 

@@ -12,25 +12,28 @@ public final class ReportSections {
     private ReportSections() {
     }
 
-    /** Adds all sections, from Failover to Method. */
+    /** Adds all sections, from Faults to Method. */
     public static void addTo(Document page, Facts facts) {
-        Configurations run = new Configurations(facts);
+        Configurations all = new Configurations(facts, true);
+        new FaultsSection(all).write(page.section("faults", "Faults"));
+        // The next sections assume that all nodes are alike and that the leader is known, unlike in a Compose project.
+        Configurations run = new Configurations(facts, false);
         new FailoverSection(run).write(page.section("failover", "Failover"));
         new DowntimeSection(run).write(page.section("downtime", "Write downtime"));
         new RecoverySection(facts).write(page.section("recovery", "Recovery"));
         new LatencySection(run).write(page.section("latency", "Write latency"));
         new ElectionsSection(run).write(page.section("elections", "Elections"));
         new SplitBrainSection(run).write(page.section("split-brain", "Split-brain"));
-        new SafetySection(run, false).write(page.section("safety", "Safety"));
+        new SafetySection(all, false).write(page.section("safety", "Safety"));
         new SimulationSection(run).write(page.section("simulation", "Simulation"));
         Section method = page.section("method", "Method");
-        new VerdictsAndTrials(run).write(method);
+        new VerdictsAndTrials(all).write(method);
         new TestSetup(facts, false).write(method);
     }
 
     /** Adds Safety and Method for the failed test of a user's service, which has no leaders, timeouts or trials. */
     public static void addForService(Document page, Facts facts) {
-        new SafetySection(new Configurations(facts), true).write(page.section("safety", "Safety"));
+        new SafetySection(new Configurations(facts, true), true).write(page.section("safety", "Safety"));
         new TestSetup(facts, true).write(page.section("method", "Method"));
     }
 }

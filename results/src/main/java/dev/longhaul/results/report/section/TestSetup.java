@@ -5,6 +5,7 @@ import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.chart.WorldDrawing;
 import dev.longhaul.results.check.ForeignValues;
+import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.LinkCheck;
 import dev.longhaul.results.measure.summary.SiteRtts;
 import dev.longhaul.results.record.BackendDescription;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,6 +38,11 @@ record TestSetup(Facts facts, boolean service) {
         RunHeader run = facts.header();
         Section topologies = method.details("topologies", "Topologies");
         run.worlds().forEach(topology -> topology(topologies, topology));
+        facts.projects().stream().map(CellResult::cell).forEach(cell -> topologies.text("The nodes of " + cell.world()
+                + " are these services: " + IntStream.range(0, run.services(cell).size())
+                        .mapToObj(node -> node + " is " + run.services(cell).get(node))
+                        .collect(Collectors.joining(", "))
+                + "."));
         calibration(method);
         method.details("limits", "Limitations").list(limitations().stream().map(Prose::of).toList());
         method.details("backend", "Host, images and versions")

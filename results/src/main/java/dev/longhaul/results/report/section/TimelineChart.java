@@ -42,7 +42,8 @@ final class TimelineChart {
                                 : trial.takeover().orElseThrow().total()))
                         .toList();
                 Optional<Picture> chart = trials.stream().skip(Math.max(0, trials.size() - 1) / (leaderless ? 1 : 2))
-                        .findFirst().flatMap(trial -> of(run, trial));
+                        .findFirst().flatMap(trial -> of(run, trial, "timeline-" + Facts.slug(topology),
+                                Words.kind(fault, leaderless)));
                 if (chart.isPresent()) {
                     return chart;
                 }
@@ -51,11 +52,13 @@ final class TimelineChart {
         return Optional.empty();
     }
 
-    private static Optional<Picture> of(Configurations run, TrialResult trial) {
-        return WriteTimeline.of(run.facts().analysis.run(), trial).map(timeline -> draw(run, trial, timeline));
+    /** @param kind names the fault */
+    static Optional<Picture> of(Configurations run, TrialResult trial, String id, String kind) {
+        return WriteTimeline.of(run.facts().analysis.run(), trial)
+                .map(timeline -> draw(run, trial, timeline, id, kind));
     }
 
-    private static Picture draw(Configurations run, TrialResult trial, WriteTimeline timeline) {
+    private static Picture draw(Configurations run, TrialResult trial, WriteTimeline timeline, String id, String kind) {
         Table data = new Table("Client region", "Writes", "Acknowledged", "Longest write gap");
         List<Timeline.Client> clients = new ArrayList<>();
         for (WriteTimeline.Client client : timeline.clients()) {
@@ -68,7 +71,6 @@ final class TimelineChart {
         }
         Cell cell = trial.trial().cell();
         FaultRecord fault = trial.fault().orElseThrow();
-        String kind = Words.kind(trial.trial().kind(), run.facts().header().leaderless(cell));
         String title = "One " + kind + " (" + run.name(cell) + "): " + timeline.worst()
                 .map(client -> "the longest gap between acknowledged writes was "
                         + length(client.gap().orElseThrow()) + ", in " + client.region())
@@ -79,7 +81,6 @@ final class TimelineChart {
                 + "a cross is a write that failed or timed out. The strips show when each client region could write. "
                 + "The gap in this chart differs slightly from write downtime: the gap starts at the last acknowledged "
                 + "write, and downtime starts at the fault.";
-        String id = "timeline-" + Facts.slug(cell.world());
         long healed = fault.healBegun() > 0 ? Math.min(timeline.to(), fault.healBegun()) : timeline.to();
         return new Picture(id, title, description,
                 Timeline.draw(id, title, description, clients, timeline.from(), timeline.to(), fault.inEffect(),

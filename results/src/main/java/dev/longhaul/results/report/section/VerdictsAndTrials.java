@@ -27,6 +27,8 @@ record VerdictsAndTrials(Configurations run) {
     void write(Section method) {
         verdicts(method.details("verdicts", "Verdicts and symbols"));
         method.details("objectives", "Objectives").list(run.facts().analysis.objectives().stream()
+                .filter(objective -> run.facts().soleProject().stream().allMatch(project -> project.verdict()
+                        .findings().stream().anyMatch(finding -> finding.metric() == objective.metric())))
                 .map(objective -> Prose.of(Words.sentence(VerdictWords.limit(objective.metric(), objective.limit()))
                         + (objective.chosen() ? " (set for this run)" : " (default)")))
                 .toList()).text(Prose.of("Set an objective with ").code("-Dobjective.NAME=VALUE").text("."));
@@ -61,7 +63,12 @@ record VerdictsAndTrials(Configurations run) {
                     + "election timeouts that let the leader survive a common pause, even if shorter timeouts fail "
                     + "over faster.");
         }
-        if (run.all().stream().anyMatch(CellResult::leaderless)) {
+        if (!run.facts().projects().isEmpty()) {
+            section.text("A Compose project fails if it has a single point of failure: a service or region whose "
+                    + "fault kept a client that was not isolated from writing until the heal, for at least the "
+                    + "project’s failover estimate. It can pass only if every service and region was tested.");
+        }
+        if (run.all().stream().anyMatch(one -> one.leaderless() && one.project().isEmpty())) {
             section.text("A leaderless system has no election timeout. It fails if some region cannot write after "
                     + "more than half of the node failures.");
         }
@@ -123,7 +130,10 @@ record VerdictsAndTrials(Configurations run) {
 
     private void row(Table table, TrialRecord trial, String figures, String reason) {
         table.row(trial.trial(), run.name(trial.cell()),
-                Words.kind(trial.kind(), run.facts().header().leaderless(trial.cell())), Words.outcome(trial.outcome()),
+                Words.kind(trial.kind(), run.facts().header().leaderless(trial.cell())),
+                trial.outcome() == TrialRecord.Outcome.CENSORED && run.facts().header().compose(trial.cell())
+                        ? "no write within the time limit"
+                        : Words.outcome(trial.outcome()),
                 figures, reason);
     }
 

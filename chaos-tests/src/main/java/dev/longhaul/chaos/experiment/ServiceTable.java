@@ -1,0 +1,49 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceFault;
+import dev.longhaul.results.measure.ServiceFault.Target;
+import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.decision.DecisionTitle;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.TerminalText;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Formats the figures of a Compose project for the console, with one row per region and service. */
+final class ServiceTable {
+    private ServiceTable() {
+    }
+
+    static String of(Facts facts, CellResult result) {
+        ServiceFaults project = result.project().orElseThrow();
+        KeyFigures figures = facts.figures(result.cell());
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("Write downtime in " + result.cell().world(),
+                "Kill or region loss", "Partition", "Longest recovery")));
+        for (Target target : project.targets()) {
+            Sample recovery = ServiceFaults.pooled(project.of(target), ServiceFault::recovery);
+            rows.add(Stream.of((target.wholeRegion() ? "" : "  ") + target.name(),
+                    ServiceText.downtime(project, target, ServiceText.takeDown(target)),
+                    ServiceText.downtime(project, target, TrialKind.CUT_OFF),
+                    recovery.isEmpty() ? "-" : Words.longest(recovery)).map(text -> text.replace('–', '-')).toList());
+        }
+        String latency = figures.writeLatencies().stream()
+                .map(route -> route.client() + " " + Words.middle(route.latency())).collect(Collectors.joining(", "));
+        return TerminalText.table(rows, TerminalText.WIDTH) + Stream
+                .of(latency.isEmpty() ? "" : "Median write latency: " + latency + ".",
+                        "Lost writes: " + ServiceText.lostWrites(figures) + ". Stale reads: "
+                                + ServiceText.staleReads(figures) + ".",
+                        (Words.sentence(ServiceText.singlePoints(project)) + ". " + ServiceText.lowerBound(project))
+                                .strip(),
+                        "Verdict: " + FigureTables.verdict(DecisionTitle.status(facts, result.cell())))
+                .filter(line -> !line.isEmpty()).map(line -> TerminalText.paragraph(line) + System.lineSeparator())
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,117 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.ServiceFault;
+import dev.longhaul.results.measure.ServiceFault.Target;
+import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.TrialKind;
+import java.util.List;
+import org.apiguardian.api.API;
+
+/** The words for the figures of a Compose project, shared by all pages and the console. */
+@API(status = API.Status.INTERNAL)
+public final class ServiceText {
+    /** Defines the figure of each target. */
+    public static final String DOWNTIME = "Write downtime is the longest wait for an acknowledged write during a "
+            + "fault, so it includes normal latency. Isolated clients are excluded.";
+
+    private ServiceText() {
+    }
+
+    /** Returns the answer in one line: every single point of failure, and the worst case. */
+    public static String headline(ServiceFaults project) {
+        return project.worst().map(worst -> Words.sentence(singlePoints(project)) + ". Worst case: " + worstCase(worst))
+                .orElse("No fault was measured, so single points of failure are unknown");
+    }
+
+    /** Returns "single points of failure: lb and us-east-1 (because of lb)", or how sure it is that there is none. */
+    public static String singlePoints(ServiceFaults project) {
+        int found = project.singlePoints().size();
+        if (found > 0) {
+            return (found == 1 ? "single point" : "single points") + " of failure: " + names(project);
+        }
+        return project.worst().isEmpty()
+                ? "no fault was measured"
+                : "no single point of failure found"
+                        + (untested(project).isEmpty() ? "" : ", but " + untested(project));
+    }
+
+    /** Returns "lb and us-east-1 (because of lb)". */
+    public static String names(ServiceFaults project) {
+        return Words.list(project.singlePoints().stream().map(point -> point.target().name()
+                + (point.causes().isEmpty() ? "" : " (because of " + Words.list(point.causes()) + ")")).toList());
+    }
+
+    /** Returns "3 of 14 faults are untested", or nothing. */
+    public static String untested(ServiceFaults project) {
+        Proportion tested = project.coverage();
+        long open = tested.n() - tested.hits();
+        return open == 0 ? "" : open + " of " + tested.n() + " faults " + (open == 1 ? "is" : "are") + " untested";
+    }
+
+    /** Returns "no writes for over 45 s after the kill of lb". */
+    public static String worstCase(ServiceFault worst) {
+        return (worst.stoppedWrites() ? "no writes for " : "writes waited ") + Words.longest(worst.writes())
+                + " after the " + fault(worst);
+    }
+
+    /** Returns "kill of lb". */
+    public static String fault(ServiceFault fault) {
+        return kind(fault.kind()) + " of " + fault.target().name();
+    }
+
+    /** Returns "kill", "partition" or "loss". */
+    public static String kind(TrialKind kind) {
+        return kind.label().replaceFirst("^(leader|region) ", "");
+    }
+
+    /** Returns the fault that takes a target down. */
+    public static TrialKind takeDown(Target target) {
+        return target.wholeRegion() ? TrialKind.REGION_LOSS : TrialKind.KILL;
+    }
+
+    /** Returns the longest write downtime of one target and kind of fault, or why there is none. */
+    public static String downtime(ServiceFaults project, Target target, TrialKind kind) {
+        List<ServiceFault> trials = project.of(target, kind);
+        return ServiceFaults.worst(trials).map(worst -> Words.longest(worst.writes()))
+                .orElse(!project.applies(target, kind) ? "–" : trials.isEmpty() ? "untested" : "inconclusive");
+    }
+
+    /** Explains what a single point of failure means in this run, or returns nothing if there is none. */
+    public static String lowerBound(ServiceFaults project) {
+        return project.faults().stream().filter(ServiceFault::stoppedWrites).map(ServiceFault::length)
+                .max(Long::compare)
+                .map(waited -> "Writes stayed down until Longhaul ended the fault, after up to "
+                        + Numbers.duration(waited) + ". These downtimes are lower bounds.")
+                .orElse("");
+    }
+
+    /** Returns "0 of 1,200", or "not checked" with the reason if it is known. */
+    public static String lostWrites(KeyFigures figures) {
+        KeyFigures.LostWrites writes = figures.lostWrites();
+        if (writes.checked() > 0 || writes.lost() > 0) {
+            return Numbers.count(writes.lost()) + " of " + Numbers.count(writes.checked());
+        }
+        return "not checked" + (localReads(figures) ? ", because reads are local" : "");
+    }
+
+    /** Returns "3 of 1,200", with the kind of read if staleness is allowed. */
+    public static String staleReads(KeyFigures figures) {
+        Proportion stale = figures.staleReads();
+        return stale.n() == 0
+                ? "not checked"
+                : Numbers.count(stale.hits()) + " of " + Numbers.count(stale.n())
+                        + (localReads(figures) ? " local reads" : "");
+    }
+
+    private static boolean localReads(KeyFigures figures) {
+        return figures.result().project().filter(ServiceFaults::localReads).isPresent();
+    }
+
+    /** Returns the longest time with two claimants, or "none". */
+    public static String splitBrain(long nanos) {
+        return nanos == 0 ? "none" : Numbers.duration(nanos);
+    }
+}

@@ -1,0 +1,92 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.DotChart;
+import dev.longhaul.results.chart.Picture;
+import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.ServiceFault;
+import dev.longhaul.results.measure.ServiceFault.Target;
+import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What each fault did to the clients of each Compose project. */
+record FaultsSection(Configurations run) {
+    void write(Section section) {
+        for (CellResult result : run.facts().projects()) {
+            ServiceFaults project = result.project().orElseThrow();
+            if (project.faults().isEmpty() && result.writes().isEmpty()) {
+                continue;
+            }
+            if (run.facts().soleProject().isEmpty()) {
+                section.heading(run.name(result.cell()) + ": " + ServiceText.singlePoints(project));
+                new ServiceSummary(run.facts(), result).addTo(section);
+            }
+            project.worst().ifPresent(worst -> details(section, result, project, worst));
+        }
+    }
+
+    private void details(Section section, CellResult result, ServiceFaults project, ServiceFault worst) {
+        String id = Facts.slug(result.cell().world()) + "-" + run.facts().projects().indexOf(result);
+        section.chart(chart("faults-" + id, project)).text("Each row is one trial. Downtime and failed requests cover "
+                + "the fault’s duration, without isolated clients. Clients never retry. Recovery runs from the heal "
+                + "until the regions of the returned services can write. “Over” marks a lower bound."
+                + (project.leaderSeen()
+                        ? " Leaders were polled every 100 ms. Split-brain is the longest time for which two services "
+                                + "both claimed leadership."
+                        : ""))
+                .table("Figures of each fault", table(project));
+        run.facts().trials(result.cell(), worst.kind()).stream()
+                .filter(trial -> trial.trial().trial().equals(worst.trial()))
+                .flatMap(trial -> TimelineChart.of(run, trial, "timeline-" + id, ServiceText.fault(worst)).stream())
+                .forEach(section::chart);
+    }
+
+    private static Picture chart(String id, ServiceFaults project) {
+        List<DotChart.Row> rows = new ArrayList<>();
+        Table data = new Table("Fault", "Write downtime");
+        for (Target target : project.targets()) {
+            List<ServiceFault> trials = project.of(target).stream().filter(one -> !one.writes().isEmpty()).toList();
+            trials.forEach(one -> data.row(ServiceText.fault(one), Tables.longest(one.writes())));
+            rows.add(new DotChart.Row(target.name(), trials.stream()
+                    .map(one -> new DotChart.Dot(ServiceFaults.KINDS.indexOf(one.kind()),
+                            one.writes().longest() / Tables.SECOND, one.writes().censoredCount() > 0))
+                    .toList()));
+        }
+        String title = "Write downtime by region and service, one mark per trial";
+        String description = "Each row is a region or a service. An arrow marks an outage that lasted until the heal.";
+        return new Picture(id, title, description, DotChart.draw(id, title, description, "seconds",
+                List.of("Kill", "Partition", "Region loss"), rows), true, data);
+    }
+
+    private static Table table(ServiceFaults project) {
+        List<String> head = new ArrayList<>(List.of("Trial", "Fault", "Lasted", "Write downtime", "Read downtime",
+                "Failed requests", "Recovery", "Lost writes", "Stale reads"));
+        head.addAll(project.leaderSeen() ? List.of("Leader", "Time to leader", "Split-brain") : List.of());
+        Table table = new Table(head, new ArrayList<>());
+        project.faults().stream().sorted(ServiceFaults.SEVERITY.reversed())
+                .forEach(fault -> table.row(row(fault).subList(0, head.size()).toArray()));
+        return table;
+    }
+
+    private static List<Object> row(ServiceFault fault) {
+        ServiceFault.Leadership leadership = fault.leadership();
+        return List.of(fault.trial(), (fault.stoppedWrites() ? Status.FAIL.symbol() + " " : "")
+                + ServiceText.fault(fault), Tables.time(fault.length()), Tables.longest(fault.writes()),
+                Tables.longest(fault.reads()),
+                fault.failed().n() == 0 ? Tables.NONE : Tables.percent(fault.failed().share()),
+                Tables.longest(fault.recovery()),
+                fault.lostWrites().isPresent()
+                        ? Tables.count(fault.lostWrites().getAsLong())
+                        : Table.Cell.of("not checked", -1),
+                Tables.count(fault.staleReads()),
+                leadership.leaders().isEmpty() ? "not seen" : Words.list(leadership.leaders()),
+                Tables.longest(leadership.timeToLeader()),
+                Table.Cell.of(ServiceText.splitBrain(leadership.splitBrain()), leadership.splitBrain()));
+    }
+}

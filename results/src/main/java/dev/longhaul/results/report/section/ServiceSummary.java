@@ -1,0 +1,137 @@
+package dev.longhaul.results.report.section;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceFault;
+import dev.longhaul.results.measure.ServiceFault.Target;
+import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.WriteLatency;
+import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.decision.DecisionTitle;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.RecoveryText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+
+/** The headline figures of a Compose project: downtime by target, latency by client region, and safety. */
+@API(status = API.Status.INTERNAL)
+public final class ServiceSummary {
+    private final Facts facts;
+    private final KeyFigures figures;
+    private final ServiceFaults project;
+
+    public ServiceSummary(Facts facts, CellResult result) {
+        this.facts = facts;
+        figures = facts.figures(result.cell());
+        project = result.project().orElseThrow();
+    }
+
+    /** Adds the verdict, both tables and the safety results. */
+    public void addTo(Section section) {
+        Status status = DecisionTitle.status(facts, figures.result().cell());
+        Prose verdict = new Prose().strong(status.text() + ".");
+        if (project.singlePoints().isEmpty()) {
+            section.text(verdict.text(" The ").link("decision page", Report.DECISION)
+                    .text(" checks these results against the RTO of "
+                            + Numbers.duration(facts.decision().goals().service()) + " and the RPO."));
+        } else {
+            section.error(verdict.text(" " + ServiceText.lowerBound(project)));
+        }
+        section.grid(targets()).grid(latency()).strip(safety()).note(ServiceText.DOWNTIME
+                + (project.leaderSeen() ? "" : " Longhaul did not see which service was leader.")
+                + (ServiceText.untested(project).isEmpty() ? "" : " Raise -Dtrials to test every target.") + " "
+                + LatencySection.clientPrograms(facts));
+    }
+
+    private Grid targets() {
+        Grid grid = new Grid(List.of(Value.of("Region or service"), Value.of("Kill or region loss")
+                .note("write downtime"), Value.of("Partition").note("write downtime"),
+                Value.of("Recovery").note(RecoveryText.marked("longest, after the heal", facts.header())))).compact();
+        for (Target target : project.targets()) {
+            Sample recovery = ServiceFaults.pooled(project.of(target), ServiceFault::recovery);
+            grid.row(List.of(Value.of(target.name()).note(target.wholeRegion() ? "region" : "")
+                    .indent(!target.wholeRegion()), downtime(target, ServiceText.takeDown(target)),
+                    downtime(target, TrialKind.CUT_OFF),
+                    recovery.isEmpty() ? Value.missing("–") : Value.of(Words.longest(recovery))));
+        }
+        return grid;
+    }
+
+    private Value downtime(Target target, TrialKind kind) {
+        List<ServiceFault> trials = project.of(target, kind);
+        String text = ServiceText.downtime(project, target, kind);
+        return ServiceFaults.worst(trials).map(worst -> Value.of(text).link("faults")
+                .status(worst.stoppedWrites() ? Status.FAIL : worst.conclusive() ? null : Status.UNKNOWN)
+                .note(String.join(", ", notes(worst, trials)))).orElseGet(() -> Value.missing(text));
+    }
+
+    private List<String> notes(ServiceFault worst, List<ServiceFault> trials) {
+        List<String> notes = new ArrayList<>();
+        long reachable = project.clients().stream()
+                .filter(client -> !worst.target().wholeRegion() || !client.equals(worst.target().region())).count();
+        if (worst.stopped().size() == 1 && reachable > 1) {
+            notes.add("clients in " + worst.stopped().get(0));
+        }
+        if (!worst.leadership().timeToLeader().isEmpty()) {
+            notes.add("leader");
+        }
+        if (trials.size() > 1) {
+            notes.add("worst of " + trials.size());
+        }
+        return notes;
+    }
+
+    private Grid latency() {
+        Map<String, Sample> writes = figures.writeLatencies().stream()
+                .collect(Collectors.toMap(WriteLatency::client, WriteLatency::latency));
+        Grid grid = new Grid(List.of(Value.of("Client region"), Value.of("Median write latency"),
+                Value.of("Median read latency"))).compact();
+        if (!writes.isEmpty() || !project.readLatency().isEmpty()) {
+            project.clients().forEach(client -> grid.row(List.of(Value.of(client), median(writes.get(client)),
+                    median(project.readLatency().get(client)))));
+        }
+        return grid;
+    }
+
+    private static Value median(Sample sample) {
+        return sample == null
+                ? Value.missing("Not measured")
+                : Value.of(Words.middle(sample)).note("n = " + Numbers.count(sample.n()));
+    }
+
+    private List<Value> safety() {
+        KeyFigures.LostWrites lost = figures.lostWrites();
+        Proportion stale = figures.staleReads();
+        List<Value> all = new ArrayList<>(List.of(
+                Value.of("Lost writes: " + ServiceText.lostWrites(figures)).link("safety")
+                        .status(status(lost.lost(), lost.checked())),
+                Value.of("Stale reads: " + ServiceText.staleReads(figures)).link("safety")
+                        .status(project.localReads() ? null : status(stale.hits(), stale.n()))));
+        if (!project.timeToLeader().isEmpty()) {
+            all.add(Value.of("Time to leader: " + Words.middle(project.timeToLeader())).link("faults")
+                    .note("median, n = " + project.timeToLeader().n()));
+        }
+        if (project.leaderSeen() && !project.faults().isEmpty()) {
+            all.add(Value.of("Split-brain: " + ServiceText.splitBrain(project.splitBrain())).link("faults"));
+        }
+        return all;
+    }
+
+    private static Status status(long violations, long checked) {
+        return violations > 0 ? Status.UNSAFE : checked > 0 ? Status.PASS : Status.UNKNOWN;
+    }
+}
