@@ -66,6 +66,9 @@ public record Choice(CellResult cell, Effort effort, Interruptions interruptions
      * would lack the trials in which it was cut off itself. Where nobody leads, the trials are those of the worst node.
      */
     public Optional<Sample> downtime(TrialKind fault, boolean writes) {
+        if (cell.project().isPresent()) {
+            return cell.project().map(project -> project.downtime(fault, writes)).filter(times -> !times.isEmpty());
+        }
         return Optional.of(interruptions.downtime(fault, writes, cell.leaderless())).filter(times -> !times.isEmpty())
                 .or(() -> worst(fault, writes).map(gap -> sample(gap, writes)));
     }

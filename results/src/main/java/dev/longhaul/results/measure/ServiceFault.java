@@ -13,6 +13,7 @@ import org.apiguardian.api.API;
  * @param writes the longest {@link Wait} of any client region for a write; censored if it lasted until the heal
  * @param reads the same for a read
  * @param stopped the client regions that could not write from at least one failover estimate before the heal
+ * @param clients how many client regions were judged
  * @param conclusive whether the trial shows that writes either stopped or went on
  * @param failed the requests that were refused or got no answer
  * @param recovery from the heal until the regions of the returned services could write
@@ -20,7 +21,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record ServiceFault(String trial, TrialKind kind, Target target, long length, Sample writes, Sample reads,
-        List<String> stopped, boolean conclusive, Proportion failed, Sample recovery, OptionalLong lostWrites,
+        List<String> stopped, int clients, boolean conclusive, Proportion failed, Sample recovery,
+        OptionalLong lostWrites,
         long staleReads, Leadership leadership) {
     /**
      * A service, or a region with all its services.
@@ -45,5 +47,10 @@ public record ServiceFault(String trial, TrialKind kind, Target target, long len
     /** Returns whether the fault stopped writes until it was healed. */
     public boolean stoppedWrites() {
         return !stopped.isEmpty();
+    }
+
+    /** Returns whether the fault stopped writes for some client regions, but not for all. */
+    public boolean stoppedSome() {
+        return stoppedWrites() && stopped.size() < clients;
     }
 }

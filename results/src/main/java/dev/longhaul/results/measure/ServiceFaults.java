@@ -28,8 +28,9 @@ public record ServiceFaults(List<Target> targets, List<String> clients, Set<Tria
         List<ServiceFault> faults, Map<String, Sample> readLatency, boolean localReads, boolean leaderSeen) {
     /** The faults that hit each target in turn. */
     public static final List<TrialKind> KINDS = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS);
-    /** An outage that outlasted its fault is worse than any that ended. Otherwise, the longer one is worse. */
-    public static final Comparator<ServiceFault> SEVERITY = Comparator.comparing(ServiceFault::stoppedWrites)
+    /** An outage that outlasted its fault is worse than any that ended. More regions or more time break ties. */
+    public static final Comparator<ServiceFault> SEVERITY = Comparator
+            .comparingInt((ServiceFault fault) -> fault.stopped().size())
             .thenComparingLong(fault -> fault.writes().longest());
 
     /**
@@ -84,6 +85,23 @@ public record ServiceFaults(List<Target> targets, List<String> clients, Set<Tria
     /** Returns the trial with the worst write downtime among the given ones. */
     public static Optional<ServiceFault> worst(List<ServiceFault> faults) {
         return faults.stream().filter(fault -> !fault.writes().isEmpty()).max(SEVERITY);
+    }
+
+    /** Returns the trial with the worst write downtime after one kind of fault. */
+    public Optional<ServiceFault> worst(TrialKind kind) {
+        return worst(faults.stream().filter(fault -> fault.kind() == kind).toList());
+    }
+
+    /**
+     * Returns the write or read downtime of the worst trial of one kind. A median would mix the trials that hit the
+     * leader with those that did not.
+     */
+    public Sample downtime(TrialKind kind, boolean writes) {
+        return (writes
+                ? worst(kind).map(ServiceFault::writes)
+                : faults.stream().filter(fault -> fault.kind() == kind).map(ServiceFault::reads)
+                        .max(Comparator.comparingLong(Sample::longest)))
+                .orElse(Sample.EMPTY);
     }
 
     /** Returns one figure of several trials as one sample. */

@@ -81,7 +81,7 @@ final class ServiceMeasures {
         boolean checked = lost > 0
                 || run.operations(rest).stream().anyMatch(request -> request.op().equals("get") && succeeded(request));
         return new ServiceFault(trial.trial(), trial.kind(), target(trial, fault), window.length(), longest(writes),
-                longest(waits(run, byClient(requests, request -> !request.writes()), window)), stopped,
+                longest(waits(run, byClient(requests, request -> !request.writes()), window)), stopped, writes.size(),
                 resumed || !stopped.isEmpty(),
                 Proportion.of(counted.stream().filter(request -> !succeeded(request)).count(), counted.size()),
                 RecoveryTimes.sinceHeal(trial.recovery().stream().toList(), RecoveryRecord::served),

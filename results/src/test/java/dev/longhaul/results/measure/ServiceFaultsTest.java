@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.record.LateStretch;
 import dev.longhaul.results.record.Run;
@@ -67,10 +68,12 @@ class ServiceFaultsTest {
     }
 
     @Test
-    void theHealDoesNotEndTheDowntimeOfTheDecisionPage() {
-        Decision decision = Decision.of(Analysis.of(new ComposeRun().stops(KILL, "db2", "eu").run()));
+    void theDecisionPageTakesTheWorstTrialAndTheHealDoesNotEndIt() {
+        Decision decision = Decision
+                .of(Analysis.of(new ComposeRun().outage(KILL, "db2", 0, 0).stops(KILL, "db2", "eu").run()));
         assertEquals(Sample.of(LongStream.empty(), LongStream.of(15_000 * MS)),
                 decision.choices().get(0).downtime(KILL, true).orElseThrow());
+        assertEquals(Choice.Status.OPEN, decision.choices().get(0).service(KILL, decision.goals()));
     }
 
     @Test

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
@@ -69,6 +70,20 @@ class ComposeReportTest {
                 "Not enough data");
         assertHas(firstScreen(ReportParts.of(new ComposeRun().everyTarget().run()).html()).text(),
                 "No single point of failure found. Worst", "Provisional pass");
+    }
+
+    @Test
+    void theTitleNamesARecoveryThatWasNotSeen() {
+        Run run = new ComposeRun().outage(KILL, "db1", 0, 0).run();
+        Run stuck = run.withTrials(
+                List.of(run.trials().get(0).withRecovery(new RecoveryRecord(1, 0, 0, 0, 9000 * ComposeRun.MS, false))));
+        assertHas(Report.headline(Analysis.of(stuck)), "No recovery within 9 s of healing the kill of db1");
+    }
+
+    @Test
+    void theTitleSaysWhenOnlySomeClientsLostWrites() {
+        assertHas(Report.headline(Analysis.of(new ComposeRun().stops(KILL, "db2", "eu").run())),
+                "no writes from eu for over 15 s after the kill of db2");
     }
 
     @Test

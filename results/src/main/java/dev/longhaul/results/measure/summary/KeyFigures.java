@@ -111,12 +111,17 @@ public final class KeyFigures {
 
     /** Returns the write downtime after a fault: see {@link Interruptions#downtime}. */
     public Sample writeDowntime(TrialKind fault) {
-        return interruptions.downtime(fault, true, result.leaderless());
+        return downtime(fault, true);
     }
 
     /** Returns the read downtime after a fault: see {@link Interruptions#downtime}. */
     public Sample readDowntime(TrialKind fault) {
-        return interruptions.downtime(fault, false, result.leaderless());
+        return downtime(fault, false);
+    }
+
+    private Sample downtime(TrialKind fault, boolean writes) {
+        return result.project().map(project -> project.downtime(fault, writes))
+                .orElseGet(() -> interruptions.downtime(fault, writes, result.leaderless()));
     }
 
     /** Returns the recovery times after each kind of fault and each length of partition. */

@@ -61,7 +61,7 @@ final class FirstScreen {
                 continue;
             }
             if (products.stream().allMatch(product -> column.answer.apply(product).text.equals(Answer.NOT_MEASURED))) {
-                unmeasured.add(column.isRecovery()
+                unmeasured.add(column.isRecovery() && !columns.contains(Column.RECOVERY)
                         ? "recovery"
                         : column.head(facts.nobodyLeads()).toLowerCase(Locale.ROOT).replace(",", " after a"));
             } else {

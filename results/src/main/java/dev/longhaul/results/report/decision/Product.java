@@ -67,9 +67,12 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         Answer answer = Answer.missing(assessment.applies(fault) ? Answer.NOT_MEASURED : "Single region");
         if (!writes.isEmpty()) {
             boolean range = Assessment.bimodal(writes);
-            String n = "n = " + writes.n() + (writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "");
+            String n = project().flatMap(project -> project.worst(fault))
+                    .map(worst -> "worst trial: " + worst.target().name())
+                    .orElse("n = " + writes.n() + (writes.n() > 1 && !range ? " · max " + Words.longest(writes) : ""));
             String interval = Words.interval(writes.median().orElseThrow());
-            answer = Answer.of(Answer.typical(writes)).brief(n + worstTarget(fault))
+            answer = Answer.of(Answer.typical(writes))
+                    .brief(n + (choice().cell().leaderless() && project().isEmpty() ? " · worst node" : ""))
                     .detail(n + (interval.isEmpty() ? "" : " · 95% CI " + interval))
                     .figure(range ? "" : "write-downtime-" + fault.name().toLowerCase(Locale.ROOT));
         }
@@ -82,13 +85,6 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                 .detail(objective("RTO", rto, choice().outages(fault).size(), assessment.missedRto(fault)));
         downtimeNotes(fault).forEach(answer::detail);
         return answer;
-    }
-
-    private String worstTarget(TrialKind fault) {
-        if (project().isPresent()) {
-            return choice().interruptions().worstNodes(fault).map(worst -> " · worst: " + nodes(worst)).orElse("");
-        }
-        return choice().cell().leaderless() ? " · worst node" : "";
     }
 
     private Optional<ServiceFaults> project() {
@@ -107,10 +103,10 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
 
     private List<String> downtimeNotes(TrialKind fault) {
         List<String> notes = new ArrayList<>();
-        if (choice().cell().leaderless()) {
+        if (choice().cell().leaderless() && project().isEmpty()) {
             Optional<OfNodes> worst = choice().interruptions().worstNodes(fault);
             worst.ifPresent(nodes -> notes.add(
-                    (project().isPresent() ? "" : "Leaderless. ") + "Worst of " + choice().interruptions().tried(fault)
+                    "Leaderless. Worst of " + choice().interruptions().tried(fault)
                             + " tried: " + nodes(nodes)));
             choice().interruptions().worst(fault, false).filter(reads -> !worst.get().equals(reads.nodes()))
                     .ifPresent(reads -> notes.add("Worst for reads: " + nodes(reads.nodes())));
@@ -132,10 +128,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         return notes;
     }
 
-    private String nodes(OfNodes lost) {
-        if (project().isPresent() && lost.nodes().size() == 1 && lost.fault() != TrialKind.REGION_LOSS) {
-            return facts.header().services(cell()).get(lost.nodes().get(0));
-        }
+    private static String nodes(OfNodes lost) {
         return lost.nodes().size() == 1 ? "node " + lost.nodes().get(0) + " in " + lost.region() : lost.region();
     }
 

@@ -22,8 +22,17 @@ public final class ServiceText {
 
     /** Returns the answer in one line: every single point of failure, and the worst case. */
     public static String headline(ServiceFaults project) {
-        return project.worst().map(worst -> Words.sentence(singlePoints(project)) + ". Worst case: " + worstCase(worst))
+        return project.worst().map(worst -> Words.sentence(singlePoints(project)) + ". Worst case: " + worstCase(worst)
+                + unrecovered(project))
                 .orElse("No fault was measured, so single points of failure are unknown");
+    }
+
+    /** No objective covers recovery, so a good verdict would otherwise hide this. */
+    private static String unrecovered(ServiceFaults project) {
+        return project.faults().stream().filter(fault -> fault.recovery().censoredCount() > 0).findFirst()
+                .map(fault -> ". No recovery within " + Numbers.duration(fault.recovery().longest())
+                        + " of healing the " + fault(fault))
+                .orElse("");
     }
 
     /** Returns "single points of failure: lb and us-east-1 (because of lb)", or how sure it is that there is none. */
@@ -53,7 +62,9 @@ public final class ServiceText {
 
     /** Returns "no writes for over 45 s after the kill of lb". */
     public static String worstCase(ServiceFault worst) {
-        return (worst.stoppedWrites() ? "no writes for " : "writes waited ") + Words.longest(worst.writes())
+        String where = worst.stoppedSome() ? " from " + Words.list(worst.stopped()) : "";
+        return (worst.stoppedWrites() ? "no writes" + where + " for " : "writes waited ")
+                + Words.longest(worst.writes())
                 + " after the " + fault(worst);
     }
 

@@ -65,7 +65,7 @@ final class CostTable {
                 figures -> median(figures, figures.writeDowntime(fault), true,
                         "write-downtime-" + fault.name().toLowerCase(Locale.ROOT))
                         .map(value -> figures.result().project().isPresent()
-                                ? value.note("worst service").link("faults")
+                                ? value.note("worst trial of any service").link("faults")
                                 : value.link("downtime"))));
         for (Stage stage : Stage.values()) {
             columns.add(new Column(Value.of(RecoveryText.name(stage)).note(RecoveryText.mark(facts.header())),

@@ -79,12 +79,10 @@ public final class ServiceSummary {
                 .note(String.join(", ", notes(worst, trials)))).orElseGet(() -> Value.missing(text));
     }
 
-    private List<String> notes(ServiceFault worst, List<ServiceFault> trials) {
+    private static List<String> notes(ServiceFault worst, List<ServiceFault> trials) {
         List<String> notes = new ArrayList<>();
-        long reachable = project.clients().stream()
-                .filter(client -> !worst.target().wholeRegion() || !client.equals(worst.target().region())).count();
-        if (worst.stopped().size() == 1 && reachable > 1) {
-            notes.add("clients in " + worst.stopped().get(0));
+        if (worst.stoppedSome()) {
+            notes.add("clients in " + Words.list(worst.stopped()));
         }
         if (!worst.leadership().timeToLeader().isEmpty()) {
             notes.add("leader");
