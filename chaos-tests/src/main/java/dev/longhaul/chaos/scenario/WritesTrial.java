@@ -75,7 +75,10 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
         Load warming = cluster.start(writes(rate, name + (chosen.distribution().isOwn() ? "-" : "-warm-")));
         cluster.advanceTo(cluster.now() + WARM_UP);
         warming.stop();
-        Workload measured = writes(chosen.rate(), name + "-");
+        // The fault trials of a Compose project have no calm period in which to measure reads.
+        Workload measured = trials.traits().isCompose()
+                ? chosen.withKeyPrefix(name + "-")
+                : writes(chosen.rate(), name + "-");
         Load running = cluster.start(measured.withOpTimeout(Math.max(measured.opTimeout(), chosen.opTimeout())));
         try {
             if (course.warm(running)) {

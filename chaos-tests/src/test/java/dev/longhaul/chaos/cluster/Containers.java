@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
+import dev.longhaul.chaos.compose.ComposeCli;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ImageNames;
@@ -80,12 +81,27 @@ public final class Containers {
         return Assumptions.abort(why);
     }
 
+    /** Ends the test where there is no Docker Compose. */
+    public static void requireCompose() {
+        try {
+            ComposeCli.find();
+        } catch (EngineException missing) {
+            leftOut(missing.getMessage());
+        }
+    }
+
     /** Another system, from an image that is there or can be built without a pull; ends the test where there is none. */
     public static DescribedSystem system(String name) {
-        ContainerSetup here = setup();
+        setup();
         SystemDescriptor descriptor = SystemFiles.load(name);
+        return new DescribedSystem(descriptor, requireImages(descriptor.processes()));
+    }
+
+    /** Returns the local image of each process type; ends the test where one is missing. */
+    public static List<String> requireImages(List<ProcessKind> kinds) {
+        ContainerSetup here = setup();
         List<String> images = new ArrayList<>();
-        for (ProcessKind kind : descriptor.processes()) {
+        for (ProcessKind kind : kinds) {
             if (Images.steps(here.engine(), kind.images()).stream().allMatch(step -> step.startsWith("builds "))) {
                 Images.anyOf(here.engine(), kind.images(), "");
             }
@@ -93,6 +109,6 @@ public final class Containers {
                     .orElseGet(() -> leftOut("no image of " + kind.name() + "; chaos-tests/images/build "
                             + kind.build().orElse("") + " makes one")));
         }
-        return new DescribedSystem(descriptor, images);
+        return images;
     }
 }
