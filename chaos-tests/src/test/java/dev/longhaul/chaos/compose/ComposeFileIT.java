@@ -92,7 +92,7 @@ class ComposeFileIT {
             "${value}|x|the request does not use ${value}",
             "GET /|EXEC cat |EXEC runs inside a service",
             "GET /|SQL select |must use the same protocol",
-            "without:|`profiles: [debug]\njobs: [tap]\nwithout:`|cannot stretch the service tap: it has 'network_mode: host'",
+            "without:|`profiles: [debug]\njobs: [tap]\nwithout:`|service tap: it has 'network_mode: host'",
             "without:|`variables: {DOCKER_HOST: x}\nwithout:`|cannot set that variable"})
     void aMistakeIsNamedWithItsPlace(String right, String wrong, String message) {
         assertThatThrownBy(() -> read(FILE.replace(right, wrong), Map.of())).hasMessageContainingAll("longhaul.yaml:",

@@ -132,7 +132,8 @@ class ComposeProjectTest {
                 .of("""
                         services:
                           a: {volumes: [{type: volume, source: v, target: /v}, {type: volume, target: /own}]}
-                          b: {volumes: [{type: volume, source: v, target: /seen, read_only: true}, {type: volume, target: /own}]}
+                          b:
+                    volumes: [{type: volume, source: v, target: /seen, read_only: true}, {type: volume, target: /own}]
                         """);
 
         assertThat(new Mounts(Projects.stack(project, List.of(), 0, 1)).shared()).isEqualTo(Map.of(0, List.of("/v")));
