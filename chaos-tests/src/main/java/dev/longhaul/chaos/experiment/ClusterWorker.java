@@ -17,9 +17,11 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunWriter;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Opens a cluster for a slot, runs trials on it, closes it, and decides who is to blame if it fails. */
-record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunHeader header, TrialLog log)
+record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunHeader header, TrialLog log,
+        LongSupplier starved)
         implements
             Consumer<Slot> {
     @Override
@@ -44,7 +46,7 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
             slot.clusterReady();
             try {
                 new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
-                        Goals.of(header.objectives()).revocation()).run();
+                        Goals.of(header.objectives()).revocation(), starved).run();
                 recorder.release();
             } catch (Violation violation) {
                 report(violation, queue, recorder, cluster.id());

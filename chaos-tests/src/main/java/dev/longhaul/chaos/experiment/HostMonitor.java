@@ -1,7 +1,9 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.Plan;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Watches the load of the host from before the first trial to after the last one, and derives the cluster limit. */
 final class HostMonitor implements AutoCloseable {
@@ -19,6 +21,7 @@ final class HostMonitor implements AutoCloseable {
     private final Console console;
     private final Runnable resumeOptimizer;
     private final long created = System.nanoTime();
+    private final CpuStarvation starvation = new CpuStarvation(Path.of("/proc"));
     private boolean active;
     /** Null before {@link #limit} and while the monitor is not active. */
     private LagWatch watch;
@@ -76,6 +79,18 @@ final class HostMonitor implements AutoCloseable {
         return loadAtStart;
     }
 
+    /**
+     * Starts to watch the CPUs if the plan has products, whose trials do not probe their links.
+     *
+     * @return see {@link CpuStarvation#nanos}
+     */
+    LongSupplier watchStarvation(Plan plan) {
+        if (active && !plan.cells().stream().allMatch(cell -> cell.cell().yardstick())) {
+            starvation.start();
+        }
+        return starvation::nanos;
+    }
+
     /** Returns the rest of a budget. Preparing the nodes costs at most half of it, and sampling the load is free. */
     long remaining(long budget) {
         return watch == null ? budget : Math.max(budget / 2, budget - (System.nanoTime() - created - waited));
@@ -88,6 +103,7 @@ final class HostMonitor implements AutoCloseable {
 
     /** Stops watching, and lets the optimizing compiler resume. */
     void stop() {
+        starvation.close();
         if (watch != null) {
             watch.close();
             watch = null;

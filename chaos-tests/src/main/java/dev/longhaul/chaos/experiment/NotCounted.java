@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 
 /** Why a trial does not count, in a few words: the run directory has all that was measured. */
 final class NotCounted {
+    /** The start of the reason for a trial whose nodes got too little CPU time. */
+    static final String STARVED = "the host was busy: other programs saturated its CPUs for ";
     private static final String CALIBRATION = "calibration ";
 
     private NotCounted() {
@@ -29,9 +31,13 @@ final class NotCounted {
                 : "link latency was up to " + Console.time(-error) + " below target");
     }
 
-    /** Whether links were late in it, which are as they were set. */
+    static boolean isStarved(String reason) {
+        return reason.startsWith(STARVED);
+    }
+
+    /** Returns whether the host's load delayed the trial's links or starved its nodes. */
     static boolean isOfTheMachine(TrialRecord trial) {
-        return error(trial).filter(error -> error > 0).isPresent();
+        return isStarved(trial.reason()) || error(trial).filter(error -> error > 0).isPresent();
     }
 
     private static Optional<Long> error(TrialRecord trial) {

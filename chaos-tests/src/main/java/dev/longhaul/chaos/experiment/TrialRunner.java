@@ -22,12 +22,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** Runs trials from a queue on one open cluster, and gives up when further trials could not change the result. */
 final class TrialRunner {
     /** The runner gives up after this many consecutive trials without a leader, or on an overloaded host. */
     private static final int MAX_STREAK = 2;
+    /** A product's trial is discarded if other programs starved the nodes for more than this share of it. */
+    private static final double MAX_STARVED = 0.1;
     private static final String NO_LEADER = MAX_STREAK + " consecutive trials ended without a leader";
     private static final Set<Stage> ELECTIONS = EnumSet.of(Stage.START, Stage.FAILOVER, Stage.ASYMMETRIC);
 
@@ -40,6 +43,7 @@ final class TrialRunner {
     private final ClusterRecorder recorder;
     private final TrialLog log;
     private final long revocation;
+    private final LongSupplier starved;
     private final Map<TrialKind, Integer> leaderlessStreaks = new EnumMap<>(TrialKind.class);
     private int leaderlessStreak;
     private int overloadStreak;
@@ -50,8 +54,10 @@ final class TrialRunner {
      * Creates a runner.
      *
      * @param revocation the revocation objective in nanoseconds
+     * @param starved see {@link CpuStarvation#nanos}
      */
-    TrialRunner(Cluster cluster, Slot slot, Streams random, ClusterRecorder recorder, TrialLog log, long revocation) {
+    TrialRunner(Cluster cluster, Slot slot, Streams random, ClusterRecorder recorder, TrialLog log, long revocation,
+            LongSupplier starved) {
         this.cluster = cluster;
         this.slot = slot;
         this.queue = slot.queue();
@@ -61,6 +67,7 @@ final class TrialRunner {
         this.recorder = recorder;
         this.log = log;
         this.revocation = revocation;
+        this.starved = starved;
     }
 
     /** Returns when no trial of the queue fits the slot's allowance, or when the cluster has not recovered. */
@@ -112,6 +119,7 @@ final class TrialRunner {
             case RECOVERY -> time.hardEnd();
             default -> Math.max(time.shareEnd(), time.spareEnd());
         };
+        long starvedBefore = starved.getAsLong();
         TrialResult result;
         try {
             entry.schedule().ifPresent(log::playing);
@@ -125,9 +133,23 @@ final class TrialRunner {
         } finally {
             cluster.trial("");
         }
+        result = discardIfStarved(result, starved.getAsLong() - starvedBefore);
         account(entry, name, streams.seed(), result);
         requireAllNodes(result);
         return result.reusable();
+    }
+
+    /** Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host. */
+    private TrialResult discardIfStarved(TrialResult result, long nanos) {
+        long length = result.phases().end() - result.begun();
+        if (cell.yardstick() || !cluster.faultsAreCheap() || nanos <= MAX_STARVED * length) {
+            return result;
+        }
+        String reason = NotCounted.STARVED + Console.time(Math.min(nanos, length)) + " of the trial's "
+                + Console.time(length) + (result.reason().isEmpty() ? "" : "; " + result.reason());
+        return new TrialResult(result.begun(), result.phases(), result.outcome(), false, reason, result.leader(),
+                result.before(), result.after(), result.traffic(), result.effects(), result.recovery(),
+                result.reusable() && result.outcome() != Outcome.NOT_HEALED);
     }
 
     /** A product's events count only after its first failover has shown that Longhaul detects the right leader. */
@@ -164,7 +186,7 @@ final class TrialRunner {
 
     private void giveUpIfFutile(TrialType type, TrialResult result) {
         // Each trial of a Compose project has another target, so one outage says nothing about the next.
-        boolean leaderless = endedWithoutLeader(result)
+        boolean leaderless = endedWithoutLeader(result) && !NotCounted.isStarved(result.reason())
                 && !(trials.traits().isCompose() && result.outcome() == Outcome.CENSORED);
         leaderlessStreak = leaderless ? leaderlessStreak + 1 : 0;
         leaderlessStreaks.merge(type.kind(), leaderless ? 1 : 0, (streak, one) -> leaderless ? streak + 1 : 0);
@@ -186,7 +208,8 @@ final class TrialRunner {
 
     /** A product's node that stays down is a finding, and later trials on the damaged cluster would mislead. */
     private void requireAllNodes(TrialResult result) {
-        if (!cell.own() && result.outcome() == Outcome.NOT_HEALED && !cluster.view().allUp()) {
+        if (!cell.own() && result.outcome() == Outcome.NOT_HEALED && !cluster.view().allUp()
+                && !NotCounted.isStarved(result.reason())) {
             throw new ClusterFailure("a node of " + cell.system() + " exited unexpectedly or did not restart: "
                     + cluster.view().nodes().stream().filter(node -> !node.up()).map(node -> {
                         String output = cluster.lastWords(node.id());

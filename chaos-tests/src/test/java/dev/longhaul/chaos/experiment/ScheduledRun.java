@@ -39,6 +39,7 @@ final class ScheduledRun {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private TimeBudget budget = new TimeBudget(Long.MAX_VALUE, Long.MAX_VALUE);
     private Lag lag = Lag.NONE;
+    private long starvedUntil;
     private UnaryOperator<Backend> backends = UnaryOperator.identity();
     private UnaryOperator<CellPlan> cells = UnaryOperator.identity();
     private Optional<List<RunEvent>> interruption = Optional.empty();
@@ -58,6 +59,12 @@ final class ScheduledRun {
 
     ScheduledRun onOverloadedHost() {
         lag = new Lag(40_000_000, 40_000_000);
+        return this;
+    }
+
+    /** Other programs saturate the CPUs from the start of the run until this instant. */
+    ScheduledRun starvedUntil(long end) {
+        starvedUntil = end;
         return this;
     }
 
@@ -110,7 +117,8 @@ final class ScheduledRun {
             TrialLog log = new TrialLog(writer, console, config.suites(),
                     new RunProgress(queues, limit, Long.MAX_VALUE, true));
             new Scheduler(queues, budget, limit, backend::now, log)
-                    .run(new ClusterWorker(backend, new RunSystems(config, backend), writer, header.running(), log));
+                    .run(new ClusterWorker(backend, new RunSystems(config, backend), writer, header.running(), log,
+() -> Math.min(backend.now(), starvedUntil)));
             if (interruption.isPresent()) {
                 interruption.get().forEach(writer::accept);
                 Experiment.interrupt(backend, writer, header, 0, log);

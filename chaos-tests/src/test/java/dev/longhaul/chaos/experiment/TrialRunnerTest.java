@@ -18,6 +18,7 @@ import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.SystemChoice;
+import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.Role;
@@ -27,6 +28,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -248,6 +250,49 @@ class TrialRunnerTest {
                 .containsExactly(new LeftOut(REGION_LOSS, 5 - counts(run, REGION_LOSS).get(0).intValue(), NO_LEADER));
     }
 
+    private static CellPlan asProduct(CellPlan plan) {
+        return new CellPlan(new Cell(plan.cell().world(), "another", plan.cell().timeouts(), plan.cell().protection()),
+                plan.system(), plan.trials(), plan.rounds(), plan.underLoad(), plan.workload(), plan.never());
+    }
+
+    private static ScheduledRun ofProduct(ScheduledRun run) {
+        return run.withFaults(new Altered() {}).withCells(TrialRunnerTest::asProduct);
+    }
+
+    @Test
+    void aStarvedTrialOfAProductIsDiscardedAndRepeated() throws Exception {
+        ScheduledRun scheduled = ofProduct(failovers(2)).starvedUntil(SECOND);
+
+        assertThat(scheduled.run(runs).trials()).extracting(TrialRecord::valid).containsExactly(false, true, true, true,
+                true);
+        assertThat(scheduled.printed()).contains("discarded: the host was busy: other programs saturated its CPUs");
+        assertThat(failovers(2).starvedUntil(SECOND).run(runs).trials()).allMatch(TrialRecord::valid);
+    }
+
+    @Test
+    void aStarvedNodeThatDoesNotRestartIsBlamedOnTheHost() throws Exception {
+        Run run = ofProduct(new ScheduledRun(Map.of("suites", "TimeToLeader", "faults", "kill", "trials", "2")))
+                .withFaults(new Altered() {
+                    @Override
+                    public Effect heal(Cluster cluster, Effect effect) {
+                        return effect;
+                    }
+                }).starvedUntil(Long.MAX_VALUE).run(runs);
+
+        assertThat(run.trials()).extracting(TrialRecord::outcome).hasSize(4).containsOnly(Outcome.NOT_HEALED);
+        assertThat(skipped(run)).isEmpty();
+        assertThat(Unmeasured.told(Analysis.of(run)).orElseThrow()).contains("The host was too busy");
+    }
+
+    @Test
+    void starvedTrialsWithoutALeaderDoNotEndTheConfiguration() throws Exception {
+        Run run = ofProduct(new ScheduledRun(Map.of("regions", "us-eu-ap", "timeouts", "50-100", "suites",
+                "TimeToLeader", "faults", "kill", "trials", "2"))).starvedUntil(Long.MAX_VALUE).run(runs);
+
+        assertThat(run.trials()).hasSize(4).noneMatch(trial -> trial.valid() || trial.outcome() == Outcome.OK);
+        assertThat(skipped(run)).isEmpty();
+    }
+
     @Test
     void aProductNodeThatDoesNotRestartIsReportedWithItsOutput() throws Exception {
         ScheduledRun scheduled = failovers(2).withFaults(new Altered() {
@@ -260,9 +305,7 @@ class TrialRunnerTest {
             public String lastWords(int node) {
                 return "status 1; it printed: no database";
             }
-        }).withCells(plan -> new CellPlan(
-                new Cell(plan.cell().world(), "another", plan.cell().timeouts(), plan.cell().protection()),
-                plan.system(), plan.trials(), plan.rounds(), plan.underLoad(), plan.workload(), plan.never()));
+        }).withCells(TrialRunnerTest::asProduct);
         scheduled.run(runs);
 
         assertThat(scheduled.printed()).containsPattern("NOT MEASURED: a node of another exited unexpectedly or did "

@@ -1,0 +1,154 @@
+package dev.longhaul.chaos.experiment;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Adds up the time during which the host's CPUs were saturated, mostly by other programs. Saturation alone proves
+ * nothing, because a product may use every core itself. Without a readable {@code /proc}, the sum stays 0.
+ */
+final class CpuStarvation implements AutoCloseable {
+    private static final long PERIOD = 1_000_000_000L;
+    /** A saturated host has less than this share of its CPU time free. */
+    private static final double FREE = 0.1;
+    /** Other programs starve the nodes above this share. One busy process on two cores stays below it. */
+    private static final double OTHERS = 0.6;
+    /** At this nice value, a process gets a tenth of the CPU time of a normal one. */
+    private static final int LOW_NICE = 10;
+    private static final int SCHED_IDLE = 5;
+    /** Processes are not read at one instant, so reused ids could form a cycle of parents. */
+    private static final int MAX_ANCESTORS = 100;
+
+    /** The host's CPU time in clock ticks. Stolen time went to other virtual machines. */
+    private record Ticks(long total, long idle, long stolen) {
+        static Ticks parse(String stat) {
+            long[] ticks = Arrays.stream(stat.lines().findFirst().orElse("").split(" +")).skip(1).limit(8)
+                    .mapToLong(Long::parseLong).toArray();
+            return new Ticks(Arrays.stream(ticks).sum(), ticks[3] + ticks[4], ticks[7]);
+        }
+    }
+
+    /** One {@code /proc/PID/stat}. Times are clock ticks. */
+    private record Task(long pid, long parent, long used, long started, boolean lowPriority) {
+        static Task parse(String stat) {
+            // The name may contain spaces and parentheses. Index 0 is field 3 of proc(5).
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ");
+            return new Task(Long.parseLong(stat.substring(0, stat.indexOf(' '))), Long.parseLong(fields[1]),
+                    Long.parseLong(fields[11]) + Long.parseLong(fields[12]), Long.parseLong(fields[19]),
+                    Integer.parseInt(fields[16]) >= LOW_NICE || Integer.parseInt(fields[38]) == SCHED_IDLE);
+        }
+    }
+
+    private final Path proc;
+    private long sampled;
+    private Ticks ticks = new Ticks(0, 0, 0);
+    /** The processes at the previous sample; empty unless the host was saturated then. */
+    private Map<Long, Task> tasks = Map.of();
+    private volatile long starved;
+    private volatile boolean closed;
+
+    CpuStarvation(Path proc) {
+        this.proc = proc;
+    }
+
+    /** Takes a sample every second until {@link #close}. */
+    void start() {
+        Thread thread = new Thread(() -> {
+            while (!closed) {
+                sample(System.nanoTime());
+                LockSupport.parkNanos(this, PERIOD);
+            }
+        }, "longhaul-cpu");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Returns the sum so far in nanoseconds. */
+    long nanos() {
+        return starved;
+    }
+
+    /** Judges the time since the previous sample. Reading every process takes CPU time, so it waits for saturation. */
+    void sample(long now) {
+        try {
+            Ticks current = Ticks.parse(read("stat"));
+            Ticks spent = new Ticks(current.total() - ticks.total(), current.idle() - ticks.idle(),
+                    current.stolen() - ticks.stolen());
+            Map<Long, Task> running = spent.idle() < FREE * spent.total() ? readTasks() : Map.of();
+            if (!tasks.isEmpty() && !running.isEmpty() && othersDominate(spent, running)) {
+                starved += now - sampled;
+            }
+            ticks = current;
+            tasks = running;
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException unreadable) {
+            tasks = Map.of();
+        }
+        sampled = now;
+    }
+
+    private boolean othersDominate(Ticks spent, Map<Long, Task> running) throws IOException {
+        Task self = Task.parse(read("self/stat"));
+        long free = spent.idle();
+        long others = spent.stolen();
+        for (Task task : running.values()) {
+            Task before = tasks.get(task.pid());
+            long used = task.used() - (before != null && before.started() == task.started() ? before.used() : 0);
+            if (task.lowPriority()) {
+                free += used;
+            } else if (used > 0 && !mayBeOurs(task, self, running)) {
+                others += used;
+            }
+        }
+        return free < FREE * spent.total() && others > OTHERS * spent.total();
+    }
+
+    /** The engine starts our containers, so any process in a container that is younger than this JVM may be ours. */
+    private boolean mayBeOurs(Task task, Task self, Map<Long, Task> running) {
+        Task ancestor = task;
+        for (int depth = 0; ancestor != null && depth < MAX_ANCESTORS; depth++) {
+            if (ancestor.pid() == self.pid()) {
+                return true;
+            }
+            ancestor = running.get(ancestor.parent());
+        }
+        try {
+            // A process in a nested PID namespace has more than one id.
+            return task.started() >= self.started() && read(task.pid() + "/status").lines()
+                    .noneMatch(line -> line.matches("NSpid:\\s+\\d+\\s*"));
+        } catch (IOException exited) {
+            return true;
+        }
+    }
+
+    private Map<Long, Task> readTasks() throws IOException {
+        Map<Long, Task> found = new HashMap<>();
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(proc, "[0-9]*")) {
+            for (Path folder : folders) {
+                try {
+                    Task task = Task.parse(read(folder.getFileName() + "/stat"));
+                    found.put(task.pid(), task);
+                } catch (IOException exited) {
+                    continue;
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Process names need not be valid UTF-8. */
+    private String read(String file) throws IOException {
+        return Files.readString(proc.resolve(file), StandardCharsets.ISO_8859_1);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A host with 200 ticks a second. This JVM is process 10, which started at tick 500, and process 11 is its child. */
+class CpuStarvationTest {
+    private static final String STAT = "%d (a) b) R %d 0 0 0 0 0 0 0 0 0 %d 0 0 0 20 %d 1 0 %d" + " 0".repeat(18)
+            + " %d 0 0\n";
+
+    @TempDir
+    private Path proc;
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(proc.resolve(file).getParent());
+        Files.writeString(proc.resolve(file), text);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            # process 20,                     ticks, idle, stolen, parent, nice, policy, started, ids,  starved
+            another program,                  180,   0,    0,      1,      0,    0,      900,     20,   2
+            an older container,               180,   0,    0,      1,      0,    0,      100,     20 1, 2
+            other virtual machines,           0,     0,    150,    1,      0,    0,      900,     20,   2
+            a program that leaves CPU free,   150,   40,   0,      1,      0,    0,      900,     20,   0
+            a program on one of two cores,    100,   0,    0,      1,      0,    0,      900,     20,   0
+            a node in a container,            200,   0,    0,      1,      0,    0,      900,     20 1, 0
+            a descendant of this JVM,         200,   0,    0,      11,     0,    0,      900,     20,   0
+            a program at a low priority,      200,   0,    0,      1,      10,   0,      900,     20,   0
+            a program under SCHED_IDLE,       200,   0,    0,      1,      0,    5,      900,     20,   0
+            SCHED_IDLE beside stolen time,    60,    0,    130,    1,      0,    5,      900,     20,   0
+            """)
+    void onlySaturationByOthersCounts(String name, int ticks, int idle, int stolen, int parent, int nice, int policy,
+            int started, String ids, long starved) throws IOException {
+        write("self/stat", STAT.formatted(10, 1, 0, 0, 500, 0));
+        write("10/stat", STAT.formatted(10, 1, 0, 0, 500, 0));
+        write("11/stat", STAT.formatted(11, 10, 0, 0, 600, 0));
+        write("20/status", "Name:\ta\nNSpid:\t" + ids + "\n");
+        Files.createDirectory(proc.resolve("30"));
+        CpuStarvation starvation = new CpuStarvation(proc);
+
+        for (int second = 1; second <= 3; second++) {
+            write("stat", "cpu  %d 0 0 %d 0 0 0 %d 0 0\n".formatted(second * (200 - idle - stolen), second * idle,
+                    second * stolen));
+            write("20/stat", STAT.formatted(20, parent, 5000 + second * ticks, nice, started, policy));
+            starvation.sample(second);
+        }
+
+        assertThat(starvation.nanos()).isEqualTo(starved);
+    }
+
+    @Test
+    void aMissingOrUnknownProcFileSystemShowsNoStarvation() throws IOException {
+        CpuStarvation starvation = new CpuStarvation(proc);
+
+        starvation.sample(1);
+        write("stat", "cpu 1 2\n");
+        starvation.sample(2);
+        write("stat", "cpu unknown\n");
+        starvation.sample(3);
+
+        assertThat(starvation.nanos()).isZero();
+    }
+}
