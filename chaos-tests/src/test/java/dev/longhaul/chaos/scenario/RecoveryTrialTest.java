@@ -10,6 +10,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RecoveryRecord;
@@ -83,6 +84,27 @@ class RecoveryTrialTest {
 
         assertThat(result.recovery().orElseThrow().redundant()).isZero();
         assertThat(result.phases().end()).isLessThan(20 * SECOND);
+    }
+
+    @Test
+    void theRecoveryOfAKilledBuiltInNodeStartsWhenItIsUpAgain() {
+        TrialResult result = run(new Altered() {
+            @Override
+            public Effect apply(Cluster cluster, Fault fault) {
+                // The simulation measures recovery only in recovery trials.
+                return cluster.apply(new Fault.Kill(fault.target()));
+            }
+
+            @Override
+            public Effect heal(Cluster cluster, Effect effect) {
+                return healsAfter(3 * SECOND).heal(cluster, effect);
+            }
+        }, 0, Long.MAX_VALUE);
+
+        RecoveryRecord recovery = result.recovery().orElseThrow();
+        assertThat(recovery.from()).isBetween(result.phases().to() + 3 * SECOND, result.phases().healed());
+        assertThat(recovery.redundant() - recovery.from()).isBetween(0L, SECOND);
+        assertThat(recovery.length()).isEqualTo(2 * SECOND);
     }
 
     private static List<Integer> planned(RunConfig config) {
