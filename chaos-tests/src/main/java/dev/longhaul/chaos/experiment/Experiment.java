@@ -18,14 +18,11 @@ import dev.longhaul.chaos.twin.MeasuredPlaces;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
-import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunDirectories;
-import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
-import dev.longhaul.results.report.Report;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -189,7 +186,7 @@ public final class Experiment {
                     }
                     failed = true;
                 }
-                return judged(writer, header, failed, stop);
+                return new RunConclusion(config, console, writer, header, stop).conclude(failed);
             }
         }
     }
@@ -204,49 +201,6 @@ public final class Experiment {
             refuseUnsupported(backend);
             new RunSystems(config, backend);
         }
-    }
-
-    private Finished judged(RunWriter writer, Header header, boolean failed, ShutdownHook stop) throws IOException {
-        try {
-            Run run = RunReader.readOwn(writer.directory())
-                    .withHeader(header.ended(failed ? ExitCode.HARNESS_FAILED : ExitCode.AS_WANTED));
-            Analysis analysis = Analysis.of(run);
-            return writer.failure().isEmpty()
-                    ? finish(writer, header, analysis, failed, stop)
-                    : cutShort(writer, header, analysis, stop);
-        } catch (OutOfMemoryError tooLarge) {
-            return tooLarge(writer, header, failed, stop);
-        }
-    }
-
-    /** There is a run, and no room in memory to judge it: another process may have it. */
-    private Finished tooLarge(RunWriter writer, Header header, boolean failed, ShutdownHook stop) throws IOException {
-        Path directory = writer.directory();
-        ExitCode exit = failed ? ExitCode.HARNESS_FAILED : ExitCode.UNKNOWN;
-        RunHeader ended = header.ended(exit);
-        stop.header(ended);
-        console.block("UNKNOWN: the run is too large to analyze in " + (Runtime.getRuntime().maxMemory() >> 20)
-                + " MiB of heap. All data is saved in " + directory
-                + ". Set a larger heap with JAVA_TOOL_OPTIONS=-XmxSIZE, then run 'longhaul recheck " + directory
-                + "' and 'longhaul report " + directory + "'.");
-        return new Finished(directory, directory, Analysis.of(Run.of(directory, ended)), exit);
-    }
-
-    /** The disk took no more: the verdict is of what it has, and open unless that is a violation. */
-    private Finished cutShort(RunWriter writer, Header header, Analysis analysis, ShutdownHook stop) {
-        Path directory = writer.directory();
-        ExitCode exit = ExitCode.of(analysis, false) == ExitCode.UNSAFE ? ExitCode.UNSAFE : ExitCode.UNKNOWN;
-        String end = "";
-        try {
-            stop.header(header.cutShort(exit));
-        } catch (IOException full) {
-            end = " Longhaul could not record this failure in run.json either.";
-        }
-        console.block(System.lineSeparator() + Summary.of(analysis));
-        console.block("Run cut short: cannot write to " + directory + " (" + writer.failure().orElseThrow().getMessage()
-                + "). The data written so far is readable. Free some disk"
-                + " space, then repeat the run or run 'longhaul report " + directory + "'." + end);
-        return new Finished(directory, directory, analysis, exit);
     }
 
     private int concurrency(Backend backend) {
@@ -398,25 +352,5 @@ public final class Experiment {
         } catch (IOException lost) {
             System.err.println("longhaul: cannot close the run directory: " + lost.getMessage());
         }
-    }
-
-    private Finished finish(RunWriter writer, Header header, Analysis analysis, boolean failed, ShutdownHook stop) {
-        ExitCode measured = ExitCode.of(analysis, failed);
-        ExitCode exit = measured == ExitCode.AS_WANTED && header.unmeasured() ? ExitCode.UNKNOWN : measured;
-        RunHeader ended = header.ended(exit);
-        Path report;
-        try {
-            if (config.find(Settings.DOCUMENTED).isPresent()) {
-                Documented.write(writer.directory(), config.get(Settings.DOCUMENTED));
-            }
-            report = Report.write(analysis.with(ended), writer.directory());
-            // last, with the room that is kept for it: what it says has to be true
-            stop.header(ended);
-        } catch (IOException full) {
-            writer.fail(full);
-            return cutShort(writer, header, analysis, stop);
-        }
-        console.block(System.lineSeparator() + Summary.ending(analysis.with(ended), report));
-        return new Finished(writer.directory(), report, analysis, exit);
     }
 }
