@@ -261,12 +261,13 @@ class TrialRunnerTest {
 
     @Test
     void aStarvedTrialOfAProductIsDiscardedAndRepeated() throws Exception {
-        ScheduledRun scheduled = ofProduct(failovers(2)).starvedUntil(SECOND);
+        long firstEnd = ofProduct(failovers(2)).run(runs).trials().get(0).phases().end();
+        ScheduledRun scheduled = ofProduct(failovers(2)).starvedUntil(firstEnd);
 
         assertThat(scheduled.run(runs).trials()).extracting(TrialRecord::valid).containsExactly(false, true, true, true,
                 true);
         assertThat(scheduled.printed()).contains("discarded: the host was busy: other programs saturated its CPUs");
-        assertThat(failovers(2).starvedUntil(SECOND).run(runs).trials()).allMatch(TrialRecord::valid);
+        assertThat(failovers(2).starvedUntil(Long.MAX_VALUE).run(runs).trials()).allMatch(TrialRecord::valid);
     }
 
     @Test
