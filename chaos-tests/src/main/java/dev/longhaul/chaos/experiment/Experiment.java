@@ -303,7 +303,8 @@ public final class Experiment {
         console.beginPhase(progress::now);
         try {
             new Scheduler(queues, budget, limit, backend::now, log)
-                    .run(new ClusterWorker(backend, systems, writer, header.running(), log, host.watchStarvation(plan)));
+                    .run(new ClusterWorker(backend, systems, writer, header.running(), log,
+                            host.watchStarvation(plan)));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {

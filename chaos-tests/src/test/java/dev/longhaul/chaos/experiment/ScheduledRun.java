@@ -118,7 +118,7 @@ final class ScheduledRun {
                     new RunProgress(queues, limit, Long.MAX_VALUE, true));
             new Scheduler(queues, budget, limit, backend::now, log)
                     .run(new ClusterWorker(backend, new RunSystems(config, backend), writer, header.running(), log,
-() -> Math.min(backend.now(), starvedUntil)));
+                            () -> Math.min(backend.now(), starvedUntil)));
             if (interruption.isPresent()) {
                 interruption.get().forEach(writer::accept);
                 Experiment.interrupt(backend, writer, header, 0, log);

@@ -256,7 +256,8 @@ class TrialRunnerTest {
     }
 
     private static ScheduledRun ofProduct(ScheduledRun run) {
-        return run.withFaults(new Altered() {}).withCells(TrialRunnerTest::asProduct);
+        return run.withFaults(new Altered() {
+        }).withCells(TrialRunnerTest::asProduct);
     }
 
     @Test
