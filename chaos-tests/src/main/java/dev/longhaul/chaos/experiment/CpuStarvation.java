@@ -8,18 +8,22 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Adds up the time during which the host's CPUs were saturated, mostly by other programs. Saturation alone proves
- * nothing, because a product may use every core itself. Without a readable {@code /proc}, the sum stays 0.
+ * Adds up the time during which the host's CPUs were saturated, and other programs took a large share. Saturation
+ * alone proves nothing, because a product may use every core itself. Without {@code /proc}, the sum stays 0.
  */
 final class CpuStarvation implements AutoCloseable {
     private static final long PERIOD = 1_000_000_000L;
-    /** A saturated host has less than this share of its CPU time free. */
-    private static final double FREE = 0.1;
-    /** Other programs starve the nodes above this share. One busy process on two cores stays below it. */
-    private static final double OTHERS = 0.6;
+    /** A saturated host has less than this share of its CPU time idle. */
+    private static final double IDLE = 0.1;
+    /** Linux shares the CPUs among groups first, so any number of busy programs may get only half of the time. */
+    private static final double OTHERS = 0.4;
+    /** Low-priority programs get some time even on a saturated host. Above this share, the host has time to spare. */
+    private static final double SPARE = 0.25;
+    private static final Set<String> ENGINES = Set.of("dockerd", "containerd", "podman");
     /** At this nice value, a process gets a tenth of the CPU time of a normal one. */
     private static final int LOW_NICE = 10;
     private static final int SCHED_IDLE = 5;
@@ -36,11 +40,13 @@ final class CpuStarvation implements AutoCloseable {
     }
 
     /** One {@code /proc/PID/stat}. Times are clock ticks. */
-    private record Task(long pid, long parent, long used, long started, boolean lowPriority) {
+    private record Task(long pid, String name, long parent, long used, long started, boolean lowPriority) {
         static Task parse(String stat) {
             // The name may contain spaces and parentheses. Index 0 is field 3 of proc(5).
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ");
-            return new Task(Long.parseLong(stat.substring(0, stat.indexOf(' '))), Long.parseLong(fields[1]),
+            int nameEnd = stat.lastIndexOf(')');
+            String[] fields = stat.substring(nameEnd + 1).strip().split(" ");
+            return new Task(Long.parseLong(stat.substring(0, stat.indexOf(' '))),
+                    stat.substring(stat.indexOf('(') + 1, nameEnd), Long.parseLong(fields[1]),
                     Long.parseLong(fields[11]) + Long.parseLong(fields[12]), Long.parseLong(fields[19]),
                     Integer.parseInt(fields[16]) >= LOW_NICE || Integer.parseInt(fields[38]) == SCHED_IDLE);
         }
@@ -81,8 +87,8 @@ final class CpuStarvation implements AutoCloseable {
             Ticks current = Ticks.parse(read("stat"));
             Ticks spent = new Ticks(current.total() - ticks.total(), current.idle() - ticks.idle(),
                     current.stolen() - ticks.stolen());
-            Map<Long, Task> running = spent.idle() < FREE * spent.total() ? readTasks() : Map.of();
-            if (!tasks.isEmpty() && !running.isEmpty() && othersDominate(spent, running)) {
+            Map<Long, Task> running = spent.idle() < IDLE * spent.total() ? readTasks() : Map.of();
+            if (!tasks.isEmpty() && !running.isEmpty() && othersCompete(spent, running)) {
                 starved += now - sampled;
             }
             ticks = current;
@@ -93,27 +99,27 @@ final class CpuStarvation implements AutoCloseable {
         sampled = now;
     }
 
-    private boolean othersDominate(Ticks spent, Map<Long, Task> running) throws IOException {
+    private boolean othersCompete(Ticks spent, Map<Long, Task> running) throws IOException {
         Task self = Task.parse(read("self/stat"));
-        long free = spent.idle();
+        long spare = spent.idle();
         long others = spent.stolen();
         for (Task task : running.values()) {
             Task before = tasks.get(task.pid());
             long used = task.used() - (before != null && before.started() == task.started() ? before.used() : 0);
             if (task.lowPriority()) {
-                free += used;
+                spare += used;
             } else if (used > 0 && !mayBeOurs(task, self, running)) {
                 others += used;
             }
         }
-        return free < FREE * spent.total() && others > OTHERS * spent.total();
+        return spare < SPARE * spent.total() && others > OTHERS * spent.total();
     }
 
-    /** The engine starts our containers, so any process in a container that is younger than this JVM may be ours. */
+    /** The engine works for us too, and any process in a container may be a node if it is younger than this JVM. */
     private boolean mayBeOurs(Task task, Task self, Map<Long, Task> running) {
         Task ancestor = task;
         for (int depth = 0; ancestor != null && depth < MAX_ANCESTORS; depth++) {
-            if (ancestor.pid() == self.pid()) {
+            if (ancestor.pid() == self.pid() || ENGINES.contains(ancestor.name())) {
                 return true;
             }
             ancestor = running.get(ancestor.parent());
@@ -135,7 +141,7 @@ final class CpuStarvation implements AutoCloseable {
                     Task task = Task.parse(read(folder.getFileName() + "/stat"));
                     found.put(task.pid(), task);
                 } catch (IOException exited) {
-                    continue;
+                    // The process has ended since the listing.
                 }
             }
         }

@@ -30,16 +30,20 @@ class CpuStarvationTest {
             an older container,               180,   0,    0,      1,      0,    0,      100,     20 1, 2
             other virtual machines,           0,     0,    150,    1,      0,    0,      900,     20,   2
             a program that leaves CPU free,   150,   40,   0,      1,      0,    0,      900,     20,   0
-            a program on one of two cores,    100,   0,    0,      1,      0,    0,      900,     20,   0
+            a program with half of the time,  100,   0,    0,      1,      0,    0,      900,     20,   2
+            a program with a small share,     70,    0,    0,      1,      0,    0,      900,     20,   0
+            a child of the container engine,  200,   0,    0,      2,      0,    0,      900,     20,   0
             a node in a container,            200,   0,    0,      1,      0,    0,      900,     20 1, 0
             a descendant of this JVM,         200,   0,    0,      11,     0,    0,      900,     20,   0
             a program at a low priority,      200,   0,    0,      1,      10,   0,      900,     20,   0
             a program under SCHED_IDLE,       200,   0,    0,      1,      0,    5,      900,     20,   0
+            a little SCHED_IDLE time,         35,    0,    130,    1,      0,    5,      900,     20,   2
             SCHED_IDLE beside stolen time,    60,    0,    130,    1,      0,    5,      900,     20,   0
             """)
     void onlySaturationByOthersCounts(String name, int ticks, int idle, int stolen, int parent, int nice, int policy,
             int started, String ids, long starved) throws IOException {
         write("self/stat", STAT.formatted(10, 1, 0, 0, 500, 0));
+        write("2/stat", STAT.formatted(2, 1, 0, 0, 1, 0).replace("a) b", "dockerd"));
         write("10/stat", STAT.formatted(10, 1, 0, 0, 500, 0));
         write("11/stat", STAT.formatted(11, 10, 0, 0, 600, 0));
         write("20/status", "Name:\ta\nNSpid:\t" + ids + "\n");
