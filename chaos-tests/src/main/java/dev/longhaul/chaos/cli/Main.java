@@ -30,6 +30,7 @@ import picocli.CommandLine.TypeConversionException;
                         CompareCommand.class, ProtocolsCommand.class, PlayCommand.class,
                         AgreeCommand.class, CheckCommand.class, AdviseCommand.class, DistanceCommand.class,
                         DoctorCommand.class, RegionsCommand.class, SystemsCommand.class, StepsCommand.class,
+                        InitCommand.class,
                         FuzzCommand.class, ReplayCommand.class, SweepCommand.class, PublishedCommand.class,
                         HelpCommand.class}, synopsisSubcommandLabel = "COMMAND")
 public final class Main {

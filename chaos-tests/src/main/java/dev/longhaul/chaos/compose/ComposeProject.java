@@ -150,7 +150,7 @@ public final class ComposeProject {
         return source;
     }
 
-    JsonNode model() {
+    public JsonNode model() {
         return model;
     }
 

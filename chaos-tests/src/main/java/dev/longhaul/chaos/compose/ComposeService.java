@@ -18,7 +18,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record ComposeService(String name, String service, JsonNode definition) {
     /** The value of a text in a resolved model; empty if the text is missing. */
-    static String text(JsonNode value) {
+    public static String text(JsonNode value) {
         return value.isValueNode() && !value.isNull() ? value.asText().replace("$$", "$") : "";
     }
 

@@ -62,7 +62,7 @@ public final class Hazards {
     }
 
     /** Whether a mount exposes a socket, a device or the kernel. A copy cannot replace such a mount. */
-    static boolean reachesHost(JsonNode mount) {
+    public static boolean reachesHost(JsonNode mount) {
         if (!mount.path("type").asText().equals("bind")) {
             return false;
         }

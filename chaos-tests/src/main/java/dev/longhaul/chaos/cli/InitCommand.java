@@ -1,0 +1,143 @@
+package dev.longhaul.chaos.cli;
+
+import dev.longhaul.chaos.compose.ComposeProject;
+import dev.longhaul.chaos.compose.init.ComposeFiles;
+import dev.longhaul.chaos.compose.init.Draft;
+import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.system.Template;
+import dev.longhaul.regions.World;
+import dev.longhaul.text.BadFile;
+import dev.longhaul.text.UserPaths;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code longhaul init}: drafts the file that stretches a Compose project. */
+@Command(name = "init", mixinStandardHelpOptions = true, description = {
+        "Writes longhaul.yaml, which stretches a Docker Compose project across regions.",
+        "The command places the services, and fills in the requests for products that it knows. It starts no"
+                + " container."}, footer = {
+                        "  longhaul init",
+                        "  longhaul init compose.yaml compose.ha.yaml --regions three-az",
+                        "  longhaul init --profile cluster --output vault.yaml"})
+final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
+    private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
+    private static final String OUTPUT = "--output";
+    private static final Setting<List<World>> TOPOLOGY = Settings.REGIONS.byDefault(DEFAULT_TOPOLOGY)
+            .help("One topology: a name from 'longhaul topologies', or a YAML file.");
+
+    private final Function<ComposeProject.Source, ComposeProject> loader;
+
+    @Parameters(paramLabel = "COMPOSE_FILE", arity = "0..*", description = "Later files override earlier ones."
+            + " Default: the files that 'docker compose' would read")
+    private List<Path> named = List.of();
+
+    @Option(names = "--profile", paramLabel = "NAME", split = ",", description = "A Compose profile to enable."
+            + " Repeat the option for several.")
+    private List<String> profiles = List.of();
+
+    @Option(names = OUTPUT, paramLabel = "FILE", description = "The file to write. Default: " + Draft.FILE
+            + " beside the first Compose file")
+    private Optional<Path> output = Optional.empty();
+
+    @Option(names = "--force", description = "Overwrites the file if it exists.")
+    private boolean force;
+
+    @Mixin
+    private PropertyOptions properties;
+
+    InitCommand() {
+        this(ComposeProject::load);
+    }
+
+    InitCommand(Function<ComposeProject.Source, ComposeProject> loader) {
+        this.loader = loader;
+    }
+
+    @Override
+    public List<Setting<?>> properties() {
+        return List.of(TOPOLOGY);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        refuseOthers("init", properties.given, "");
+        if (properties.printHelp()) {
+            return 0;
+        }
+        Map<String, String> given = RunProperties.withReleasedNames(properties.given);
+        String topology = given.getOrDefault(TOPOLOGY.name(), DEFAULT_TOPOLOGY).strip();
+        List<World> worlds = TOPOLOGY.read(given);
+        if (worlds.size() != 1) {
+            throw new BadChoice(TOPOLOGY.name(), topology, "name one topology. A run can use others with -Dregions.");
+        }
+        List<Path> files = named.isEmpty() ? ComposeFiles.find(Path.of(""), System.getenv()) : named;
+        Path file = output.orElseGet(() -> files.get(0).resolveSibling(Draft.FILE));
+        check(files, file);
+        Draft draft = new Draft(load(files),
+                UserPaths.isPath(topology) ? "./" + Draft.relative(UserPaths.find(topology), file) : topology,
+                worlds.get(0).nodes().stream().distinct().toList(), file);
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        Files.writeString(file, draft.text());
+        print(draft, file);
+        return 0;
+    }
+
+    private void check(List<Path> files, Path file) throws IOException {
+        for (Path source : files) {
+            if (!Files.isRegularFile(source)) {
+                throw new BadFile(source + (Files.isDirectory(source) ? ": is a directory" : ": no such file")
+                        + ". Name a Compose file, such as compose.yaml.");
+            }
+            if (Files.exists(file) && Files.isSameFile(source, file)) {
+                throw new BadOption(OUTPUT, file.toString(), "that is a Compose file. Choose another name.");
+            }
+        }
+        if (!file.toString().matches("(?s).*\\.ya?ml")) {
+            throw new BadOption(OUTPUT, file.toString(), "use a file name that ends in .yaml");
+        }
+        if (!force && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new BadFile(file + " already exists. Overwrite it with --force, or choose another file with"
+                    + " --output FILE.");
+        }
+        Writable.file(OUTPUT, file);
+    }
+
+    private ComposeProject load(List<Path> files) {
+        try {
+            return loader.apply(new ComposeProject.Source(files, Map.of(), profiles));
+        } catch (EngineException rejected) {
+            throw new BadFile(rejected.getMessage());
+        }
+    }
+
+    private static void print(Draft draft, Path file) {
+        Path here = Path.of("").toAbsolutePath();
+        String path = (file.startsWith(here) ? here.relativize(file) : file).toString();
+        String word = path.matches("[\\w./][\\w./-]*") ? path : Template.shellWord(path);
+        System.out.println("Wrote " + path + " for " + draft.product() + ".");
+        draft.hazards().forEach(hazard -> System.out.println("Warning: " + hazard));
+        System.out.println((draft.gaps().isEmpty()
+                ? "Check"
+                : "Complete each TODO (line " + draft.gaps().stream().map(String::valueOf)
+                        .collect(Collectors.joining(", ")) + ") and check")
+                + " the guesses in its comments. Then try the file, and run the test:");
+        System.out.println("  longhaul systems --try " + word);
+        System.out.println("  longhaul run " + word);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.longhaul.chaos.compose.init;
+
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** An entry of {@code recipes.yaml}, which explains the keys. A pattern that the entry lacks is null. */
+record Recipe(String name, Role role, Pattern names, String command, Pattern images, Pattern variables, String locates,
+        Pattern when, Pattern members, int port, Pattern listen, Pattern sections, Map<String, Fact> facts,
+        String template) {
+    static final Recipe UNKNOWN = new Recipe("an unknown product", Role.PRODUCT, null, null, null, null, null, null,
+            null, 0, null, null, Map.of(), "unknown.txt");
+    static final List<Recipe> ALL = load();
+    /** Where a shell or an entry point script expects a program, so that a host name in an argument does not count. */
+    private static final String PROGRAM = "(?m)(?:^|[;&|]|\\s-[a-z]*[cm]\\s|\\bexec\\s|\\.sh\\s)[ \\t]*(?:\\S*/)?";
+
+    /** What a service is for. */
+    enum Role {
+        PRODUCT, LOCATOR, BALANCER, JOB, DASHBOARD
+    }
+
+    Recipe {
+        facts = Objects.requireNonNullElse(facts, Map.of());
+    }
+
+    private static List<Recipe> load() {
+        try {
+            return List.of(new YAMLMapper().readValue(resource("recipes.yaml"), Recipe[].class));
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    static String resource(String name) {
+        try (InputStream content = Recipe.class.getResourceAsStream(name)) {
+            return new String(content.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    /** One image may run several programs, so the command counts more than the image. */
+    static Recipe of(Evidence service) {
+        Recipe found = first(recipe -> finds(recipe.names, service.service().service()))
+                .or(() -> first(recipe -> recipe.command != null
+                        && finds(Pattern.compile(PROGRAM + "(?:" + recipe.command + ")(?!\\S)"), service.command())))
+                .or(() -> service.repositories().stream()
+                        .flatMap(image -> first(recipe -> matches(recipe.images, Stream.of(image))).stream())
+                        .filter(recipe -> recipe.role != Role.JOB || mayBeJob(service)).findFirst())
+                .or(() -> first(recipe -> matches(recipe.variables, service.environment().keySet().stream())))
+                .orElse(UNKNOWN);
+        return first(recipe -> found.name.equals(recipe.locates) && finds(recipe.when, service.identity()))
+                .orElse(found);
+    }
+
+    /** A general-purpose image may just as well run a server. */
+    private static boolean mayBeJob(Evidence service) {
+        return !service.service().definition().has("build") && !service.service().definition().has("healthcheck")
+                && service.ports().isEmpty() && !service.service().restartsAfter(0, 0)
+                && !service.name().matches(".*\\d");
+    }
+
+    private static Optional<Recipe> first(Predicate<Recipe> test) {
+        return ALL.stream().filter(test).findFirst();
+    }
+
+    static boolean finds(Pattern pattern, String text) {
+        return pattern != null && pattern.matcher(text).find();
+    }
+
+    static boolean matches(Pattern pattern, Stream<String> texts) {
+        return pattern != null && texts.anyMatch(pattern.asMatchPredicate());
+    }
+
+    /** The ports on which a configuration tells this program to listen. */
+    List<Integer> listeners(String configuration) {
+        return listen == null ? List.of() : Evidence.ports(Evidence.captures(listen, configuration));
+    }
+
+    /** The port for clients; 0 if it is unknown. */
+    int portOf(Evidence service) {
+        List<Integer> found = this == UNKNOWN ? service.ports() : listeners(service.text());
+        return found.isEmpty() || found.contains(port) ? port : found.get(0);
+    }
+}
