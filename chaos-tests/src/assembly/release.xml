@@ -39,6 +39,7 @@
         <include>results/example/**</include>
         <include>chaos-tests/*.md</include>
         <include>chaos-tests/clients/**</include>
+        <include>chaos-tests/compose/**</include>
         <include>chaos-tests/options/**</include>
         <include>chaos-tests/scenarios/**</include>
         <include>chaos-tests/schedules/**</include>

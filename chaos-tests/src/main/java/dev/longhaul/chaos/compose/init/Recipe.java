@@ -25,7 +25,11 @@ record Recipe(String name, Role role, Pattern names, String command, Pattern ima
 
     /** What a service is for. */
     enum Role {
-        PRODUCT, LOCATOR, BALANCER, JOB, DASHBOARD
+        PRODUCT,
+        LOCATOR,
+        BALANCER,
+        JOB,
+        DASHBOARD
     }
 
     Recipe {

@@ -76,8 +76,8 @@ final class Requests {
                     + balancer.group().recipe().name() + ". The port " + balancer.origin() + ".");
         }, () -> {
             Group target = locators.orElse(product);
-            connect(endpoints(target, target.recipe()::portOf), "Guess: clients connect directly, because no load"
-                    + " balancer for these services was found. The port is the configured or the usual one.");
+            connect(endpoints(target, target.recipe()::portOf),
+                    "Guess: clients connect to this port directly. No load balancer for these services was found.");
         });
     }
 

@@ -103,6 +103,7 @@
   listen: (?m)(?:^port |["']port |--port |_SENTINEL_PORT_NUMBER=)(\d+)
   facts:
     primary: {variables: (REDIS_MASTER|VALKEY_PRIMARY)_SET, find: '(?i)sentinel monitor\s+([^\s"'']+)'}
+    quick: {find: '(?i)down.after.milliseconds(?:=|\s+\S+\s+)(?:\d{1,4}|10000)\b'}
     sentinelPassword:
       variables: (REDIS|VALKEY)_SENTINEL_PASSWORD
       find: '(?m)(?:^|--)requirepass\s+["'']?([^\s"'']+)'
