@@ -2,11 +2,14 @@ package dev.longhaul.chaos.junit;
 
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.schedule.Placement;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 
@@ -21,14 +24,17 @@ public final class TestCluster {
     private final long cap;
     private final boolean takesLoads;
     private final Path directory;
+    private final Placement placement;
     private Runnable goingOn = () -> {};
     private long lostTerm = NOT_LOST;
 
     /**
      * @param cap most nanoseconds until somebody leads
      * @param takesLoads whether Longhaul's clients speak to the nodes
+     * @param services the services of a Compose project, by node id
      */
-    TestCluster(Cluster cluster, long cap, boolean takesLoads, Path directory) {
+    TestCluster(Cluster cluster, long cap, boolean takesLoads, Path directory, List<String> services) {
+        this.placement = new Placement(List.of(cluster.world()), List.of(services));
         this.cluster = cluster;
         this.cap = cap;
         this.takesLoads = takesLoads;
@@ -73,6 +79,15 @@ public final class TestCluster {
         }
         InetSocketAddress address = cluster.addresses().get(client).get(node);
         return address.getHostString() + ":" + address.getPort();
+    }
+
+    /**
+     * The node that runs a service of a Compose project, as the target of a fault.
+     *
+     * @throws IllegalArgumentException if the system has no such service
+     */
+    public Target.Node service(String name) {
+        return placement.service(name);
     }
 
     /** Time since the run's origin, by which the run directory stamps. */

@@ -132,7 +132,8 @@ final class TestSession implements AutoCloseable {
             trials.coldStart(opened, led);
         }
         trials.next(TrialKind.QUIET);
-        nodes = new TestCluster(cluster, cap, choice.takesLoads(), recording.directory());
+        nodes = new TestCluster(cluster, cap, choice.takesLoads(), recording.directory(),
+                choice.config().systems().get(0).services());
         loads = new Loads(cluster, trials, nodes);
         nodes.beforeGoingOn(loads::goOn);
         faults = new Faults(cluster, trials, nodes, loads, random.named("faults"), choice.timeouts());

@@ -62,8 +62,8 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
     private Stream<ScheduleChoice> choices(String word, List<String> words) {
         String backend = values.get(Settings.CLUSTER);
         if (UserPaths.isPath(word)) {
-            return Stream.of(new ScheduleChoice.Given(
-                    ScheduleReader.read(Parsers.path(PROPERTY, word), backend, worlds, Settings.IN_FILES).schedule()));
+            return Stream.of(new ScheduleChoice.Given(ScheduleReader.read(Parsers.path(PROPERTY, word), backend,
+                    SystemChoice.placement(systems, worlds), Settings.IN_FILES).schedule()));
         }
         String right = Choices.oneOf(PROPERTY, word, words);
         if (right.equals(ScheduleChoice.RANDOM)) {

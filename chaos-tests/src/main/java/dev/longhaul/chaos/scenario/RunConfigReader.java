@@ -10,6 +10,7 @@ import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
+import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
@@ -87,10 +88,10 @@ final class RunConfigReader {
 
     private void readNewCluster() {
         List<SystemChoice> chosenSystems = SystemChoices.of(values);
-        if (chosenSystems.stream().allMatch(system -> system.compose().isPresent())) {
+        composeTopology(chosenSystems).ifPresent(topology -> {
             values.enter(Mode.COMPOSE);
-            values.defaultTo(Settings.REGIONS, chosenSystems.get(0).compose().orElseThrow().topology());
-        }
+            values.defaultTo(Settings.REGIONS, topology);
+        });
         Set<Suite> suites = EnumSet.copyOf(values.get(Settings.SUITES));
         if (suites.equals(Set.of(Suite.SAFETY))) {
             values.defaultTo(Settings.FAULTS, "each");
@@ -125,6 +126,13 @@ final class RunConfigReader {
         values.set(Settings.SUITES, suites.stream().map(Suite::text).collect(Collectors.joining(",")));
     }
 
+    /** The default topology of a run that tests only Compose projects; empty for other runs. */
+    private static Optional<String> composeTopology(List<SystemChoice> chosen) {
+        return chosen.stream().allMatch(system -> system.compose().isPresent())
+                ? chosen.get(0).compose().map(ComposeFile::topology)
+                : Optional.empty();
+    }
+
     /** Reads a run that repeats fault schedules for a set time. */
     RunConfig chaos(long freshSeed) {
         values.enter(Mode.CHAOS);
@@ -145,15 +153,20 @@ final class RunConfigReader {
         values.defaultTo(Settings.BUDGET, Setting.UNSET);
         boolean hasTopology = values.has(Settings.REGIONS) || values.has(Settings.SITES);
         worlds = hasTopology ? TopologyChoices.of(values) : List.of();
-        Scenario scenario = ScheduleReader.read(file, backend(), worlds, Settings.IN_FILES);
-        if (!hasTopology) {
-            values.ignore(Settings.REGIONS);
-            worlds = List.of(scenario.world().orElseThrow(
-                    () -> missing(file, "the scenario has no topology. Add a 'topology' key or pass -Dregions.")));
-        }
-        Map<String, Scenario.Given> fromFile = takeValues(scenario);
+        Scenario header = ScheduleReader.withoutSteps(file, Settings.IN_FILES);
+        Map<String, Scenario.Given> fromFile = takeValues(header);
         try {
-            useSystems(SystemChoices.of(values));
+            List<SystemChoice> chosen = SystemChoices.of(values);
+            if (!hasTopology) {
+                values.ignore(Settings.REGIONS);
+                worlds = header.world().or(() -> composeTopology(chosen).map(World::load)).stream().toList();
+            }
+            Scenario scenario = ScheduleReader.read(file, backend(), SystemChoice.placement(chosen, worlds),
+                    Settings.IN_FILES);
+            if (worlds.isEmpty()) {
+                throw missing(file, "the scenario has no topology. Add a 'topology' key or pass -Dregions.");
+            }
+            useSystems(chosen);
             if (!values.has(Settings.TIMEOUTS) && systems.stream().anyMatch(SystemChoice::own)) {
                 throw missing(file, "the scenario has no election timeouts. Add a key such as"
                         + " 'timeouts: 150-300/50' or pass -Dtimeouts.");

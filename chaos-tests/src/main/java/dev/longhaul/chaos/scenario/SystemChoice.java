@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.schedule.Placement;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.ComposeFile;
@@ -15,6 +16,7 @@ import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A system of a run, and the settings with which it is to run.
@@ -73,6 +75,19 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
             throw new BadChoice(option.isPresent() ? OptionChoices.PROPERTY : SystemChoices.PROPERTY, name(),
                     nowhere.getMessage());
         }
+    }
+
+    /** What the steps of a schedule can target in all of these systems. */
+    static Placement placement(List<SystemChoice> systems, List<World> worlds) {
+        return new Placement(systems.stream().flatMap(system -> worlds.stream()
+                .map(world -> system.compose().isPresent() ? system.place(world) : world)).toList(),
+                systems.stream().map(SystemChoice::services).toList());
+    }
+
+    /** The services of a Compose project, by node id; empty for any other system. */
+    @API(status = API.Status.INTERNAL)
+    public List<String> services() {
+        return compose().map(file -> file.stack().names()).orElse(List.of());
     }
 
     /** How messages call a node. */

@@ -29,12 +29,14 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Reads a schedule from YAML, and refuses what could not run, with file, line, column and what would be right. */
 public final class ScheduleReader {
     static final String TARGET = "target";
     static final String LINKS = "links";
     static final String END = "end";
+    static final String SERVICE = "service ";
     static final int MOST_STEPS = 1000;
     static final long LONGEST = 24 * 3600_000_000_000L;
     private static final String SYSTEM = "system";
@@ -57,9 +59,12 @@ public final class ScheduleReader {
     private final Fields fields;
     private final String backend;
     private final Settings settings;
-    private final List<World> worlds = new ArrayList<>();
+    private final Placement placement;
+    private final List<World> worlds;
 
-    private ScheduleReader(Path file, Fields fields, String backend, Settings settings) {
+    private ScheduleReader(Path file, Fields fields, String backend, Placement placement, Settings settings) {
+        this.placement = placement;
+        this.worlds = new ArrayList<>(placement.worlds());
         this.file = file;
         this.fields = fields;
         this.backend = backend;
@@ -82,16 +87,35 @@ public final class ScheduleReader {
      * @throws ProfileException naming file, line, column, key and what would be right
      */
     public static Scenario read(Path file, String backend, List<World> worlds, Settings settings) {
-        Fields fields = Fields.of(file.toString(), "", Yaml.read(file), KEYS);
-        ScheduleReader reader = new ScheduleReader(file, fields, backend, settings);
-        reader.worlds.addAll(worlds);
-        return reader.scenario();
+        return read(file, backend, new Placement(worlds, List.of()), settings);
+    }
+
+    /** Reads a file whose steps may also name the services of a Compose project. */
+    @API(status = API.Status.INTERNAL)
+    public static Scenario read(Path file, String backend, Placement placement, Settings settings) {
+        return of(file, backend, placement, settings).scenario(true);
+    }
+
+    /** Reads a file without its steps, whose targets depend on the system that the rest of the file selects. */
+    @API(status = API.Status.INTERNAL)
+    public static Scenario withoutSteps(Path file, Settings settings) {
+        return of(file, Backend.AUTO, new Placement(List.of(), List.of()), settings).scenario(false);
+    }
+
+    private static ScheduleReader of(Path file, String backend, Placement placement, Settings settings) {
+        return new ScheduleReader(file, Fields.of(file.toString(), "", Yaml.read(file), KEYS), backend, placement,
+                settings);
+    }
+
+    /** Reads the fault of a step that has no start time. */
+    static Fault fault(Fields step, FaultForm form, Placement placement) {
+        return new ScheduleReader(Path.of(""), step, Backend.AUTO, placement, null).fault(step, form);
     }
 
     /** One step. */
     static Step step(Fields fields, List<World> worlds, String backend) {
-        ScheduleReader reader = new ScheduleReader(Path.of(""), fields, backend, null);
-        reader.worlds.addAll(worlds);
+        ScheduleReader reader = new ScheduleReader(Path.of(""), fields, backend, new Placement(worlds, List.of()),
+                null);
         if (lastsToTheEnd(fields)) {
             throw fields.error("for", "a sweep has no length, so a fault cannot last to its end. Give a duration.");
         }
@@ -110,14 +134,14 @@ public final class ScheduleReader {
         return file.getFileName().toString().replaceFirst("(?i)\\.ya?ml$", "");
     }
 
-    private Scenario scenario() {
+    private Scenario scenario(boolean withSteps) {
         Optional<World> world = optional("world", this::world);
         if (worlds.isEmpty()) {
             world.ifPresent(worlds::add);
         }
         Optional<Timeouts> setting = optional("timeouts", settings.timeouts());
         List<Step> steps = new ArrayList<>();
-        for (Fields step : fields.list("schedule", 1, MOST_STEPS, STEP)) {
+        for (Fields step : withSteps ? fields.list("schedule", 1, MOST_STEPS, STEP) : List.<Fields>of()) {
             steps.add(step(step));
             if (lastsToTheEnd(step) && !fields.has("length")) {
                 throw step.error("for", "the fault lasts to the end, but the file does not say when that is. Add"
@@ -207,14 +231,19 @@ public final class ScheduleReader {
             }
         }
         long lasts = form.restarts() && !step.has("for") ? 0 : lasts(step);
-        Target target = form.aimed() ? StepSites.read(step).orElseGet(() -> target(step, form)) : Target.ALL;
-        Fault fault = make(step, form, target);
-        StepSites.check(step, fault, worlds);
-        refuseTooFew(step, fault);
+        Fault fault = fault(step, form);
         long each = form.word().equals(FaultForm.ROLLING)
                 ? step.duration(Parameter.EVERY.key(), 50_000_000, LONGEST)
                 : 0;
         return new Step(at.get(0), at.get(1), fault, lasts, each);
+    }
+
+    private Fault fault(Fields step, FaultForm form) {
+        Target target = form.aimed() ? StepSites.read(step).orElseGet(() -> target(step, form)) : Target.ALL;
+        Fault fault = make(step, form, target);
+        StepSites.check(step, fault, worlds);
+        refuseTooFew(step, fault);
+        return fault;
     }
 
     private static Fault make(Fields step, FaultForm form, Target target) {
@@ -227,7 +256,7 @@ public final class ScheduleReader {
         }
     }
 
-    private static long lasts(Fields step) {
+    static long lasts(Fields step) {
         return lastsToTheEnd(step) ? Schedule.TO_THE_END : step.duration("for", 1_000_000, LONGEST);
     }
 
@@ -265,10 +294,12 @@ public final class ScheduleReader {
 
     private Target target(Fields step, FaultForm form) {
         String text = step.text(TARGET);
-        Optional<Target> parsed = Target.parse(Aliases.WORDS.resolve(spelled(text), TARGETS));
+        Optional<Target> parsed = service(step, spelled(text))
+                .or(() -> Target.parse(Aliases.WORDS.resolve(spelled(text), TARGETS)));
         if (parsed.isEmpty()) {
             throw step.error(TARGET, "unknown target '" + text + "'" + Nearest.hint(text, TARGETS) + " (valid targets: "
-                    + String.join(", ", TARGETS) + ", node N, region NAME, client REGION)");
+                    + String.join(", ", TARGETS) + ", node N, region NAME, client REGION"
+                    + (placement.serviceNames().isEmpty() ? ")" : ", service NAME)"));
         }
         Target target = parsed.get();
         Optional<Which> links = form.which(links(step, form));
@@ -282,6 +313,15 @@ public final class ScheduleReader {
         }
         worlds.forEach(world -> refuseAbsent(step, target, world));
         return target;
+    }
+
+    private Optional<Target> service(Fields step, String target) {
+        try {
+            return Optional.of(target).filter(text -> text.startsWith(SERVICE))
+                    .map(text -> placement.service(text.substring(SERVICE.length())));
+        } catch (IllegalArgumentException unknown) {
+            throw step.error(TARGET, unknown.getMessage());
+        }
     }
 
     /** The word before a name in small letters, and a blank between the two. */
