@@ -15,6 +15,7 @@ final class HelpText {
     private static final int FLAG_COLUMN = 35;
     private static final List<List<String>> TASKS = List.of(
             List.of("Test a cluster", "run", "decision", "chaos"),
+            List.of("Try a cluster by hand", "up", "fault", "exec"),
             List.of("Choose timeouts and regions", "advise", "distance", "sweep"),
             List.of("Examine results", "report", "compare", "protocols", "play", "recheck", "check"),
             List.of("Prepare a run", "doctor", "init", "regions", "systems", "steps"),

@@ -32,6 +32,7 @@ import picocli.CommandLine.TypeConversionException;
                         DoctorCommand.class, RegionsCommand.class, SystemsCommand.class, StepsCommand.class,
                         InitCommand.class,
                         FuzzCommand.class, ReplayCommand.class, SweepCommand.class, PublishedCommand.class,
+                        UpCommand.class, FaultCommand.class, ExecCommand.class,
                         HelpCommand.class}, synopsisSubcommandLabel = "COMMAND")
 public final class Main {
     private Main() {

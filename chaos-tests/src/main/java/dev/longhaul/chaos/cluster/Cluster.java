@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.cluster;
 
-import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
@@ -11,9 +11,11 @@ import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 
 /**
  * A running set of nodes over the links of a world, and the only clock that a trial sees. All times are ns since the run's origin.
@@ -134,6 +136,18 @@ public interface Cluster extends AutoCloseable {
     /** The container whose network namespace is a client region's; empty unless the links carry packets. */
     default Optional<String> clientContainer(int client) {
         return Optional.empty();
+    }
+
+    /** The {@code HOST:PORT} of a node for a program in a {@link #clientContainer}. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<String> addressInRegion(int node) {
+        return Optional.empty();
+    }
+
+    /** See {@link Deployment#secrets()}. */
+    @API(status = API.Status.INTERNAL)
+    default Map<String, String> secrets() {
+        return Map.of();
     }
 
     /** Measures the round trip of each pair of nodes against what is configured; pairs with a node down or a link cut are left out. */

@@ -9,9 +9,11 @@ import dev.longhaul.results.record.ManualStep;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * One cluster of a {@link SystemUnderTest}, from before its start to its end. Whatever was agreed at its set-up stays in here. Methods may be called
@@ -149,6 +151,12 @@ public interface Deployment {
     /** What a node has printed, as people may see it: without what was agreed at the set-up. */
     default String shown(String printed) {
         return printed;
+    }
+
+    /** The secrets that requests can use, such as a token that the setup has kept, by name. Never print them. */
+    @API(status = API.Status.INTERNAL)
+    default Map<String, String> secrets() {
+        return Map.of();
     }
 
     /** Nanoseconds that clients wait for an answer where they stay with the node nearest to them; empty: they ask the leader. */

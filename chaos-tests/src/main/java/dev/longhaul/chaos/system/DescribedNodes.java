@@ -15,8 +15,10 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
@@ -139,6 +141,13 @@ abstract class DescribedNodes implements Deployment {
     @Override
     public String shown(String printed) {
         return names.withoutSecrets(printed);
+    }
+
+    @Override
+    public Map<String, String> secrets() {
+        return names.secrets().entrySet().stream().filter(secret -> secret.getKey().startsWith(ClusterNames.SECRET))
+                .collect(Collectors.toMap(secret -> secret.getKey().substring(ClusterNames.SECRET.length()),
+                        Map.Entry::getValue));
     }
 
     /** Formats a request for an error message, without secrets. */

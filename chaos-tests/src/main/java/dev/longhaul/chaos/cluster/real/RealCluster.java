@@ -253,6 +253,11 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
+    public Optional<String> addressInRegion(int node) {
+        return Optional.of(runtime.address(node, system.clientPort()).advertised());
+    }
+
+    @Override
     public boolean retransmits() {
         return runtime.network().retransmits();
     }

@@ -25,6 +25,7 @@ import dev.longhaul.results.record.RunEvent.Stall;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -95,6 +96,11 @@ public abstract class RealTimeCluster implements Cluster {
     public final List<Integer> entries(int client, int node) {
         ClientSite site = clients().get(client);
         return site.fixed() ? site.nearest() : List.of(node);
+    }
+
+    @Override
+    public final Map<String, String> secrets() {
+        return deployment().secrets();
     }
 
     /** How clients reach it. */
