@@ -100,6 +100,8 @@ final class SqlTransport extends EventLoopTransport {
         private Connection connection;
         private boolean sent;
         private boolean over;
+        /** Whether the connection opened only after the request was given up, so that it is still unused. */
+        private volatile boolean unused;
 
         Request(Node node, Call call, Exchange exchange, Connection connection) {
             this.node = node;
@@ -132,6 +134,7 @@ final class SqlTransport extends EventLoopTransport {
                 open = drivers.connect(node.url);
             }
             synchronized (this) {
+                unused = over && connection == null;
                 connection = open;
                 sent = !over;
                 return sent ? open : null;
@@ -144,7 +147,10 @@ final class SqlTransport extends EventLoopTransport {
 
         private void done(HttpAnswer said) {
             node.underWay.remove(this);
-            if (said == null) {
+            if (unused && !ended) {
+                // Closing it would make each request connect again, which keeps a slow server from ever catching up.
+                node.idle.addLast(opened());
+            } else if (said == null) {
                 // whoever ended this connection has ended the others, too
                 SqlConnector.close(opened());
                 node.forget();
