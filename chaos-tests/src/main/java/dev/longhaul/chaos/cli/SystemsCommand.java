@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ImageNames;
@@ -153,7 +154,8 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         Optional<String> wrong = new SystemTry(selection, line -> System.out.println("    ok: " + line)).run();
         System.out.println("    "
                 + wrong.map(what -> "FAILED: " + what)
-                        .orElse("All checks passed. Measure the system with: longhaul run -Dsystems=" + name));
+                        .orElse("All checks passed. Measure the system with: longhaul run "
+                                + (system.descriptor().compose().isPresent() ? "" : "-Dsystems=") + name));
         return wrong.isEmpty();
     }
 
@@ -180,8 +182,10 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private String here(DescribedSystem system) {
-        List<ProcessKind> kinds = products(system);
-        if (kinds.isEmpty()) {
+        // A run builds the images of a Compose project's 'build' keys.
+        List<ProcessKind> kinds = products(system).stream()
+                .filter(kind -> !kind.images().get(0).startsWith(ComposeStack.BUILT_IMAGE)).toList();
+        if (products(system).isEmpty()) {
             return "can run here";
         }
         if (engine.isEmpty()) {
@@ -196,7 +200,8 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         }
         List<String> steps = steps(kinds);
         lines.add(0, steps.isEmpty()
-                ? "can run here, from image " + String.join(", ", present.stream().distinct().toList())
+                ? "can run here" + (present.isEmpty() ? "" : ", from image ")
+                        + String.join(", ", present.stream().distinct().toList())
                 : "needs images: a run " + String.join("; ", steps));
         return String.join(System.lineSeparator() + "    ", lines);
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -24,6 +25,7 @@ public final class ComposeCli {
     private static final Duration QUICK = Duration.ofSeconds(60);
     private static final int MAX_OUTPUT = 16 << 20;
     private static final int LINES_SHOWN = 4;
+    private static final Pattern NOISE = Pattern.compile("level=warning|^(Container|Volume|Image) \\S+ +\\w+$");
     private static ComposeCli found;
 
     private final List<String> program;
@@ -33,7 +35,7 @@ public final class ComposeCli {
         /** The last lines of the standard error, in which Compose gives the reason for a failure. */
         public String reason() {
             List<String> lines = errors.lines().map(String::strip).filter(line -> !line.isEmpty())
-                    .filter(line -> !line.contains("level=warning")).toList();
+                    .filter(NOISE.asPredicate().negate()).toList();
             return String.join(" | ", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
         }
     }

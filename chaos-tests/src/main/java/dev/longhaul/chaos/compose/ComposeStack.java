@@ -34,6 +34,8 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
         Map<String, String> images, List<String> shared) {
     /** The name of the port to which clients connect. Other ports of a node are named by their number. */
     public static final String CLIENT_PORT = "client";
+    /** How the name of each image that {@link #build()} makes begins. */
+    public static final String BUILT_IMAGE = "longhaul/compose:";
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
 
     /**
@@ -74,7 +76,7 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
 
     /** The image that the Compose file gives a service. A build gets a tag of ours, so it replaces no user's image. */
     public static String imageOf(ComposeProject project, ComposeService service) {
-        return builder(project, service).map(built -> "longhaul/compose:" + UUID.nameUUIDFromBytes(
+        return builder(project, service).map(built -> BUILT_IMAGE + UUID.nameUUIDFromBytes(
                 built.definition().get("build").toString().getBytes(StandardCharsets.UTF_8)))
                 .orElse(service.text("image"));
     }

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -35,12 +34,13 @@ final class ComposeDeployment extends DescribedNodes {
 
     private final ComposeFile file;
     private final RunningProject project;
-    private final Map<Integer, Watch.Running> processes = new ConcurrentHashMap<>();
     private final AtomicLong terms = new AtomicLong();
     private final FutureTask<Void> steps = new FutureTask<>(this::runSteps);
     private final AtomicBoolean stepsStarted = new AtomicBoolean();
     private volatile ClusterLogs logs;
     private volatile boolean usable;
+    /** Why a service failed before the first fault. It explains every later failure of the setup. */
+    private volatile Optional<String> firstFailure = Optional.empty();
 
     ComposeDeployment(ClusterNames names) {
         super(names, Optional.of(names.system().requirements()).filter(Requirements::tls)
@@ -90,7 +90,6 @@ final class ComposeDeployment extends DescribedNodes {
     @Override
     public Watch watch(int node) {
         return (process, told) -> {
-            processes.put(node, process);
             Thread asking = inBackground("longhaul-polls-" + node, () -> greet(node, process, told));
             // A service may pass its health check only after the setup, so the setup cannot wait for all services.
             if (stepsStarted.compareAndSet(false, true)) {
@@ -99,16 +98,21 @@ final class ComposeDeployment extends DescribedNodes {
             try {
                 process.lines(logs.nextStart(node));
             } catch (ClusterFailure failed) {
-                throw new ClusterFailure(shown(failed.getMessage()) + logs.explain() + hints(), failed.getCause());
+                throw failed(shown(failed.getMessage()) + logs.explain() + hints(), failed.getCause());
             } finally {
                 asking.interrupt();
             }
             if (!usable && !process.ending()) {
-                throw new ClusterFailure("the service " + names.label(node) + " exited before the first fault. If it"
-                        + " only sets the cluster up, list it under 'jobs'." + explain(node).orElseThrow());
+                throw failed("the service " + names.label(node) + " exited before the first fault. If it only sets the"
+                        + " cluster up, list it under 'jobs'." + explain(node).orElseThrow(), null);
             }
             return System.nanoTime();
         };
+    }
+
+    private ClusterFailure failed(String message, Throwable cause) {
+        firstFailure = firstFailure.or(() -> Optional.of(message));
+        return new ClusterFailure(message, cause);
     }
 
     private static Thread inBackground(String name, Runnable work) {
@@ -126,6 +130,9 @@ final class ComposeDeployment extends DescribedNodes {
             if (restarted) {
                 run(SetUpStep::restart, target -> target.node() == node, "setup failed after a restart",
                         process::alive);
+            }
+            if (!process.alive()) {
+                return;
             }
             told.answered(System.nanoTime());
             for (Endpoint target : file.leaderAt()) {
@@ -179,8 +186,9 @@ final class ComposeDeployment extends DescribedNodes {
         return null;
     }
 
-    private boolean allRun() {
-        return !steps.isCancelled() && processes.values().stream().allMatch(Watch.Running::alive);
+    /** Whether no service has failed so far. */
+    boolean allRun() {
+        return firstFailure.isEmpty();
     }
 
     private void run(Predicate<SetUpStep> chosen, Predicate<Endpoint> at, String trouble, BooleanSupplier goesOn)
@@ -229,8 +237,8 @@ final class ComposeDeployment extends DescribedNodes {
         try {
             requests.send();
         } catch (SystemFailure failure) {
-            throw new DescriptorFailure(failure.getMessage()
-                    + (failure instanceof DescriptorFailure ? logs.location() : logs.explain() + hints()));
+            throw new DescriptorFailure(firstFailure.orElseGet(() -> failure.getMessage()
+                    + (failure instanceof DescriptorFailure ? logs.location() : logs.explain() + hints())));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new SystemFailure("interrupted while setting up " + system.name(), interrupted);

@@ -70,9 +70,9 @@ final class ComposeProof {
         boolean holds() throws InterruptedException;
     }
 
-    private static boolean eventually(long timeout, Check check) throws InterruptedException {
+    private boolean eventually(long timeout, Check check) throws InterruptedException {
         for (long begun = System.nanoTime(); !check.holds(); Thread.sleep(PAUSE_MILLIS)) {
-            if (System.nanoTime() - begun > timeout) {
+            if (System.nanoTime() - begun > timeout || !cluster.allRun()) {
                 return false;
             }
         }

@@ -13,6 +13,7 @@ import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
+import dev.longhaul.text.Nearest;
 import dev.longhaul.text.UserPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,18 +160,24 @@ final class ComposeReader {
                 Optional.empty());
     }
 
-    /** An entry of {@code images} names a service, or an image of the Compose file. */
     private List<String> images(ComposeService service) {
         Optional<Fields> replaced = Forms.optional(file, "images", file::fields);
-        replaced.ifPresent(named -> named.keys().stream()
-                .filter(key -> project.services().stream()
-                        .noneMatch(one -> key.equals(one.service()) || key.equals(one.text("image"))))
-                .findFirst().ifPresent(key -> {
-                    throw named.error(key, "the Compose file has no service or image with this name");
+        List<String> valid = project.services().stream().flatMap(ComposeReader::imageKeys).distinct().toList();
+        replaced.ifPresent(named -> named.keys().stream().filter(key -> !valid.contains(key)).findFirst()
+                .ifPresent(key -> {
+                    throw named.error(key, "the Compose file has no service or image with this name"
+                            + Nearest.hint(key, valid) + " (valid names: " + String.join(", ", valid) + ")");
                 }));
-        return replaced.flatMap(named -> Stream.of(service.service(), service.text("image")).filter(named::has)
+        return replaced.flatMap(named -> imageKeys(service).filter(named::has)
                 .map(key -> ComposePlacement.oneOrMore(named, key)).filter(names -> !names.isEmpty()).findFirst())
                 .orElseGet(() -> List.of(ComposeStack.imageOf(project, service)));
+    }
+
+    /** An entry of {@code images} names a service, or an image with or without its tag. */
+    private static Stream<String> imageKeys(ComposeService service) {
+        String image = service.text("image");
+        return Stream.of(service.service(), image, image.replaceFirst("(:[^/@]*)?(@.*)?$", ""))
+                .filter(key -> !key.isEmpty());
     }
 
     private Optional<Template> jdbc(Set<String> methods) {

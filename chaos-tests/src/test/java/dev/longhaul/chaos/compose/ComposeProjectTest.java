@@ -128,13 +128,11 @@ class ComposeProjectTest {
 
     @Test
     void storageIsSharedOnlyAcrossRegionsAndWithAWriter() {
-        ComposeProject project = Projects
-                .of("""
-                        services:
-                          a: {volumes: [{type: volume, source: v, target: /v}, {type: volume, target: /own}]}
-                          b:
-                    volumes: [{type: volume, source: v, target: /seen, read_only: true}, {type: volume, target: /own}]
-                        """);
+        ComposeProject project = Projects.of("""
+                services:
+                  a: {volumes: [{type: volume, source: v, target: /v}, {type: volume, target: /o}]}
+                  b: {volumes: [{type: volume, source: v, target: /w, read_only: true}, {type: volume, target: /o}]}
+                """);
 
         assertThat(new Mounts(Projects.stack(project, List.of(), 0, 1)).shared()).isEqualTo(Map.of(0, List.of("/v")));
         assertThat(new Mounts(Projects.stack(project, List.of(), 0, 0)).shared()).isEmpty();
