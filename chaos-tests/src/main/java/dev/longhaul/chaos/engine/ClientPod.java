@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.Event;
 import java.io.Closeable;
 import java.util.ArrayList;
@@ -16,13 +17,21 @@ public final class ClientPod {
 
     private final Owner owner;
     private final String id;
+    private final String image;
 
     /** @throws EngineException if the pod does not exist */
     public ClientPod(Engine engine, String id) {
-        Map<String, String> labels = EngineException.translating("inspecting the client pod " + id,
-                () -> engine.client().inspectContainerCmd(id).exec().getConfig().getLabels());
+        ContainerConfig config = EngineException.translating("inspecting the client pod " + id,
+                () -> engine.client().inspectContainerCmd(id).exec().getConfig());
+        Map<String, String> labels = config.getLabels();
         this.owner = new Owner(engine, labels.get(Engine.LABEL), labels.get(Engine.CLUSTER_LABEL));
         this.id = id;
+        this.image = config.getImage();
+    }
+
+    /** The pod's own image, which always has a shell. */
+    public String image() {
+        return image;
     }
 
     /**

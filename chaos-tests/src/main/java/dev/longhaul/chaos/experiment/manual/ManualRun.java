@@ -90,8 +90,8 @@ public final class ManualRun {
                         ? access.reply(request.get(1), request.get(2), cluster.secrets())
                         : ControlSocket.malformed();
             });
-            out.println(String.join("\n\n", "", nodes.states(view), nodes.roundTrips(), nodes.addresses(cluster),
-                    examples(cluster, access), label + " is up. Press Ctrl-C to remove it.").substring(1));
+            out.println("\n" + String.join("\n\n", nodes.states(view), nodes.roundTrips(), nodes.addresses(cluster),
+                    examples(cluster, access, pods.get(0)), label + " is up. Press Ctrl-C to remove it."));
             watch(cluster, view);
         }
     }
@@ -120,7 +120,7 @@ public final class ManualRun {
                 .noneMatch(client -> nodes.endpoints(cluster, client).contains(node))).findFirst().orElse(0);
     }
 
-    private String examples(Cluster cluster, RegionAccess access) {
+    private String examples(Cluster cluster, RegionAccess access, ClientPod pod) {
         String option = name.map(given -> " --name " + given).orElse("");
         String fault = "  longhaul fault" + option;
         String region = world.nodes().get(world.nodes().size() - 1);
@@ -128,8 +128,9 @@ public final class ManualRun {
         return String.join("\n", "In another terminal:", fault + " kill " + nodes.name(server(cluster)),
                 fault + " partition " + region, fault + " slow " + region + " delay=200ms for=30s", fault + " list",
                 fault + " heal", "  longhaul exec" + option + " " + world.clients().get(0) + " -- sh", "",
-                "'longhaul exec' uses the image " + access.defaultImage() + ", unless you pass --image.")
-                + (secrets.isEmpty() ? "" : "\nIt sets these variables: " + String.join(", ", secrets));
+                "'longhaul exec' uses the image " + access.defaultImage() + ", unless you pass --image.",
+                "If that image has no shell, pass --image " + pod.image() + ".")
+                + (secrets.isEmpty() ? "" : "\nYour command gets these variables: " + String.join(", ", secrets));
     }
 
     /** Only reads the cluster, which is safe while another thread injects a fault. */
