@@ -56,6 +56,6 @@ final class ServedRegions implements Service {
 
     @Override
     public String wanting() {
-        return "a region that was not served";
+        return "no successful request in some region";
     }
 }

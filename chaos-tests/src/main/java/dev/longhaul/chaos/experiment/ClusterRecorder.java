@@ -4,7 +4,10 @@ import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.DualLeader;
+import dev.longhaul.results.measure.ServiceFault;
+import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.Takeover;
 import dev.longhaul.results.measure.TrialResult;
@@ -21,6 +24,7 @@ import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.ServiceText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,6 +56,7 @@ final class ClusterRecorder implements RunSink {
     private final List<Access> accesses = new ArrayList<>();
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
+    private Optional<ServiceFault> serviceFault = Optional.empty();
     /** What the run directory does not have yet; null where it has all. */
     private List<RunLine> withheld;
 
@@ -123,7 +128,12 @@ final class ClusterRecorder implements RunSink {
         Run run = Run.of(writer.directory(), header).withTrials(List.of(trial)).withEvents(events).withFaults(faults);
         // Only the line of a leaderless system needs its writes measured, and measuring them takes time.
         Run measured = isLeaderless(trial) && trial.kind().takesTheLeader() ? run.withOperations(own) : run;
-        latest = crowded ? Optional.empty() : Analysis.of(measured, Safety.quick(run)).trials().stream().findFirst();
+        Optional<Analysis> analysis = crowded
+                ? Optional.empty()
+                : Optional.of(Analysis.of(measured, Safety.quick(run)));
+        latest = analysis.flatMap(one -> one.trials().stream().findFirst());
+        serviceFault = analysis.flatMap(one -> one.cell(trial.cell())).flatMap(CellResult::project)
+                .flatMap(ServiceFaults::worst);
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"
                 : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");
@@ -184,6 +194,10 @@ final class ClusterRecorder implements RunSink {
     }
 
     private String failover(TrialResult result, List<Operation> own) {
+        // The outage of a Compose project may begin after the first write, so its line gives the longest wait.
+        if (serviceFault.isPresent() && own.size() < MOST_WRITES) {
+            return ServiceText.worstCase(serviceFault.get());
+        }
         return isLeaderless(result.trial())
                 ? served(result, own)
                 : result.takeover().map(ClusterRecorder::takeover).orElse("no failover") + error(result);

@@ -139,8 +139,10 @@ final class Header {
                 + TrialWords.count(plan.cells().size(), "configuration") + " ("
                 + worlds.stream().map(WorldRecord::name).collect(Collectors.joining(", ")) + ")");
         if (verbose && !plan.endless()) {
+            RunHeader run = running();
             plan.cells().forEach(
-                    cell -> lines.add("  planned: " + cell.cell().label() + ": " + TrialWords.byKind(cell.trials())));
+                    cell -> lines.add("  planned: " + run.label(cell.cell()) + ": "
+                            + TrialWords.byKind(cell.trials(), kind -> Words.kind(kind, run, cell.cell()))));
         }
         earlier.ifPresent(before -> lines.add(before.told()));
         LinkNotes.warning(running()).map(TerminalText::paragraph).ifPresent(lines::add);

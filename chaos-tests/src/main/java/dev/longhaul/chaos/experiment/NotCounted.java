@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** Why a trial does not count, in a few words: the run directory has all that was measured. */
 final class NotCounted {
     /** The start of the reason for a trial whose nodes got too little CPU time. */
-    static final String STARVED = "the host was busy: other programs saturated its CPUs for ";
+    static final String STARVED = TrialRecord.STARVED;
     private static final String CALIBRATION = "calibration ";
 
     private NotCounted() {

@@ -1,10 +1,12 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.report.page.TerminalText;
+import dev.longhaul.results.report.page.Words;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Decides which lines a run prints about its trials: one per configuration and warnings, or one per trial. */
 final class ProgressLines {
@@ -33,19 +34,14 @@ final class ProgressLines {
 
     private final Console console;
     private final RunProgress progress;
-    private final Function<Cell, String> label;
+    private final RunHeader run;
     private final Map<Cell, Tally> tallies = new HashMap<>();
     private final Set<List<Object>> warned = new HashSet<>();
     private final Map<TrialKind, Integer> lackedTime = new EnumMap<>(TrialKind.class);
     private int configurations;
 
-    ProgressLines(Console console, RunProgress progress) {
-        this(console, progress, Cell::label);
-    }
-
-    /** @param label names a configuration */
-    ProgressLines(Console console, RunProgress progress, Function<Cell, String> label) {
-        this.label = label;
+    ProgressLines(Console console, RunProgress progress, RunHeader run) {
+        this.run = run;
         this.console = console;
         this.progress = progress;
     }
@@ -65,11 +61,11 @@ final class ProgressLines {
         tally.unrecovered += unrecovered ? 1 : 0;
         if (console.verbose()) {
             console.line(
-                    String.format(Locale.ROOT, "%-4s %-32s %-16s %s  (%s)", trial.trial(), label.apply(trial.cell()),
+                    String.format(Locale.ROOT, "%-4s %-32s %-16s %s  (%s)", trial.trial(), run.label(trial.cell()),
                             kind, result, progress.now().text()));
         } else if ((!trial.valid() || unrecovered) && warned.add(List.of(trial.cell(), trial.kind(), unrecovered))) {
             console.line(
-                    "Warning: " + label.apply(trial.cell()) + ", trial " + trial.trial() + " (" + kind + "): "
+                    "Warning: " + run.label(trial.cell()) + ", trial " + trial.trial() + " (" + kind + "): "
                             + result);
         }
     }
@@ -77,8 +73,8 @@ final class ProgressLines {
     /** Planned trials will not run. Lack of time is common, so it is reported once, by {@link #skippedForTime()}. */
     synchronized void skipped(Cell cell, Map<TrialKind, Integer> trials, String reason) {
         tally(cell).skipped += TrialWords.total(trials);
-        String line = label.apply(cell) + ": skipped " + TrialWords.count(TrialWords.total(trials), "trial") + " ("
-                + TrialWords.byKind(trials) + "): " + reason;
+        String line = run.label(cell) + ": skipped " + TrialWords.count(TrialWords.total(trials), "trial") + " ("
+                + TrialWords.byKind(trials, kind -> Words.kind(kind, run, cell)) + "): " + reason;
         if (reason.equals(TrialLog.NO_TIME)) {
             trials.forEach((kind, count) -> lackedTime.merge(kind, count, Integer::sum));
             console.detail(line + "  (" + progress.now().text() + ")");
@@ -96,7 +92,7 @@ final class ProgressLines {
         tally.reported = tally.trials;
         tally.number = tally.number == 0 ? ++configurations : tally.number;
         Progress now = progress.now();
-        console.line(tally.number + "/" + progress.configurations() + " " + label.apply(cell) + ": "
+        console.line(tally.number + "/" + progress.configurations() + " " + run.label(cell) + ": "
                 + TrialWords.count(tally.trials, "trial") + " run" + some(tally.discarded, "discarded")
                 + some(tally.untimed, "too imprecise to time") + some(tally.unrecovered, "without recovery")
                 + some(tally.skipped, "skipped") + some(postponed, "postponed")
@@ -107,7 +103,8 @@ final class ProgressLines {
         if (!lackedTime.isEmpty()) {
             int total = TrialWords.total(lackedTime);
             console.block(TerminalText.paragraph("Skipped " + TrialWords.count(total, "trial") + " for lack of time ("
-                    + TrialWords.byKind(lackedTime) + "). Increase -Dbudget to run " + (total == 1 ? "it." : "them.")));
+                    + TrialWords.byKind(lackedTime, kind -> Words.kind(kind, run)) + "). Increase -Dbudget to run "
+                    + (total == 1 ? "it." : "them.")));
         }
     }
 

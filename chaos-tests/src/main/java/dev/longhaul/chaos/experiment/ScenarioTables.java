@@ -36,7 +36,7 @@ final class ScenarioTables {
                         fault.activeAt(trial.phases().to())
                                 ? "to the end"
                                 : Numbers.duration(fault.healBegun() - fault.inEffect()),
-                        FaultText.of(fault, topology))));
+                        FaultText.of(fault, topology, run.header().services(trial.cell())))));
         if (faults.size() > MOST_FAULTS) {
             rows.add(List.of("", "", (faults.size() - MOST_FAULTS) + " more in faults.ndjson"));
         }
@@ -44,7 +44,7 @@ final class ScenarioTables {
     }
 
     /** Returns a row for each client region. Of several schedules, each configuration shows its worst valid one. */
-    static List<List<String>> clientRegions(List<ScenarioFigures> schedules) {
+    static List<List<String>> clientRegions(Run run, List<ScenarioFigures> schedules) {
         boolean several = schedules.size() > 1;
         Map<Cell, ScenarioFigures> worst = new LinkedHashMap<>();
         schedules.stream().filter(one -> !several || one.trial().trial().valid())
@@ -53,9 +53,10 @@ final class ScenarioTables {
         List<List<String>> rows = new ArrayList<>(List.of(List.of("Schedule with the longest downtime",
                 "Client region", "Longest write downtime", "Median write latency", "Failed writes")));
         worst.forEach((cell, schedule) -> schedule.regions()
-                .forEach(region -> rows.add(List.of(cell.label() + ", trial " + schedule.trial().trial().trial(),
-                        region.name(), downtime(region), FigureTables.median(region.latency()),
-                        Numbers.count(region.failed())))));
+                .forEach(region -> rows
+                        .add(List.of(run.header().label(cell) + ", trial " + schedule.trial().trial().trial(),
+                                region.name(), downtime(region), FigureTables.median(region.latency()),
+                                Numbers.count(region.failed())))));
         return rows.size() == 1 ? List.of() : rows.stream().map(row -> row.subList(several ? 0 : 1, 5)).toList();
     }
 

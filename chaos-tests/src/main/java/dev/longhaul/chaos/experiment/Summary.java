@@ -37,7 +37,7 @@ public final class Summary {
                 ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
                 schedules(analysis.run().header(), Schedules.of(analysis)),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), table(ServedTable.of(analysis.run())),
-                table(ScenarioTables.clientRegions(scenarios)))
+                table(ScenarioTables.clientRegions(analysis.run(), scenarios)))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE));
     }

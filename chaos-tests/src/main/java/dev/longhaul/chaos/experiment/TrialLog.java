@@ -56,7 +56,7 @@ final class TrialLog {
         this.writer = writer;
         this.console = console;
         this.suites = suites;
-        this.lines = new ProgressLines(console, progress);
+        this.lines = new ProgressLines(console, progress, writer.plan());
     }
 
     /** So many names are taken. */
@@ -114,7 +114,7 @@ final class TrialLog {
         synchronized (inside) {
             inside.add(new Span(result.begun(), result.phases().end()));
         }
-        return new Line(trial, Words.kind(kind, flight.isLeaderless(trial)), flight.told(trial, faults),
+        return new Line(trial, Words.kind(kind, writer.plan(), trial.cell()), flight.told(trial, faults),
                 flight.latest().filter(measured -> !measured.exact()).isPresent());
     }
 
@@ -149,19 +149,19 @@ final class TrialLog {
         // Endless schedules are meant to end with the time budget.
         if (endless && !why.equals(NO_TIME) && !why.equals(ABORTED)) {
             leftOut(cell, Map.of(TrialKind.SCHEDULE, 0), why);
-            console.line(cell.label() + ": skipped all further trials: " + why);
+            console.line(writer.plan().label(cell) + ": skipped all further trials: " + why);
         }
     }
 
     /** Ends a simulated configuration that has violated an invariant. */
     void violated(TrialQueue queue, String what) {
-        console.line(queue.plan().cell().label() + ": VIOLATED: " + what);
+        console.line(writer.plan().label(queue.plan().cell()) + ": VIOLATED: " + what);
         skip(queue, "an invariant was violated: " + what);
     }
 
     /** Records and announces a retry on a new cluster; false if this configuration has had its one retry. */
     synchronized boolean retries(TrialQueue queue, String why) {
-        String label = queue.plan().cell().label();
+        String label = writer.plan().label(queue.plan().cell());
         if (failures.stream().anyMatch(earlier -> earlier.where().equals(label))) {
             return false;
         }
@@ -174,7 +174,7 @@ final class TrialLog {
     /** Ends a configuration after an unexpected exception. A full disk is reported elsewhere. */
     void crashed(TrialQueue queue, Throwable failure) {
         if (isWritable()) {
-            String label = queue.plan().cell().label();
+            String label = writer.plan().label(queue.plan().cell());
             failures.add(new HarnessFailure(label, failure.toString(), false));
             console.failure("HARNESS FAILED in " + label + ":", failure);
             skip(queue, HarnessFailure.LEFT_OUT + failure);
@@ -187,7 +187,7 @@ final class TrialLog {
 
     /** Ends a configuration in which the harness has failed. */
     void failed(TrialQueue queue, String why) {
-        String label = queue.plan().cell().label();
+        String label = writer.plan().label(queue.plan().cell());
         console.line(label + ": HARNESS FAILED: " + why);
         failures.add(new HarnessFailure(label, why, false));
         skip(queue, HarnessFailure.LEFT_OUT + why);
@@ -196,7 +196,8 @@ final class TrialLog {
     /** Ends a configuration whose product has failed. Its earlier trials stay valid, and the run continues. */
     void notMeasured(TrialQueue queue, String why) {
         console.line(
-                queue.plan().cell().label() + ": NOT MEASURED: " + why.strip().replaceAll("\\R", "\n            "));
+                writer.plan().label(queue.plan().cell()) + ": NOT MEASURED: "
+                        + why.strip().replaceAll("\\R", "\n            "));
         unmeasured = true;
         skip(queue, oneLine(why));
     }

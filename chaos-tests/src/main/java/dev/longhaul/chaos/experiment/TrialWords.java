@@ -1,8 +1,8 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.page.Words;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Counts of trials on the console. */
@@ -11,8 +11,8 @@ final class TrialWords {
     }
 
     /** For example "9 leader kill, 8 partition". */
-    static String byKind(Map<TrialKind, Integer> counts) {
-        return counts.entrySet().stream().map(kind -> kind.getValue() + " " + Words.kind(kind.getKey()))
+    static String byKind(Map<TrialKind, Integer> counts, Function<TrialKind, String> name) {
+        return counts.entrySet().stream().map(kind -> kind.getValue() + " " + name.apply(kind.getKey()))
                 .collect(Collectors.joining(", "));
     }
 

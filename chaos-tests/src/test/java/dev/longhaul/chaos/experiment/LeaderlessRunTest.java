@@ -121,7 +121,7 @@ class LeaderlessRunTest {
 
         TrialRecord killed = of(run, TrialKind.KILL).get(0);
         assertEquals(Outcome.CENSORED, killed.outcome());
-        assertTrue(killed.reason().contains("a region that was not served"), killed::reason);
+        assertTrue(killed.reason().contains("no successful request in some region"), killed::reason);
         assertEquals(1, lines("no write from "), this::told);
         assertTrue(Stream.of("Time to", "Spurious", "Split-").noneMatch(told()::contains),
                 () -> "no figure is about leaders: " + told());

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -24,7 +25,9 @@ class ProgressLinesTest {
     private final Plan plan = Plan.of(new RunProperties(Map.of("regions", "three-az", "suites", "Failover")).run(1));
     private final Cell cell = plan.cells().get(0).cell();
     private final ProgressLines lines = new ProgressLines(console,
-            new RunProgress(Scheduler.queues(plan, false), ClusterLimit.fixed(1), Long.MAX_VALUE, false));
+            new RunProgress(Scheduler.queues(plan, false), ClusterLimit.fixed(1), Long.MAX_VALUE, false),
+            new RunHeader(RunHeader.FORMAT, "run", "", "", 1, "processes", "", Map.of(), List.of(), List.of(), Map.of(),
+                    Map.of(), Map.of(), "running", -1, 0, 0));
 
     private void trial(String name, boolean valid, Outcome outcome, boolean imprecise) {
         lines.trial(new TrialRecord(1, "c1", name, cell, "processes", TrialKind.KILL, List.of(), 1, 0,

@@ -169,7 +169,7 @@ final class CellMeasures {
         CellResult open = new CellResult(cell, counts, seen, recoveries, splits, writes.result(), availability,
                 List.copyOf(traffic.values()), LostRegions.of(this.world, results, leaderless), clockError, measured,
                 null, leaderless, FollowerTimer.of(header, cell),
-                project.map(services -> services.result(counts.keySet())));
+                project.map(ServiceMeasures::result));
         boolean simulated = !results.isEmpty() && header.backendDescription().simulated();
         return open.with(new VerdictRules(objectives, open, world, Stalls.replacement(this.world, cell.timeouts()),
                 violations.size(), simulated).verdict());

@@ -17,15 +17,14 @@ import org.apiguardian.api.API;
  *
  * @param targets each region, followed by its services
  * @param clients the client regions
- * @param kinds the kinds of fault that the run planned or ran
  * @param faults in the order of the run
  * @param readLatency by client region, from the write latency trials
  * @param localReads whether the clients' reads were declared local, so that they may be stale
  * @param leaderSeen whether a leader poll ever found a leader; if not, nothing is known about leaders
  */
 @API(status = API.Status.INTERNAL)
-public record ServiceFaults(List<Target> targets, List<String> clients, Set<TrialKind> kinds,
-        List<ServiceFault> faults, Map<String, Sample> readLatency, boolean localReads, boolean leaderSeen) {
+public record ServiceFaults(List<Target> targets, List<String> clients, List<ServiceFault> faults,
+        Map<String, Sample> readLatency, boolean localReads, boolean leaderSeen) {
     /** The faults that hit each target in turn. */
     public static final List<TrialKind> KINDS = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS);
     /** An outage that outlasted its fault is worse than any that ended. More regions or more time break ties. */
@@ -70,9 +69,9 @@ public record ServiceFaults(List<Target> targets, List<String> clients, Set<Tria
         };
     }
 
-    /** Returns how many of the possible pairs of target and planned kind of fault have a conclusive trial. */
+    /** Returns how many of the possible pairs of target and kind of fault have a conclusive trial. */
     public Proportion coverage() {
-        List<Boolean> tested = targets.stream().flatMap(target -> kinds.stream().filter(kind -> applies(target, kind))
+        List<Boolean> tested = targets.stream().flatMap(target -> KINDS.stream().filter(kind -> applies(target, kind))
                 .map(kind -> of(target, kind).stream().anyMatch(ServiceFault::conclusive))).toList();
         return Proportion.of(Collections.frequency(tested, true), tested.size());
     }

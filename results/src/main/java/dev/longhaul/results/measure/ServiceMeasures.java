@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -129,14 +128,12 @@ final class ServiceMeasures {
         return violations.stream().filter(violation -> violation.kind() == kind).count();
     }
 
-    /** @param kinds the kinds of trial that were planned or ran */
-    ServiceFaults result(Set<TrialKind> kinds) {
+    ServiceFaults result() {
         List<Target> targets = world.nodes().stream().distinct()
                 .flatMap(region -> Stream.concat(Stream.of(Target.ofRegion(region)),
                         services.stream().filter(service -> service.region().equals(region))))
                 .toList();
-        return new ServiceFaults(targets, world.clients().stream().distinct().toList(),
-                kinds.stream().filter(ServiceFaults.KINDS::contains).collect(Collectors.toSet()), List.copyOf(faults),
+        return new ServiceFaults(targets, world.clients().stream().distinct().toList(), List.copyOf(faults),
                 new TreeMap<>(readLatency), localReads, leaderSeen);
     }
 }

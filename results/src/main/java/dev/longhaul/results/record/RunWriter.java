@@ -100,9 +100,9 @@ public final class RunWriter implements AutoCloseable {
         flusher.scheduleAtFixedRate(this::flushQuietly, 500, 500, TimeUnit.MILLISECONDS);
     }
 
-    /** Returns the {@link RunHeader#label label} of one of this run's configurations. */
-    public String label(Cell cell) {
-        return plan.label(cell);
+    /** Returns the header that the run began with. */
+    public RunHeader plan() {
+        return plan;
     }
 
     private void begin(Path draft, RunHeader header) throws IOException {

@@ -26,6 +26,9 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
         List<String> suites, long seed,
         long cap, Phases phases, Outcome outcome, boolean valid, String reason, int leader, List<PairProbe> before,
         List<PairProbe> after, List<Traffic> traffic, Optional<RecoveryRecord> recovery) implements RunLine {
+    /** Begins the reason of a trial that is invalid because other programs starved its nodes of CPU time. */
+    public static final String STARVED = "the host was busy: other programs saturated its CPUs for ";
+
     /** A trial that measured no recovery. */
     public TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
             List<String> suites, long seed, long cap, Phases phases, Outcome outcome, boolean valid, String reason,

@@ -16,6 +16,7 @@ import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.testdata.ComposeRun;
 import java.io.IOException;
 import java.util.List;
@@ -46,7 +47,7 @@ class ComposeReportTest {
                 "Split-brain: 500 ms");
         assertEquals("lb | ✕ over 15 s | untested | 100 ms", screen.row("lb"));
         assertEquals("db1 | untested | 6.1 s leader | 100 ms", screen.row("db1"));
-        assertEquals("eu region | untested | – | –", screen.row("eu region"));
+        assertEquals("eu region | untested | see db2 | –", screen.row("eu region"));
         assertEquals("ap | 100 ms n = 10 | 20 ms n = 10", screen.row("ap |"));
         assertTrue(screen.text().split(" ").length <= 300, screen.text());
         assertHas(FILES.get("report.md"), "| db3 | untested | untested |");
@@ -57,7 +58,7 @@ class ComposeReportTest {
         FILES.keySet().stream().filter(name -> name.endsWith(".html")).forEach(name -> {
             String text = new ReportParts(FILES.get(name).replaceAll("(?s)<style.*?</style>", "")).text();
             for (String wrong : List.of("eaderless", "without a leader", "has no leader", "5000-5000", "node 0",
-                    "survive another failure", "leader per term")) {
+                    "node kill", "leader kill", "survive another failure", "leader per term")) {
                 assertFalse(text.contains(wrong), name + " says '" + wrong + "'");
             }
         });
@@ -84,6 +85,17 @@ class ComposeReportTest {
     void theTitleSaysWhenOnlySomeClientsLostWrites() {
         assertHas(Report.headline(Analysis.of(new ComposeRun().stops(KILL, "db2", "eu").run())),
                 "no writes from eu for over 15 s after the kill of db2");
+    }
+
+    @Test
+    void aBannerCountsTheTrialsThatOtherProgramsStarved() {
+        Run run = new ComposeRun().stops(KILL, "lb").run();
+        TrialRecord t = run.trials().get(0);
+        Run starved = run.withTrials(List.of(new TrialRecord(t.t(), t.cluster(), t.trial(), t.cell(), t.backend(),
+                t.kind(), t.suites(), 1, t.cap(), t.phases(), t.outcome(), false, TrialRecord.STARVED + "9 s", -1,
+                List.of(), List.of(), List.of())));
+        assertHas(firstScreen(ReportParts.of(starved).html()).text(), "Longhaul discarded 1 trial",
+                "No fault was measured");
     }
 
     @Test

@@ -19,6 +19,12 @@ import org.apiguardian.api.API;
 /** Figures over all configurations of a run. */
 @API(status = API.Status.INTERNAL)
 public record RunTotals(Analysis analysis) {
+    /** Returns how many trials are invalid because other programs starved their nodes of CPU time. */
+    public long starvedTrials() {
+        return analysis.trials().stream().map(TrialResult::trial)
+                .filter(trial -> !trial.valid() && trial.reason().startsWith(TrialRecord.STARVED)).count();
+    }
+
     /** Returns how many comparisons of a simulated figure with a real one had this result. */
     public long comparisons(Difference.Answer answer) {
         return analysis.cells().stream().flatMap(cell -> cell.twin().stream())

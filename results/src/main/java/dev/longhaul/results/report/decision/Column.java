@@ -5,6 +5,7 @@ import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.function.Function;
 
@@ -44,7 +45,7 @@ enum Column {
 
     /** Returns the heading, with the mark that recovery figures need if the run's links make them optimistic. */
     Value heading(Facts facts) {
-        return Value.of(head(facts.nobodyLeads()))
+        return Value.of(head(facts))
                 .note(isRecovery() ? RecoveryText.mark(facts.header()) : "");
     }
 
@@ -57,7 +58,8 @@ enum Column {
         return this == RECOVERY || this == REDUNDANCY;
     }
 
-    String head(boolean leaderless) {
-        return leaderless ? head.replace("leader ", "node ") : head;
+    String head(Facts facts) {
+        return head.replace(TrialKind.KILL.label(), Words.kind(TrialKind.KILL, facts.header()))
+                .replace(TrialKind.CUT_OFF.label(), Words.kind(TrialKind.CUT_OFF, facts.header()));
     }
 }

@@ -148,13 +148,13 @@ public final class DecisionTitle {
         return new ChoiceNames(run).of(product.choice().cell().cell());
     }
 
-    private static String downtime(Assessment product) {
+    private String downtime(Assessment product) {
         return Answer.typical(product.rankedDowntime()) + " after a "
-                + Words.kind(product.rankedFault(), product.choice().cell().leaderless());
+                + Words.kind(product.rankedFault(), run, product.choice().cell().cell());
     }
 
     /** Names the fault only if it differs from that of the product before it. */
-    private static String downtime(Assessment product, Assessment before) {
+    private String downtime(Assessment product, Assessment before) {
         return product.rankedFault() == before.rankedFault()
                 ? Answer.typical(product.rankedDowntime())
                 : downtime(product);

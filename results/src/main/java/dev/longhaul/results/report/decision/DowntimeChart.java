@@ -31,7 +31,7 @@ final class DowntimeChart {
                 if (!time.isEmpty() && Assessment.FAULTS.contains(trial.fault())) {
                     dots.add(new DotChart.Dot(Assessment.FAULTS.indexOf(trial.fault()), time.longest() / SECOND,
                             time.censoredCount() > 0));
-                    data.row(product.name(), Words.kind(trial.fault(), product.choice().cell().leaderless()),
+                    data.row(product.name(), Words.kind(trial.fault(), facts.header(), product.cell()),
                             Table.Cell.of(Words.longest(time), time.longest()));
                 }
             }
@@ -45,7 +45,7 @@ final class DowntimeChart {
         String description = "Each row is a product. Each mark is the write downtime after one fault: the time during "
                 + "which clients could not write. The dashed line is the RTO.";
         String svg = DotChart.draw(id, title, description, "seconds",
-                Assessment.FAULTS.stream().map(fault -> Words.sentence(Words.kind(fault, facts.nobodyLeads())))
+                Assessment.FAULTS.stream().map(fault -> Words.sentence(Words.kind(fault, facts.header())))
                         .toList(),
                 new DotChart.Limit("RTO " + Numbers.duration(rto), rto / SECOND), rows);
         return Optional.of(new Picture(id, title, description, svg, true, data));

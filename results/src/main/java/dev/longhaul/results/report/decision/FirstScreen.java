@@ -63,7 +63,7 @@ final class FirstScreen {
             if (products.stream().allMatch(product -> column.answer.apply(product).text.equals(Answer.NOT_MEASURED))) {
                 unmeasured.add(column.isRecovery() && !columns.contains(Column.RECOVERY)
                         ? "recovery"
-                        : column.head(facts.nobodyLeads()).toLowerCase(Locale.ROOT).replace(",", " after a"));
+                        : column.head(facts).toLowerCase(Locale.ROOT).replace(",", " after a"));
             } else {
                 columns.add(column);
             }

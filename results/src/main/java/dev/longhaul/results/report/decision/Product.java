@@ -54,7 +54,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     String after(TrialKind kind) {
         return kind == TrialKind.QUIET || kind == TrialKind.WRITES
                 ? "without a fault"
-                : "after a " + Words.kind(kind, choice().cell().leaderless());
+                : "after a " + Words.kind(kind, facts.header(), cell());
     }
 
     private KeyFigures figures() {

@@ -82,7 +82,7 @@ final class Reasons {
         if (untested.isPresent()) {
             return untested.get() + ", so a single point of failure may have been missed.";
         }
-        String kill = Words.kind(TrialKind.KILL, choice.cell().leaderless());
+        String kill = Words.kind(TrialKind.KILL, product.facts().header(), product.cell());
         if (!choice.outages(TrialKind.KILL).isEmpty()) {
             return "A " + kill + " trial was too short to show whether the product meets the RTO.";
         }

@@ -74,7 +74,7 @@ final class TestRecord {
         facts.header().cells().forEach(planned -> planned.leftOut().stream()
                 .filter(left -> left.trials() > 0 && planned.trials().containsKey(left.kind()))
                 .forEach(left -> skipped.row(new ChoiceNames(facts.header()).of(planned.cell()), planned.cell().world(),
-                        Words.kind(left.kind(), facts.header().compose(planned.cell())),
+                        Words.kind(left.kind(), facts.header(), planned.cell()),
                         Table.Cell.of(Numbers.count(left.trials()), left.trials()),
                         left.why())));
         section.details("Planned trials that did not run", skipped);

@@ -4,6 +4,7 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.MachineLoad;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.RoundTrips;
+import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.record.RunHeader;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -60,6 +61,12 @@ public final class RunNotes {
             top.warning(new Prose().strong("Other programs kept the host busy.").text(" ").add(symptoms(host))
                     .text(" The affected figures are excluded. Repeat the run on an idle host, or simulate it with ")
                     .code("-Dcluster=simulated").text("."));
+        }
+        long starved = new RunTotals(facts.analysis).starvedTrials();
+        if (starved > 0 && !host.busy()) {
+            top.warning(new Prose().strong("Other programs saturated the host’s CPUs.").text(" Longhaul discarded ")
+                    .figure(Words.count(starved, "trial", "trials"), "invalid")
+                    .text(". Repeat the run on an idle host."));
         }
         String load = facts.header().machine().get(RunHeader.BUSY_AT_START);
         // Trials of products do not probe their links, so nothing else shows that other programs slowed them.

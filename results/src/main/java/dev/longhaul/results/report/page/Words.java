@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.List;
@@ -38,6 +39,21 @@ public final class Words {
     /** Returns the name of a trial kind; a leaderless system loses a node, not its leader. */
     public static String kind(TrialKind kind, boolean leaderless) {
         return leaderless ? kind(kind).replace("leader ", "node ") : kind(kind);
+    }
+
+    /** Returns the name of a trial kind in one configuration. A Compose project's partitions also hit regions. */
+    public static String kind(TrialKind kind, RunHeader run, Cell cell) {
+        return run.compose(cell)
+                ? kind(kind).replace("leader partition", "partition").replace("leader ", "service ")
+                : kind(kind, run.leaderless(cell));
+    }
+
+    /** Returns the name of a trial kind that fits every configuration of a run, or else the usual name. */
+    public static String kind(TrialKind kind, RunHeader run) {
+        List<Cell> cells = run.cells().stream().map(RunHeader.PlannedCell::cell).toList();
+        return !cells.isEmpty() && cells.stream().allMatch(run::compose)
+                ? kind(kind, run, cells.get(0))
+                : kind(kind, !cells.isEmpty() && cells.stream().allMatch(run::leaderless));
     }
 
     public static String outcome(TrialRecord.Outcome outcome) {

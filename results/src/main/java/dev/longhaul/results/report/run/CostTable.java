@@ -61,7 +61,7 @@ final class CostTable {
         if (!facts.nobodyLeads()) {
             columns.add(new Column(Value.of("Time to leader").note("kill or partition"), this::timeToLeader));
         }
-        columns.add(new Column(Value.of("Write downtime").note("after " + Words.kind(fault, facts.nobodyLeads())),
+        columns.add(new Column(Value.of("Write downtime").note("after " + Words.kind(fault, facts.header())),
                 figures -> median(figures, figures.writeDowntime(fault), true,
                         "write-downtime-" + fault.name().toLowerCase(Locale.ROOT))
                         .map(value -> figures.result().project().isPresent()

@@ -53,8 +53,18 @@ public final class ServiceSummary {
         }
         section.grid(targets()).grid(latency()).strip(safety()).note(ServiceText.DOWNTIME
                 + (project.leaderSeen() ? "" : " Longhaul did not see which service was leader.")
-                + (ServiceText.untested(project).isEmpty() ? "" : " Raise -Dtrials to test every target.") + " "
+                + untested() + " "
                 + LatencySection.clientPrograms(facts));
+    }
+
+    private String untested() {
+        boolean discarded = figures.result().trials().values().stream().anyMatch(count -> count.valid() < count.run());
+        if (ServiceText.untested(project).isEmpty()) {
+            return "";
+        }
+        return discarded
+                ? " Some trials were discarded (see Method). Repeat the run to test every target."
+                : " To test every target, run without -Dtrials and -Dfaults, and with enough -Dbudget.";
     }
 
     private Grid targets() {
@@ -74,6 +84,10 @@ public final class ServiceSummary {
     private Value downtime(Target target, TrialKind kind) {
         List<ServiceFault> trials = project.of(target, kind);
         String text = ServiceText.downtime(project, target, kind);
+        List<Target> services = project.services(target.region());
+        if (target.wholeRegion() && kind == TrialKind.CUT_OFF && services.size() == 1) {
+            return Value.missing("see " + services.get(0).name());
+        }
         return ServiceFaults.worst(trials).map(worst -> Value.of(text).link("faults")
                 .status(worst.stoppedWrites() ? Status.FAIL : worst.conclusive() ? null : Status.UNKNOWN)
                 .note(String.join(", ", notes(worst, trials)))).orElseGet(() -> Value.missing(text));

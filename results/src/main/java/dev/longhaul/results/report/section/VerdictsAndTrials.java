@@ -88,10 +88,12 @@ record VerdictsAndTrials(Configurations run) {
         Table table = new Table("Configuration", "Kind of trial", "Planned", "Run", "Valid", "Timed out",
                 "Failed to start", "Failed to recover", "Skipped");
         for (CellResult one : run.all()) {
-            one.trials().forEach((kind, count) -> table.row(run.name(one.cell()), Words.kind(kind, one.leaderless()),
-                    Tables.count(count.planned()), Tables.count(count.run()), Tables.count(count.valid()),
-                    Tables.count(count.censored()), Tables.count(count.failedToStart()),
-                    Tables.count(count.failedToRecover()), skipped(one.cell(), kind)));
+            one.trials()
+                    .forEach((kind, count) -> table.row(run.name(one.cell()),
+                            Words.kind(kind, run.facts().header(), one.cell()),
+                            Tables.count(count.planned()), Tables.count(count.run()), Tables.count(count.valid()),
+                            Tables.count(count.censored()), Tables.count(count.failedToStart()),
+                            Tables.count(count.failedToRecover()), skipped(one.cell(), kind)));
         }
         return table;
     }
@@ -130,7 +132,7 @@ record VerdictsAndTrials(Configurations run) {
 
     private void row(Table table, TrialRecord trial, String figures, String reason) {
         table.row(trial.trial(), run.name(trial.cell()),
-                Words.kind(trial.kind(), run.facts().header().leaderless(trial.cell())),
+                Words.kind(trial.kind(), run.facts().header(), trial.cell()),
                 trial.outcome() == TrialRecord.Outcome.CENSORED && run.facts().header().compose(trial.cell())
                         ? "no write within the time limit"
                         : Words.outcome(trial.outcome()),
