@@ -86,7 +86,8 @@ final class TrialTraces {
         if (fault == null) {
             return Lines.FAULTS;
         }
-        if (trial.kind().takesTheLeader() && isBefore(led, trial, fault)
+        boolean elects = trial.kind().takesTheLeader() && !run.header().leaderless(trial.cell());
+        if (elects && isBefore(led, trial, fault)
                 || isBefore(up, trial, killed.getOrDefault(trial.trial(), -1L))) {
             return Lines.EVENTS;
         }

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.decision.Drill;
+import dev.longhaul.results.testdata.ComposeRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +21,14 @@ class LeaderlessSystemTest {
     private static List<Boolean> read(Path directory) throws IOException {
         RunHeader header = RunReader.header(directory);
         return header.cells().stream().map(planned -> header.leaderless(planned.cell())).toList();
+    }
+
+    @Test
+    void aRunWithoutLeaderEventsIsNotTruncated() {
+        Run run = new ComposeRun().everyTarget().run();
+        List<RunEvent> restarts = run.trials().stream()
+                .<RunEvent>map(one -> new RunEvent.Up(one.phases().healed(), one.cluster(), one.trial(), 0)).toList();
+        assertEquals(Optional.empty(), new TrialTraces(run.withEvents(restarts)).missing());
     }
 
     @Test

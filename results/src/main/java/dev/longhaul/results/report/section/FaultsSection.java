@@ -5,9 +5,11 @@ import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ServiceFault;
+import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.ServiceFault.Target;
 import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Status;
@@ -20,7 +22,8 @@ record FaultsSection(Configurations run) {
     void write(Section section) {
         for (CellResult result : run.facts().projects()) {
             ServiceFaults project = result.project().orElseThrow();
-            if (project.faults().isEmpty() && result.writes().isEmpty()) {
+            List<Prose> recoveries = recoveries(result);
+            if (project.faults().isEmpty() && result.writes().isEmpty() && recoveries.isEmpty()) {
                 continue;
             }
             if (run.facts().soleProject().isEmpty()) {
@@ -28,7 +31,16 @@ record FaultsSection(Configurations run) {
                 new ServiceSummary(run.facts(), result).addTo(section);
             }
             project.worst().ifPresent(worst -> details(section, result, project, worst));
+            section.list(recoveries);
         }
+    }
+
+    /** The Recovery suite's partitions. Healthy containers prove no redundancy, so only service is shown. */
+    private List<Prose> recoveries(CellResult result) {
+        return RecoveryTimes.of(run.facts().analysis, result.cell()).stream().filter(RecoveryTimes::fixedLength)
+                .map(times -> Prose.of("Recovery after a " + times.label() + ": " + Words.middle(times.service())
+                        + " (median, n = " + Words.n(times.service()) + ")."))
+                .toList();
     }
 
     private void details(Section section, CellResult result, ServiceFaults project, ServiceFault worst) {
