@@ -115,9 +115,12 @@ redis with sentinel:
     services:
       redis-master: {image: redis, command: [redis-server, --requirepass, hunter2], environment: {PW: hunter2}}
       redis-replica: {image: redis, scale: 2}
-      watch: {image: redis, scale: 3, command: [sh, -c, "echo 'sentinel monitor main redis-master 6379 2' >c && redis-server c --sentinel"]}
+      watch: {image: redis, scale: 3, environment: {SENTINEL_DOWN_AFTER: "5000"}, command: [sh, -c, "echo 'sentinel monitor main redis-master 6379 2' >c && redis-server c --sentinel"]}
       insight: {image: redis/redisinsight}
+      client: {image: redis}
   has:
+    /without: '["client","insight"]'
+    /failover: 15 s
     /regions/eu-west-1: '["redis-replica-1","watch-2"]'
     /clients/connect: '["watch-1:26379","watch-2:26379","watch-3:26379"]'
     /clients/environment: ${secret.PW}

@@ -40,8 +40,9 @@ public final class Draft {
         addRegions(regions);
         addServices("jobs", layout.jobs(), "Guess: these services only set up or assist the cluster. No fault targets"
                 + " them.");
-        addServices("without", layout.without(), "Guess: the cluster does not need these dashboards and monitoring"
-                + " services. They do not run.");
+        addServices("without", layout.without(), "Guess: the cluster does not need these dashboards, monitoring"
+                + " services or test clients. They do not run.");
+        comment("To replace an image, add: images: {SERVICE: IMAGE}");
         lines.add("");
         comment(layout.product().recipe() == Recipe.UNKNOWN
                 ? "Longhaul has no recipe for " + String.join(", ", layout.product().names()) + "."
@@ -73,7 +74,8 @@ public final class Draft {
             if (group.services().size() == 1) {
                 comment(group.names().get(0) + (group.recipe().role() == Role.BALANCER
                         ? " is a single load balancer, so it and its region will be single points of failure."
-                        : " has no replica, so it runs in the first region."));
+                        : " has no replica, so it runs in the first region. If the cluster does not need it, move it to"
+                                + " 'without'."));
             }
         }
         lines.add("regions:");

@@ -103,7 +103,7 @@
   listen: (?m)(?:^port |["']port |--port |_SENTINEL_PORT_NUMBER=)(\d+)
   facts:
     primary: {variables: (REDIS_MASTER|VALKEY_PRIMARY)_SET, find: '(?i)sentinel monitor\s+([^\s"'']+)'}
-    quick: {find: '(?i)down.after.milliseconds(?:=|\s+\S+\s+)(?:\d{1,4}|10000)\b'}
+    quick: {find: '(?i)down.?after\w*(?:=|-milliseconds\s+\S+\s+)(?:\d{1,4}|10000)\b'}
     sentinelPassword:
       variables: (REDIS|VALKEY)_SENTINEL_PASSWORD
       find: '(?m)(?:^|--)requirepass\s+["'']?([^\s"'']+)'
@@ -165,9 +165,9 @@
   command: (valkey|redis)-cli|psql|etcdctl|(bao|vault) (operator|login|secrets)
   images: alpine|busybox|curl|openssl|debian|ubuntu|bash
 
-- name: a dashboard
+- name: a dashboard or a test client
   role: DASHBOARD
-  names: (?i)(^|[-_.])(ui|webui|dashboard|exporter)($|[-_.\d])
+  names: (?i)(^|[-_.])(ui|webui|dashboard|exporter)($|[-_.\d])|^(client|cli|tests?|bench(mark)?|loadgen)[-_]?\d*$
   images: "grafana.*|prometheus|alertmanager|pushgateway|loki|promtail|alloy|cadvisor|telegraf|kibana|zipkin|jaeger.*\
     |all-in-one|opentelemetry-collector.*|.*[-_](exporter|ui|dashboard)|adminer|pgadmin4?|pgweb|phpmyadmin|redis-?insight\
     |redis-commander|etcdkeeper|mongo-express|kafdrop|akhq|portainer.*|dozzle|pmm-(server|client)"
