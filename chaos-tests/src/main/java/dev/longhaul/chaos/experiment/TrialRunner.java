@@ -187,7 +187,7 @@ final class TrialRunner {
     private void giveUpIfFutile(TrialType type, TrialResult result) {
         // Each trial of a Compose project has another target, so one outage says nothing about the next.
         boolean leaderless = endedWithoutLeader(result) && !NotCounted.isStarved(result.reason())
-                && !(trials.traits().isCompose() && result.outcome() == Outcome.CENSORED);
+                && !trials.traits().isCompose();
         leaderlessStreak = leaderless ? leaderlessStreak + 1 : 0;
         leaderlessStreaks.merge(type.kind(), leaderless ? 1 : 0, (streak, one) -> leaderless ? streak + 1 : 0);
         if (overloadStreak >= MAX_STREAK) {

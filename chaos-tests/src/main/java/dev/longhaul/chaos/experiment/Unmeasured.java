@@ -63,7 +63,9 @@ public final class Unmeasured {
                 ? "The host was too busy for real trials"
                         + (analysis.run().twins().isEmpty() ? "." : ", so the report shows simulated results instead.")
                         + " Close other programs, use another host, or allow more time with"
-                        + " -Dbudget=20m. A run with -Dcluster=simulated does not need an idle host."
+                        + " -Dbudget=20m." + (analysis.cells().stream().anyMatch(cell -> cell.cell().own())
+                                ? " A run with -Dcluster=simulated does not need an idle host."
+                                : "")
                 : "Required trials were skipped or discarded. The report gives the reasons."));
     }
 

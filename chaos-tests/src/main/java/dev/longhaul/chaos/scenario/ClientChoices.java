@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.workload.KeyDistribution;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.text.NumberText;
@@ -34,10 +35,12 @@ final class ClientChoices {
                 .anyMatch(system -> system.descriptor().needsManyKeys())) {
             values.defaultTo(Settings.CLIENT_KEYS, "100");
         }
-        if (systems.stream().flatMap(system -> system.running().stream())
-                .anyMatch(system -> system.descriptor().usesCommands())) {
-            // Each request starts a process.
-            values.defaultTo(Settings.CLIENT_RATE, "4");
+        if (systems.stream().flatMap(system -> system.running().stream()).map(DescribedSystem::descriptor)
+                .anyMatch(system -> system.compose().isPresent() || system.usesCommands())) {
+            // A request that times out costs a connection. Reconnecting through a distant load balancer can take longer
+            // than the usual timeout, so that a faster client would keep an outage going by itself.
+            values.defaultTo(Settings.CLIENT_RATE, "5");
+            values.defaultTo(Settings.CLIENT_TIMEOUT, "5s");
         }
         OptionalInt keys = values.get(Settings.CLIENT_KEYS);
         Workload shared = Workload.of(kind, values.get(Settings.CLIENT_RATE), "")

@@ -57,6 +57,8 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
                     steps.live();
                     rest(cluster, steps);
                 }
+            } else {
+                steps.abandonCluster("no fault was injected, so the trial is repeated on a new cluster");
             }
             return steps.finish();
         } finally {

@@ -174,7 +174,8 @@ public final class Settings {
             .help("With `off`, clients pause during each leader failure, so that only heartbeats reset the election"
                     + " timers."));
     public static final Setting<Double> CLIENT_RATE = add(Setting.of(CLIENT, "client.rate", "N", ClientChoices::rate)
-            .byDefault("20").defaultIn(DEPLOYMENTS, "1").help("Requests per second from each client, 0.1 to 1000."));
+            .byDefault("20").defaultIn(DEPLOYMENTS, "1")
+            .help("Requests per second from each client, 0.1 to 1000. With a Compose project, the default is 5."));
     /** The value is empty if each region has its own keys. */
     public static final Setting<OptionalInt> CLIENT_KEYS = add(Setting
             .of(CLIENT, "client.keys", "N", ClientChoices::keys).byDefault("4").defaultIn(DEPLOYMENTS, "100")
@@ -182,7 +183,7 @@ public final class Settings {
                     + " 100. With `own`, each region has its own keys."));
     public static final Setting<Long> CLIENT_TIMEOUT = add(Setting
             .of(CLIENT, "client.timeout", "TIME", ClientChoices::timeout).byDefault("2s").defaultIn(DEPLOYMENTS, "10s")
-            .help("How long a client waits for a response, at most 60s."));
+            .help("How long a client waits for a response, at most 60s. With a Compose project, the default is `5s`."));
 
     /** The objectives that the user sets go to {@code run.json}. The results module applies the defaults. */
     static final List<Setting<Long>> OBJECTIVES = List.of(

@@ -96,6 +96,12 @@ final class TrialSteps implements SchedulePlayer.Hands {
         return reusable;
     }
 
+    /** Discards this trial, and has the next one run on a new cluster. */
+    void abandonCluster(String why) {
+        invalid(why);
+        reusable = false;
+    }
+
     /** See {@link RecoveryWatch#expectPartition}. */
     void expectPartition(long length, long end) {
         recovery.expectPartition(length, end);
