@@ -103,8 +103,8 @@ final class ComposeDeployment extends DescribedNodes {
                 asking.interrupt();
             }
             if (!usable && !process.ending()) {
-                throw failed("the service " + names.label(node) + " exited before the first fault. If it only sets the"
-                        + " cluster up, list it under 'jobs'." + explain(node).orElseThrow(), null);
+                throw failed("the service " + names.label(node) + " exited before the first fault. If that is"
+                        + " intended, list it under 'jobs'." + explain(node).orElseThrow(), null);
             }
             return System.nanoTime();
         };

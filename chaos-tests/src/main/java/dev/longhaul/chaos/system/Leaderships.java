@@ -9,6 +9,7 @@ final class Leaderships {
     private final Map<String, Integer> ids = new ConcurrentHashMap<>();
     private final Map<Integer, Long> terms = new ConcurrentHashMap<>();
     private final Map<Integer, Long> own = new ConcurrentHashMap<>();
+    private volatile boolean counted;
 
     /** Nodes by the ids that logs have for them. */
     Map<String, Integer> ids() {
@@ -29,7 +30,16 @@ final class Leaderships {
     synchronized long begin(int node) {
         long next = 1 + own.values().stream().mapToLong(Long::longValue).max().orElse(0);
         reached(node, next);
+        counted = true;
         return next;
+    }
+
+    /**
+     * Whether Longhaul numbers the terms. The latest term then need not be the leader's: a node that returns with an old
+     * database can lead briefly, and step down again.
+     */
+    boolean areCounted() {
+        return counted;
     }
 
     /** The node has become leader. */

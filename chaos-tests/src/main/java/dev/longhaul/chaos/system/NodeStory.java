@@ -82,9 +82,10 @@ final class NodeStory {
     /** It has named another node as the one that leads; -1 for none. */
     synchronized void polled(int named, long at) {
         OptionalLong won = leaderships.term(named);
-        if (named != node && leader != node && won.isPresent() && won.getAsLong() >= term) {
-            term = won.getAsLong();
-            follows(named, term, at);
+        boolean ledBriefly = leaderships.areCounted() && leaderships.term(node).orElse(0) == term;
+        if (named != node && leader != node && won.isPresent() && (won.getAsLong() >= term || ledBriefly)) {
+            term = Math.max(term, won.getAsLong());
+            follows(named, won.getAsLong(), at);
         }
     }
 

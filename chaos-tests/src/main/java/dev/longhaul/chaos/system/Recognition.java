@@ -56,7 +56,8 @@ final class Recognition {
     void awaitNext(Leader<OptionalInt> leader) throws InterruptedException {
         for (long begun = System.nanoTime();; Thread.sleep(PAUSE_MILLIS)) {
             OptionalInt now = leader.now();
-            if (now.isEmpty() || leads(now.getAsInt()) && sameTerm(now.getAsInt()).isEmpty()) {
+            if (now.isEmpty() || leads(now.getAsInt())
+                    && (cluster.leaderships().areCounted() || sameTerm(now.getAsInt()).isEmpty())) {
                 return;
             }
             if (System.nanoTime() - begun > within) {

@@ -67,6 +67,19 @@ class NodeStoryTest {
     }
 
     @Test
+    void aNodeThatLedBrieflyInACountedTermFollowsTheEarlierLeaderAgain() {
+        story(1).logged(role(Role.Leader, Sign.NEXT, 1), 10);
+        NodeStory returned = story(0);
+        returned.logged(role(Role.Leader, Sign.NEXT, 0), 20);
+        returned.logged(role(Role.Follower, 0, 0), 30);
+        events.clear();
+
+        returned.polled(1, 40);
+
+        assertEquals(List.of(new LeaderChanged(40, "c", "", 0, 1, 1)), events);
+    }
+
+    @Test
     void aLeaderIsActiveLaterThanItLeadsAndEachChangeIsToldOnce() {
         NodeStory story = story(1);
         story.logged(role(Role.Leader, 4, 1), 10);
