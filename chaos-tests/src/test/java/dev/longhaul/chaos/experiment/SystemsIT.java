@@ -121,6 +121,7 @@ class SystemsIT {
 
     /** OpenBao's active node dies and another takes the lock in the database; PostgreSQL's primary dies and somebody promotes a standby. */
     @Test
+    @Tag("acceptance")
     void bothWaysOfBeingAvailableOnPostgresGoThroughAKill() throws IOException {
         Containers.system("openbao-postgres");
         Containers.system("postgres-standby");
