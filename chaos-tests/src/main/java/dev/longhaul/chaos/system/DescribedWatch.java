@@ -4,11 +4,13 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.engine.ClockOffset;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -23,6 +25,8 @@ final class DescribedWatch implements Watch {
     private static final long STEADY_WITHIN = 60_000_000_000L;
     private static final long LOOK_MILLIS = 100;
     private static final long DRAIN_SECONDS = 2;
+    private static final long ID_TIMEOUT = 5_000_000_000L;
+    private static final long ID_POLL = 10_000_000;
 
     private final DescribedDeployment cluster;
     private final int node;
@@ -53,7 +57,7 @@ final class DescribedWatch implements Watch {
         try {
             compareClocks(told);
             log = cluster.system().roles().log()
-                    .map(form -> new LogReader(form, node, cluster.leaderships().ids(), cluster::named));
+                    .map(form -> new LogReader(form, node, cluster.leaderships().ids(), this::awaitNode));
             LongAdder printed = new LongAdder();
             AtomicBoolean flooded = new AtomicBoolean();
             Thread following = Thread.currentThread();
@@ -111,6 +115,17 @@ final class DescribedWatch implements Watch {
     /** How well the descriptor fits its log; empty where that is not read. */
     Optional<LogDiary.Page> page() {
         return log.map(reader -> reader.diary().page());
+    }
+
+    /** A follower's log can name the leader's id before the leader's own log, which gives that id, has been read. */
+    private int awaitNode(String text) {
+        Map<String, Integer> ids = cluster.leaderships().ids();
+        long deadline = System.nanoTime() + ID_TIMEOUT;
+        while (!ids.isEmpty() && ids.size() < cluster.nodes.size() && !ids.containsKey(text) && cluster.named(text) < 0
+                && System.nanoTime() < deadline && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(ID_POLL);
+        }
+        return ids.getOrDefault(text, cluster.named(text));
     }
 
     private void logged(Sign sign, NodeStory story, Told told) {

@@ -4,10 +4,11 @@ import dev.longhaul.results.chart.DotChart;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.ServiceFault;
 import dev.longhaul.results.measure.RecoveryTimes;
+import dev.longhaul.results.measure.ServiceFault;
 import dev.longhaul.results.measure.ServiceFault.Target;
 import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
@@ -19,6 +20,9 @@ import java.util.List;
 
 /** What each fault did to the clients of each Compose project. */
 record FaultsSection(Configurations run) {
+    /** In the order of the decision page, so that each fault has the same symbol on both pages. */
+    private static final List<TrialKind> SERIES = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF);
+
     void write(Section section) {
         for (CellResult result : run.facts().projects()) {
             ServiceFaults project = result.project().orElseThrow();
@@ -66,14 +70,14 @@ record FaultsSection(Configurations run) {
             List<ServiceFault> trials = project.of(target).stream().filter(one -> !one.writes().isEmpty()).toList();
             trials.forEach(one -> data.row(ServiceText.fault(one), Tables.longest(one.writes())));
             rows.add(new DotChart.Row(target.name(), trials.stream()
-                    .map(one -> new DotChart.Dot(ServiceFaults.KINDS.indexOf(one.kind()),
+                    .map(one -> new DotChart.Dot(SERIES.indexOf(one.kind()),
                             one.writes().longest() / Tables.SECOND, one.writes().censoredCount() > 0))
                     .toList()));
         }
         String title = "Write downtime by region and service, one mark per trial";
         String description = "Each row is a region or a service. An arrow marks an outage that lasted until the heal.";
         return new Picture(id, title, description, DotChart.draw(id, title, description, "seconds",
-                List.of("Kill", "Partition", "Region loss"), rows), true, data);
+                List.of("Kill", "Region loss", "Partition"), rows), true, data);
     }
 
     private static Table table(ServiceFaults project) {
