@@ -119,3 +119,7 @@ clients:
     # The first writes that get this error are applied anyway.
     - {status: 429, text: space exceeded, is: unknown}
     - {status: [400, 429], is: refused}
+
+transfer:
+  target: {ask: POST /v3/maintenance/status, body: "{}", keep: {member: /header/member_id}}
+  leader: {ask: POST /v3/maintenance/transfer-leadership, body: '{"targetID":"${secret.member}"}'}

@@ -141,6 +141,12 @@ clients:
     - {status: 503, text: sealed, is: not_leader}
     - {status: 4xx, is: refused}
 
+# The active node cannot name its successor.
+transfer:
+  leader:
+    ask: PUT /v1/sys/step-down
+    headers: {X-Vault-Token: "${secret.token}"}
+
 # An application uses a token at the node in its own region until the token is revoked at the active node. A node that
 # cannot validate the token forwards the request to the active node.
 tokens:

@@ -14,6 +14,8 @@ import java.util.function.Supplier;
 
 /** Parsers for the value formats that several settings share. Each parser throws {@link BadChoice} on invalid text. */
 final class Parsers {
+    private static final int MAX_LINE = 200;
+
     private Parsers() {
     }
 
@@ -69,6 +71,14 @@ final class Parsers {
         } catch (IllegalArgumentException wrong) {
             throw new BadChoice(name, text, wrong.getMessage());
         }
+    }
+
+    /** One line of free text. */
+    static String line(String name, String text) {
+        if (text.isBlank() || text.length() > MAX_LINE || text.chars().anyMatch(Character::isISOControl)) {
+            throw new BadChoice(name, text, "invalid text. Use one line of 1 to " + MAX_LINE + " characters.");
+        }
+        return text;
     }
 
     static Path path(String name, String text) {

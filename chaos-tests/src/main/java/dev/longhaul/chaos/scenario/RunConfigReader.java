@@ -56,6 +56,9 @@ final class RunConfigReader {
         if (values.has(Settings.INSTALLATION)) {
             values.enter(Mode.EXISTING_CLUSTER);
         }
+        if (values.get(Settings.UNTIL_CONFIDENT)) {
+            values.defaultTo(Settings.BUDGET, "2h");
+        }
         values.enter(command);
         if (command == Mode.DECISION && values.has(Settings.OPTIONS)) {
             values.enter(Mode.DEPLOYMENTS);

@@ -21,6 +21,7 @@ public final class SettingValues {
 
     private final Map<String, String> given;
     private final Map<String, String> defaults = new HashMap<>();
+    private final Set<Mode> modes = new HashSet<>();
     private final Set<String> unused = new HashSet<>();
     private final Map<String, Optional<?>> parsed = new ConcurrentHashMap<>();
 
@@ -61,6 +62,7 @@ public final class SettingValues {
      * @throws BadChoice if the user gave a setting that the mode refuses, or two settings that conflict
      */
     void enter(Mode mode) {
+        modes.add(mode);
         for (Setting<?> setting : Settings.all()) {
             for (Rule rule : setting.rules()) {
                 if (rule instanceof Rule.Conflict conflict && has(conflict.other())) {
@@ -74,6 +76,10 @@ public final class SettingValues {
                 }
             }
         }
+    }
+
+    boolean isIn(Mode mode) {
+        return modes.contains(mode);
     }
 
     /** Supplies a default, unless an earlier call or mode did. */

@@ -134,7 +134,7 @@ public final class Settings {
     public static final Setting<Long> TRIALS = add(Setting.of(TRIAL, "trials", "N", Parsers.whole(0, MAX_TRIALS))
             .shownDefault("10").refusedIn(CHAOS, NOT_IN_CHAOS)
             .help("Number of trials for each kind of leader failure in each configuration. With products, the default"
-                    + " is 6. Setting this property removes the default time budget."));
+                    + " is 6, or 20 in a decision run. Setting this property removes the default time budget."));
     public static final Setting<List<Long>> PARTITIONS = add(Setting
             .of(TRIAL, "partitions", "TIMES", RecoveryTrial::parse).shownDefault(RecoveryTrial.DEFAULT_LENGTHS)
             .defaultIn(DECISION, "30s").refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
@@ -146,11 +146,16 @@ public final class Settings {
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("[Time limit](#time-budget) for all trials together. With products, the default is `10m`. Trials"
                     + " that do not fit are skipped."));
+    public static final Setting<Boolean> UNTIL_CONFIDENT = add(Setting.flag(TRIAL, "until-confident")
+            .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
+            .help("[Adds trials](../guides/compare-systems.md#run-until-the-result-is-certain) until it is known, at"
+                    + " 95% confidence, whether 95% of failures meet each objective. The default budget is then `2h`."
+                    + " Needs no value."));
     public static final Setting<Long> CONCURRENCY = add(Setting.of(TRIAL, "concurrency", "N", Parsers.whole(1, 64))
             .shownDefault("automatic")
             .refusedIn(EXISTING_CLUSTER, "there is only one existing cluster. Remove this property.")
-            .help("Maximum number of [real clusters at a time](#concurrency). By default,"
-                    + " at most one for each topology."));
+            .help("Maximum number of [real clusters at a time](#concurrency). By default, the number depends on"
+                    + " the host's cores."));
     public static final Setting<Long> FOR = add(Setting.of(TRIAL, "for", "TIME", Parsers::duration).byDefault("30m")
             .refusedIn(Mode.RUN, ONLY_IN_CHAOS).refusedIn(DECISION, ONLY_IN_CHAOS).ignoredIn(SCENARIO, EXISTING_CLUSTER)
             .help("Duration of `longhaul chaos`."));
@@ -267,6 +272,13 @@ public final class Settings {
             .ignoredIn(CHAOS, SCENARIO)
             .help("A YAML file of [vendor-documented figures](../guides/compare-systems.md"
                     + "#include-a-product-that-longhaul-cannot-start) for the decision page."));
+
+    public static final Setting<String> AUTHOR = add(Setting.of(OUTPUT, "author", "TEXT", Parsers::line)
+            .ignoredIn(CHAOS, SCENARIO).help("The author that the [test record](../guides/test-record.md) names."));
+    public static final Setting<Path> BASELINE = add(Setting.of(OUTPUT, "baseline", "DIR", Parsers::path)
+            .ignoredIn(CHAOS, SCENARIO)
+            .help("An earlier run. The [test record](../guides/test-record.md) marks each finding as new, unchanged or"
+                    + " fixed since that run."));
 
     /** Lets schedule files and scenario files accept the same timeouts and protection as the properties. */
     public static final ScheduleReader.Settings IN_FILES = new ScheduleReader.Settings(

@@ -198,6 +198,26 @@ final class DescribedDeployment extends DescribedNodes {
         }
     }
 
+    @Override
+    public boolean handOver(int leader, int to) {
+        Optional<Procedures.Transfer> transfer = system.procedures().transfer();
+        if (transfer.isEmpty()) {
+            return false;
+        }
+        try {
+            if (transfer.get().target().isPresent()) {
+                setUp.ask(transfer.get().target().get(), to, "transfer failed", () -> false);
+            }
+            setUp.ask(transfer.get().leader(), leader, "transfer failed", () -> false);
+            return true;
+        } catch (SystemFailure refused) {
+            return false;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     /** What stands beside the nodes is hit by what hits their regions, not by the end of a process. */
     @Override
     public List<Step> steps(Effect fault, ManualStep.Purpose purpose) {

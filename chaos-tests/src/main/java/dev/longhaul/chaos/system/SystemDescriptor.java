@@ -39,24 +39,14 @@ import java.util.stream.Stream;
  * @param spots where its keys stand, to be named when one of them turns out to be wrong
  * @param nodeRoles how a node gets each role that the product has; empty if it has only voters
  * @param compose present if a Compose project defines the processes; each of them is then a node or a job
+ * @param procedures what an operator can ask of a running cluster
  */
 public record SystemDescriptor(String name, String title, String version, String licence, boolean tried,
         List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
         Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
         Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
         Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
-        Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles, Optional<ComposeFile> compose) {
-    /** A system whose processes Longhaul launches itself. */
-    public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
-            List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
-            Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
-            Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
-            Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
-            Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles) {
-        this(name, title, version, licence, tried, processes, lists, secrets, timing, ready, setUp, roles, operations,
-                tokens, connect, program, requirements, steps, stay, spots, nodeRoles, Optional.empty());
-    }
-
+        Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles, Optional<ComposeFile> compose, Procedures procedures) {
     /** A system whose nodes are all voters. */
     public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
             List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
@@ -65,7 +55,8 @@ public record SystemDescriptor(String name, String title, String version, String
             Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
             Spots spots) {
         this(name, title, version, licence, tried, processes, lists, secrets, timing, ready, setUp, roles, operations,
-                tokens, connect, program, requirements, steps, stay, spots, Map.of());
+                tokens, connect, program, requirements, steps, stay, spots, Map.of(), Optional.empty(),
+                Procedures.NONE);
     }
 
     /** @deprecated {@link SystemFiles} reads it from a file, and can name the place of what turns out to be wrong */
@@ -84,7 +75,7 @@ public record SystemDescriptor(String name, String title, String version, String
     SystemDescriptor called(String otherName, String otherTitle) {
         return new SystemDescriptor(otherName, otherTitle, version, licence, tried, processes, lists, secrets, timing,
                 ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles,
-                compose);
+                compose, procedures);
     }
 
     /** Returns this descriptor with further sysctls for all process types. */
@@ -92,7 +83,7 @@ public record SystemDescriptor(String name, String title, String version, String
         List<ProcessKind> changed = processes.stream().map(kind -> kind.withSysctls(more)).toList();
         return new SystemDescriptor(name, title, version, licence, tried, changed, lists, secrets, timing,
                 ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles,
-                compose);
+                compose, procedures);
     }
 
     /** Returns all sysctls by short name. A name is {@code TYPE:NAME} unless all process types have the same value. */
@@ -116,7 +107,7 @@ public record SystemDescriptor(String name, String title, String version, String
     SystemDescriptor in(Path folder) {
         return new SystemDescriptor(name, title, version, licence, tried, processes, lists, secrets, timing, ready,
                 setUp, roles, operations, tokens, connect, program.map(one -> one.in(folder)),
-                requirements.in(folder), steps, stay, spots, nodeRoles, compose);
+                requirements.in(folder), steps, stay, spots, nodeRoles, compose, procedures);
     }
 
     /**
@@ -139,7 +130,7 @@ public record SystemDescriptor(String name, String title, String version, String
         return Stream.of(Stream.concat(Stream.of(ready), setUp.stream()).map(SetUpStep::ask),
                 nodeRoles.values().stream().flatMap(role -> Stream.concat(role.join().stream(), role.ready().stream()))
                         .map(SetUpStep::ask),
-                roles.polls().stream().map(Poll::ask), asks()).flatMap(asks -> asks)
+                procedures.steps().map(SetUpStep::ask), roles.polls().stream().map(Poll::ask), asks()).flatMap(asks -> asks)
                 .map(ask -> Protocols.of(ask.method())).collect(Collectors.toSet());
     }
 

@@ -23,7 +23,8 @@ final class SystemReader {
     /** Statuses of an answer that says yes. */
     static final List<Statuses> GOOD = List.of(new Statuses(200, 299));
     static final List<String> KEYS = List.of("title", "version", "licence", "tried", "links", "processes", "lists",
-            "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps");
+            "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps",
+            "transfer");
     private static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
             List.of("at", "restart", "restored", "within", "keep")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
@@ -99,7 +100,8 @@ final class SystemReader {
                     names.addAll(agreed);
                     return names;
                 }).read(fields),
-                stay(), spots, nodeRoles);
+                stay(), spots, nodeRoles, Optional.empty(),
+                new Procedures(Forms.optional(fields, "transfer", this::transfer)));
         for (Protocol protocol : system.protocols()) {
             protocol.needed().filter(needed -> !fields.fields("clients", CLIENTS).has(needed.key()))
                     .ifPresent(needed -> {
@@ -184,6 +186,13 @@ final class SystemReader {
         Fields use = tokens.fields("use", OPERATION.toArray(String[]::new));
         return new Tokens(grant, new Operation(Kind.GET, false, RequestForms.ask(use, Map.of(), known()),
                 meanings(use, known())), step(tokens.fields("revoke", STEP.toArray(String[]::new))));
+    }
+
+    private Procedures.Transfer transfer(String key) {
+        Fields steps = fields.fields(key, "target", "leader");
+        String[] keys = STEP.toArray(String[]::new);
+        return new Procedures.Transfer(Forms.optional(steps, "target", step -> kept(step(steps.fields(step, keys)))),
+                step(steps.fields("leader", keys)));
     }
 
     /** What texts of requests can name. */
