@@ -143,6 +143,12 @@ public interface Deployment {
         return false;
     }
 
+    /** How to fill the cluster and move its data; empty if Longhaul cannot. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<DataStore> store() {
+        return Optional.empty();
+    }
+
     /** When a fault is over: waits until all is as it was before it. What is missing then, or empty. */
     default Optional<String> restored() {
         return Optional.empty();

@@ -1,18 +1,29 @@
 package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.raft.ElectionTimer;
+import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.Timeouts;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The configuration of a cluster's nodes. Third-party systems use only the timeouts. A real built-in node receives the
  * configuration as arguments ({@code own.OwnDeployment}), and a simulated one as Raft options
  * ({@code simulated.RaftNodes}).
+ *
+ * @param fill the data that the cluster will be loaded with, so that quotas and heaps can be sized for it
+ * @param shortLog whether catch-up trials are planned, for which the nodes may keep a shorter log than usual
  */
-public record NodeOptions(Timeouts timeouts, Protections protections, NodeTuning tuning) {
+public record NodeOptions(Timeouts timeouts, Protections protections, NodeTuning tuning, Optional<FillRecord> fill,
+        boolean shortLog) {
     /** The flag for the timeouts of individual nodes, as a comma-separated list of {@code ID:MIN-MAX/HEARTBEAT}. */
     public static final String NODE_TIMEOUTS = "--node-timeouts";
     private static final long SENSITIVE_UP_TO = 100_000_000L;
+
+    /** Creates the configuration of a cluster without a fill. */
+    public NodeOptions(Timeouts timeouts, Protections protections, NodeTuning tuning) {
+        this(timeouts, protections, tuning, Optional.empty(), false);
+    }
 
     /** @param protection {@code all}, {@code none}, or a list of prevote, checkquorum and stickiness */
     public NodeOptions(Timeouts timeouts, String protection) {
@@ -45,7 +56,7 @@ public record NodeOptions(Timeouts timeouts, Protections protections, NodeTuning
     /** Returns the configuration of one node, with that node's own timeouts. */
     public NodeOptions of(int node) {
         return new NodeOptions(tuning.nodeTimeouts().getOrDefault(node, timeouts), protections,
-                tuning.without(NodeParameter.NodeTimeouts.class::isInstance));
+                tuning.without(NodeParameter.NodeTimeouts.class::isInstance), fill, shortLog);
     }
 
     /** Returns the longest delay, in nanoseconds, that is negligible compared with the shortest timeout of any node. */

@@ -9,6 +9,7 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
@@ -58,6 +59,11 @@ public record Plan(List<WorldPlan> worlds) {
                 Workload.Kind workload) {
             this(cell, SystemChoice.own(List.of(cell.timeouts())), trials, rounds, underLoad,
                     ClientChoices.usual(workload), List.of());
+        }
+
+        /** Returns the data that each of its clusters is loaded with; empty if they start empty. */
+        public Optional<FillRecord> fill() {
+            return system.fill();
         }
 
         /** How often {@code kind} is to run. */

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.workload.Mix.Share;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
 import java.util.List;
@@ -26,15 +27,22 @@ import org.apiguardian.api.API;
  * @param option of {@code -Doptions}: regions of its nodes, none: as the world has them; empty: it was chosen by itself
  * @param timer of Longhaul's own node
  * @param timersOnly whether the built-in node runs in place of the described product, with that product's timers
+ * @param fill the data to load before the trials
  */
 public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts,
-        Optional<List<String>> option, ElectionTimer timer, boolean timersOnly) {
+        Optional<List<String>> option, ElectionTimer timer, boolean timersOnly, Optional<FillRecord> fill) {
     /** What Longhaul's own node does without any setting. */
     public static final Timeouts OWN_SHIPPED = new Timeouts(800_000_000, 1_200_000_000, 400_000_000);
 
     public SystemChoice {
         timeouts = List.copyOf(timeouts);
         option = option.map(List::copyOf);
+    }
+
+    /** A system that starts empty. */
+    public SystemChoice(Optional<DescribedSystem> described, List<Timeouts> timeouts, Optional<List<String>> option,
+            ElectionTimer timer, boolean timersOnly) {
+        this(described, timeouts, option, timer, timersOnly, Optional.empty());
     }
 
     /** The system itself runs. */
@@ -107,7 +115,8 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** Its name in cells. */
     public String name() {
-        return (timersOnly ? "timers-of-" : "") + described.map(DescribedSystem::name).orElse(Cell.OWN);
+        return fill.map(FillRecord::variant)
+                .orElse((timersOnly ? "timers-of-" : "") + described.map(DescribedSystem::name).orElse(Cell.OWN));
     }
 
     /** Returns the value of {@link Cell#timersOf()} in the configurations of this system. */
@@ -170,7 +179,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** The same with these timers, if it is Longhaul's own node. */
     SystemChoice timedBy(ElectionTimer other) {
-        return new SystemChoice(described, timeouts, option, other, timersOnly);
+        return new SystemChoice(described, timeouts, option, other, timersOnly, fill);
     }
 
     /** What people have to know of its settings. */

@@ -27,13 +27,15 @@ class TrialTypesTest {
 
     @Test
     void eachKindHasExactlyOneTypeAndEachSuiteHasTrials() {
-        assertThat(TrialTypes.all()).map(TrialType::kind).containsExactlyInAnyOrder(TrialKind.values());
+        assertThat(TrialTypes.all()).map(TrialType::kind).containsExactlyInAnyOrder(
+                java.util.stream.Stream.of(TrialKind.values()).filter(kind -> !kind.movesData())
+                        .toArray(TrialKind[]::new));
         assertThat(TrialTypes.all()).flatMap(TrialType::suites).contains(Suite.values());
     }
 
-    /** The simulation has no tokens or secrets to revoke. */
+    /** The simulation has no tokens or secrets to revoke, and no data to move. */
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WITHDRAWAL")
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"WITHDRAWAL", "CATCH_UP", "REPLACE", "RESTORE"})
     void eachTypeCreatesATrialThatRunsAndHealsTheCluster(TrialKind kind) {
         Trials trials = new Trials(TIMEOUTS, WORLD, true);
         Schedule schedule = new ScheduleChoice.Named("pause").schedule(WORLD, TIMEOUTS, new Streams(1), "simulated");

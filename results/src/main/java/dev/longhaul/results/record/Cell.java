@@ -36,7 +36,7 @@ public record Cell(String world, String system, Timeouts timeouts, String protec
 
     /** Whether its nodes are Longhaul's own, on Raft. */
     public boolean own() {
-        return OWN.equals(system) || timersOnly();
+        return OWN.equals(withoutFill(system)) || timersOnly();
     }
 
     /** Returns whether the built-in node ran with the timers of the product {@link #timersOf()}. */
@@ -51,7 +51,12 @@ public record Cell(String world, String system, Timeouts timeouts, String protec
 
     /** Returns whether this is the name of the built-in node, on Raft or on Paxos. */
     public static boolean isYardstick(String system) {
-        return OWN.equals(system) || OWN_PAXOS.equals(system);
+        return OWN.equals(withoutFill(system)) || OWN_PAXOS.equals(withoutFill(system));
+    }
+
+    private static String withoutFill(String system) {
+        int fill = system.indexOf(FillRecord.SEPARATOR);
+        return fill < 0 ? system : system.substring(0, fill);
     }
 
     /** For example "us-eu-ap 150-300", with the system before the timeouts where it is another, and the protection appended where it is not "all". */

@@ -43,6 +43,7 @@ final class OlderLines {
             if (type == TrialRecord.class) {
                 OlderReasons.retire(older);
                 older.putIfAbsent("recovery", older.nullNode());
+                older.putIfAbsent("transfer", older.nullNode());
             } else if (type == FaultRecord.class) {
                 older.putIfAbsent("between", older.arrayNode());
                 older.putIfAbsent("one_way", older.booleanNode(false));
@@ -131,6 +132,7 @@ final class OlderLines {
             older.putIfAbsent("sysctls", older.objectNode());
             older.putIfAbsent("kernel", older.objectNode());
             older.putIfAbsent("services", older.arrayNode());
+            older.putIfAbsent("fill", older.nullNode());
         }
     }
 

@@ -1,28 +1,30 @@
 package dev.longhaul.results.record;
 
-import java.io.IOException;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /** How lines are spelled on disk: snake_case fields, enum constants in lower case (roles as they are), seeds as text. */
 final class RunFormat {
@@ -34,9 +36,9 @@ final class RunFormat {
 
     static final JsonMapper MAPPER = JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             // By type, because Jackson 2.15 ignores a deserializer that a mix-in sets on a record's field.
-            .addModule(new SimpleModule().addDeserializer(Optional.class, new RecoveryReader()))
+            .addModule(new SimpleModule().addDeserializer(Optional.class, new OptionalReader(null)))
             .annotationIntrospector(new Spelling()).addMixIn(RunEvent.class, TypedEvent.class)
-            .addMixIn(HistoryLine.class, TypedHistory.class)
+            .addMixIn(HistoryLine.class, TypedHistory.class).addMixIn(SystemRecord.class, SystemKeys.class)
             .addMixIn(TrialRecord.class, TrialKeys.class).addMixIn(RunHeader.class, TextSeed.class)
             .addMixIn(RunHeader.EarlierRun.class, TextSeed.class).addMixIn(Timeouts.class, FixedUnlessSaid.class)
             .addMixIn(TwinRecord.class, TextSeed.class).addMixIn(FaultRecord.class, OptionalFaultKeys.class)
@@ -113,35 +115,56 @@ final class RunFormat {
         long seed;
     }
 
-    /** Only a trial that measured a recovery has that key. */
+    /** Only a trial that measured a recovery or a transfer has that key. */
     private abstract static class TrialKeys extends TextSeed {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        @JsonSerialize(using = RecoveryWriter.class)
+        @JsonSerialize(using = OptionalWriter.class)
         Optional<RecoveryRecord> recovery;
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonSerialize(using = OptionalWriter.class)
+        Optional<TransferRecord> transfer;
     }
 
-    private static final class RecoveryWriter extends JsonSerializer<Optional<RecoveryRecord>> {
+    /** Only a filled system has that key. */
+    private abstract static class SystemKeys {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonSerialize(using = OptionalWriter.class)
+        Optional<FillRecord> fill;
+    }
+
+    private static final class OptionalWriter extends JsonSerializer<Optional<?>> {
         @Override
-        public boolean isEmpty(SerializerProvider provider, Optional<RecoveryRecord> value) {
+        public boolean isEmpty(SerializerProvider provider, Optional<?> value) {
             return value.isEmpty();
         }
 
         @Override
-        public void serialize(Optional<RecoveryRecord> value, JsonGenerator out, SerializerProvider provider)
+        public void serialize(Optional<?> value, JsonGenerator out, SerializerProvider provider)
                 throws IOException {
             provider.defaultSerializeValue(value.orElseThrow(), out);
         }
     }
 
-    private static final class RecoveryReader extends JsonDeserializer<Optional<RecoveryRecord>> {
+    private static final class OptionalReader extends JsonDeserializer<Optional<?>> implements ContextualDeserializer {
+        private final JavaType content;
+
+        OptionalReader(JavaType content) {
+            this.content = content;
+        }
+
         @Override
-        public Optional<RecoveryRecord> getNullValue(DeserializationContext context) {
+        public JsonDeserializer<?> createContextual(DeserializationContext context, BeanProperty property) {
+            return new OptionalReader(property.getType().containedType(0));
+        }
+
+        @Override
+        public Optional<?> getNullValue(DeserializationContext context) {
             return Optional.empty();
         }
 
         @Override
-        public Optional<RecoveryRecord> deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            return Optional.of(context.readValue(in, RecoveryRecord.class));
+        public Optional<?> deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            return Optional.of(context.readValue(in, content));
         }
     }
 

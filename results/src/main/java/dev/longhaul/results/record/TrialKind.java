@@ -37,7 +37,13 @@ public enum TrialKind {
     /** A secret is replaced and a token revoked while every region uses them at its own node, one of them cut off or none. */
     WITHDRAWAL("revocation"),
     /** The leader is partitioned for a chosen length, to measure the recovery after the heal. */
-    RECOVERY("recovery");
+    RECOVERY("recovery"),
+    /** A follower returns after it has missed more than the log holds, so that it needs a snapshot. */
+    CATCH_UP("catch-up"),
+    /** A follower is lost with its data, and an empty node takes its place. */
+    REPLACE("node replacement"),
+    /** All nodes are lost with their data, and a backup is restored into an empty cluster. */
+    RESTORE("restore");
 
     private final String label;
 
@@ -53,6 +59,11 @@ public enum TrialKind {
     /** Returns whether the measured window is normal operation, so that any election in it is spurious. */
     public boolean isUndisturbed() {
         return this == QUIET || this == WRITES;
+    }
+
+    /** Returns whether such a trial transfers a fill, and has a {@link TransferRecord}. */
+    public boolean movesData() {
+        return this == CATCH_UP || this == REPLACE || this == RESTORE;
     }
 
     /** Whether it takes the leader away for certain, so that there is a time to the next one. */

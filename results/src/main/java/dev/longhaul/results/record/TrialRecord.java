@@ -21,13 +21,24 @@ import java.util.Optional;
  * @param after calibration after it
  * @param traffic sent between nodes during the trial's window
  * @param recovery from the trial's last heal; empty if it was not measured
+ * @param transfer of a trial that {@link TrialKind#movesData() moves data}; empty if its operation never began
  */
 public record TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
         List<String> suites, long seed,
         long cap, Phases phases, Outcome outcome, boolean valid, String reason, int leader, List<PairProbe> before,
-        List<PairProbe> after, List<Traffic> traffic, Optional<RecoveryRecord> recovery) implements RunLine {
+        List<PairProbe> after, List<Traffic> traffic, Optional<RecoveryRecord> recovery,
+        Optional<TransferRecord> transfer) implements RunLine {
     /** Begins the reason of a trial that is invalid because other programs starved its nodes of CPU time. */
     public static final String STARVED = "the host was busy: other programs saturated its CPUs for ";
+
+    /** A trial that moved no data. */
+    public TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
+            List<String> suites, long seed, long cap, Phases phases, Outcome outcome, boolean valid, String reason,
+            int leader, List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic,
+            Optional<RecoveryRecord> recovery) {
+        this(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid, reason, leader, before,
+                after, traffic, recovery, Optional.empty());
+    }
 
     /** A trial that measured no recovery. */
     public TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
@@ -40,13 +51,19 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
     /** Returns this trial with a measured recovery. */
     public TrialRecord withRecovery(RecoveryRecord measured) {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
-                reason, leader, before, after, traffic, Optional.of(measured));
+                reason, leader, before, after, traffic, Optional.of(measured), transfer);
+    }
+
+    /** Returns this trial with a measured transfer. */
+    public TrialRecord withTransfer(TransferRecord measured) {
+        return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
+                reason, leader, before, after, traffic, recovery, Optional.of(measured));
     }
 
     /** The same with no more of its links than those that were not as configured. */
     public TrialRecord withoutLinks() {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
-                reason, leader, off(before), off(after), List.of(), recovery);
+                reason, leader, off(before), off(after), List.of(), recovery, transfer);
     }
 
     private static List<PairProbe> off(List<PairProbe> pairs) {
