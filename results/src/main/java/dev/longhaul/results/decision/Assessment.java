@@ -24,7 +24,7 @@ import org.apiguardian.api.API;
 public record Assessment(Choice choice, Goals goals, boolean multiRegion) {
     /** The faults that the RTO applies to. */
     public static final List<TrialKind> FAULTS = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF);
-    /** After this many trials without a miss, the 95% upper bound of the miss rate is 5%. */
+    /** After this many trials without a miss, a {@link Confidence.Claim} is met. */
     public static final int CONCLUSIVE_TRIALS = 59;
     private static final int MUCH_SLOWER = 2;
     /** The length of a month on cloud bills. */
@@ -61,9 +61,7 @@ public record Assessment(Choice choice, Goals goals, boolean multiRegion) {
         if (untested || !choice.acceptable(goals)) {
             return Grade.UNKNOWN;
         }
-        boolean conclusive = complete() && choice.withdrawals() >= CONCLUSIVE_TRIALS && FAULTS.stream()
-                .allMatch(fault -> !applies(fault) || choice.outages(fault).size() >= CONCLUSIVE_TRIALS);
-        return conclusive ? Grade.PASS : Grade.PROVISIONAL;
+        return Confidence.of(this).met() ? Grade.PASS : Grade.PROVISIONAL;
     }
 
     public boolean passes() {

@@ -7,7 +7,6 @@ import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -132,9 +131,15 @@ public record Choice(CellResult cell, Effort effort, Interruptions interruptions
 
     /** How many withdrawals are behind {@link #revocation}: of what was tried least often. */
     public int withdrawals() {
-        return judged().stream().collect(Collectors.groupingBy(one -> List.of(one.thing(), one.meanwhile()),
-                Collectors.mapping(one -> one.honoured().n(), Collectors.reducing(0, Math::max)))).values().stream()
-                .min(Comparator.naturalOrder()).orElse(0);
+        return revocations().stream().mapToInt(Sample::n).min().orElse(0);
+    }
+
+    /** Returns one sample for each situation that was tried, with the longest revocation delay of each trial. */
+    List<Sample> revocations() {
+        return Stream.of(Withdrawn.Meanwhile.values())
+                .map(situation -> judged().stream().filter(one -> one.meanwhile() == situation)
+                        .map(Withdrawn::honoured).reduce(Sample.EMPTY, Sample::plus).longestOfEachTrial())
+                .filter(delays -> !delays.isEmpty()).toList();
     }
 
     private static Status within(Sample sample, long limit) {

@@ -20,13 +20,21 @@ import java.util.Map;
  *            of the newest where it is later
  * @param failures trials that lost the active node and would have shown a loss; without one nothing was put to the test
  * @param after how many of them by what was done to the cluster; of some that is not known
+ * @param reaches the reach of each trial that lost a write
  */
-public record Lost(long writes, long examined, long reach, int failures, Map<TrialKind, Long> after) {
+public record Lost(long writes, long examined, long reach, int failures, Map<TrialKind, Long> after,
+        List<Long> reaches) {
     /** Where nothing is known. */
     static final Lost UNKNOWN = new Lost(0, 0, 0, 0, Map.of());
 
     public Lost {
         after = Map.copyOf(after);
+        reaches = List.copyOf(reaches);
+    }
+
+    /** Takes all lost writes to belong to one trial. */
+    public Lost(long writes, long examined, long reach, int failures, Map<TrialKind, Long> after) {
+        this(writes, examined, reach, failures, after, writes == 0 ? List.of() : List.of(reach));
     }
 
     /**
@@ -55,7 +63,8 @@ public record Lost(long writes, long examined, long reach, int failures, Map<Tri
             spans.merge(write.trial(), new long[]{write.end(), Math.max(fault, write.end())},
                     (a, b) -> new long[]{Math.min(a[0], b[0]), Math.max(a[1], b[1])});
         }
+        List<Long> reaches = spans.values().stream().map(span -> span[1] - span[0]).sorted().toList();
         return new Lost(check.violations().size(), check.examined() - check.undecided(),
-                spans.values().stream().mapToLong(span -> span[1] - span[0]).max().orElse(0), failures, after);
+                reaches.stream().max(Long::compare).orElse(0L), failures, after, reaches);
     }
 }

@@ -83,7 +83,7 @@ public record Withdrawn(String thing, String client, Meanwhile meanwhile, Sample
                     ? Meanwhile.REGION_LOST
                     : apart.test(client) ? Meanwhile.CUT_OFF : Meanwhile.NOTHING;
             result.put(new Place(withdrawal.thing().replaceFirst("-.*", ""), client, meanwhile),
-                    honoured(withdrawal.end(), uses));
+                    honoured(withdrawal.end(), uses).from(trial.trial()));
         });
         return result;
     }

@@ -1,8 +1,14 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.record.TrialRecord;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Times in nanoseconds, some of them right-censored: for those it is only known that the true value is larger. A time may have an error, which
@@ -21,8 +27,11 @@ public final class Sample {
     /** The least and the most that the observed values may truly be, each in its own order. */
     private final long[] least;
     private final long[] most;
+    /** Where each value came from; empty unless that is known of all of them. */
+    private final List<Draw> draws;
 
-    private Sample(long[] observed, long[] censored, long[] least, long[] most) {
+    private Sample(long[] observed, long[] censored, long[] least, long[] most, List<Draw> draws) {
+        this.draws = draws.size() == observed.length + censored.length ? draws : List.of();
         this.observed = observed;
         this.censored = censored;
         this.least = least;
@@ -46,7 +55,7 @@ public final class Sample {
      */
     public static Sample of(LongStream observed, LongStream censored) {
         long[] exact = observed.toArray();
-        return new Sample(exact, censored.toArray(), exact, exact);
+        return new Sample(exact, censored.toArray(), exact, exact, List.of());
     }
 
     /** The same, each observed value known to within {@code error} ns only. */
@@ -54,7 +63,37 @@ public final class Sample {
         return error == 0
                 ? this
                 : new Sample(observed, censored, Arrays.stream(least).map(v -> Math.max(0, v - error)).toArray(),
-                        Arrays.stream(most).map(v -> v + error).toArray());
+                        Arrays.stream(most).map(v -> v + error).toArray(), draws);
+    }
+
+    /** Returns the same values as those of one trial, so that pooled samples know which values belong together. */
+    @API(status = API.Status.INTERNAL)
+    public Sample from(TrialRecord trial) {
+        return from(trial.cluster(), trial.t());
+    }
+
+    Sample from(String cluster, long start) {
+        return new Sample(observed, censored, least, most,
+                Stream.concat(observed().mapToObj(value -> new Draw(cluster, start, value, false)),
+                        censored().mapToObj(value -> new Draw(cluster, start, value, true))).toList());
+    }
+
+    /** Returns the longest value of each trial, censored if any value of that trial is. */
+    @API(status = API.Status.INTERNAL)
+    public Sample longestOfEachTrial() {
+        if (draws.isEmpty()) {
+            return this;
+        }
+        Map<List<Object>, Draw> longest = new LinkedHashMap<>();
+        draws.forEach(draw -> longest.merge(List.of(draw.cluster(), draw.start()), draw, (a, b) -> new Draw(a.cluster(),
+                a.start(), Math.max(a.value(), b.value()), a.censored() || b.censored())));
+        return of(List.copyOf(longest.values()));
+    }
+
+    static Sample of(List<Draw> draws) {
+        long[] exact = draws.stream().filter(draw -> !draw.censored()).mapToLong(Draw::value).toArray();
+        return new Sample(exact, draws.stream().filter(Draw::censored).mapToLong(Draw::value).toArray(), exact, exact,
+                draws);
     }
 
     /** Both together. */
@@ -62,7 +101,7 @@ public final class Sample {
         long[] all = both(observed, other.observed);
         boolean exact = isExact() && other.isExact();
         return new Sample(all, both(censored, other.censored), exact ? all : both(least, other.least),
-                exact ? all : both(most, other.most));
+                exact ? all : both(most, other.most), Stream.concat(draws.stream(), other.draws.stream()).toList());
     }
 
     private static long[] both(long[] some, long[] others) {

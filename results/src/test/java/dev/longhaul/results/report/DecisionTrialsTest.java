@@ -33,7 +33,7 @@ class DecisionTrialsTest {
         assertHas(firstScreen(page(killed(3).run())), "Low confidence: 3 trials", "might still miss the RTO");
         assertFalse(firstScreen(page(killed(3).run())).contains("63%"));
         assertEquals("63%", cell(killed(3), "n = 3"));
-        assertHas(firstScreen(page(killed(9).run())), "Moderate confidence: 9 trials", "28%");
+        assertHas(firstScreen(page(killed(9).run())), "Moderate confidence: 9 trials", "29%");
         assertHas(cell(killed(58), KILL), "○ RTO met");
         assertHas(cell(killed(59), KILL), "✓ RTO met");
         assertHas(cell(killed(59), "Verdict"), "Provisional pass");

@@ -2,10 +2,10 @@ package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Confidence;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.measure.Difference;
-import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -120,16 +120,17 @@ final class FirstScreen {
             text.figure(level + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
                     + Words.count(n.getMax(), "trial", "trials") + " per fault.", "limits");
         }
-        products.stream().map(Product::assessment).filter(Assessment::passes).flatMapToInt(Assessment::trials).min()
-                .ifPresent(least -> text.text(remainingRisk(least)));
+        products.stream().map(Product::assessment).filter(Assessment::passes)
+                .flatMap(product -> Confidence.of(product).claims().stream())
+                .filter(claim -> claim.objective() == Confidence.Objective.RTO && claim.trials() > 0)
+                .mapToDouble(Confidence.Claim::upperBound).max().ifPresent(bound -> text.text(remainingRisk(bound)));
         // A scenario plans no leader kills, and refuses -Dadd.
         boolean repeatable = n.getCount() > 0
                 || run.cells().stream().anyMatch(planned -> planned.trials().containsKey(TrialKind.KILL));
         return repeatable ? text.text(" To add trials, run ").code(addTrials()) : text;
     }
 
-    private static String remainingRisk(int trials) {
-        double bound = Proportion.unseen(trials);
+    private static String remainingRisk(double bound) {
         return bound < INFORMATIVE_BOUND
                 ? " At 95% confidence, a product that passed misses the RTO in at most " + Numbers.percent(bound)
                         + " of failures."
