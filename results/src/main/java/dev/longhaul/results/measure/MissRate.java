@@ -42,7 +42,7 @@ public final class MissRate {
         return below(TOLERATED, misses, trials);
     }
 
-    /** Returns whether the miss rate is above the tolerated one, at 95% confidence for {@code claims} tests together. */
+    /** Returns whether the miss rate is above the tolerated one, at 95% confidence over {@code claims} tests. */
     public static boolean excessive(int misses, int trials, int claims) {
         BetaDistribution posterior = posterior(misses, trials);
         return misses > TOLERATED * trials && posterior.survivalProbability(TOLERATED) / (1 - TOLERATED)
