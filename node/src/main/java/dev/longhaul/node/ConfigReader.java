@@ -315,7 +315,7 @@ final class ConfigReader {
         return bytes;
     }
 
-    private Path dataDir(ServerId id) {
+    Path dataDir(ServerId id) {
         GivenValue setting = get(Key.DATA_DIR, "longhaul-data/node-" + id);
         if (!setting.value().isBlank()) {
             return ConfigText.path(setting.where(), setting.value());

@@ -189,6 +189,12 @@ final class EventLoop implements Runnable {
             status.sink().accept(core.view());
         } else if (work instanceof Work.SnapshotWritten written) {
             use(written);
+        } else if (work instanceof Work.Backup backup) {
+            snapshots.request(backup);
+        } else if (work instanceof Work.Compact compact) {
+            compact.sink().accept(snapshots.compactSoon());
+        } else if (work instanceof Work.Connected connected) {
+            core.reconnected(connected.from());
         } else if (work instanceof Work.TransferLeadership wanted) {
             step(clients.transfer(wanted));
         } else if (work instanceof Work.ChangeMembership wanted) {

@@ -302,6 +302,14 @@ final class FileStorage implements AutoCloseable {
         segments.add(LogSegment.create(directory, node, last().nextIndex()));
     }
 
+    /** Ends the last segment, so that a snapshot can replace the whole log. Returns the index of its last entry. */
+    long seal() throws IOException {
+        if (last().nextIndex() > last().firstIndex()) {
+            roll();
+        }
+        return last().firstIndex() - 1;
+    }
+
     /** All that was written is durable on return. */
     void sync() throws IOException {
         hardStateFile.sync();

@@ -72,7 +72,7 @@ final class Flags {
         spec.usageMessage()
                 .description(
                         "Runs one node of a Raft or Paxos cluster. To watch a cluster, see `longhaul-node"
-                                + " monitor --help`.");
+                                + " monitor --help`. To restore a backup, see `longhaul-node restore --help`.");
         spec.addPositional(PositionalParamSpec.builder().index("0").arity("0..1").type(String.class)
                 .paramLabel(Key.ID.label()).description(Key.ID.meaning()).build());
         for (Key key : Key.values()) {

@@ -36,7 +36,8 @@ enum Key {
                     + " /faults. For tests only."),
     SEGMENT_BYTES(
             "segment-bytes", "BYTES",
-            "Size of a log segment file. A log that grows beyond this size is compacted. Default:"
+            "Size of a log segment file. A log is compacted when it exceeds both this size and a quarter of the"
+                    + " latest snapshot. Default:"
                     + " 16777216."),
     PREFERRED_LEADERS(
             "preferred-leaders",

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /** {@code /kv/KEY}, {@code /kv/KEY/append}, {@code /kv/KEY/increment}. */
 final class KvApi {
     private static final String STALE = "stale";
-    private static final String ONCE = "Longhaul-Once";
+    static final String ONCE = "Longhaul-Once";
 
     private final NodeConfig config;
     private final Inbox inbox;
@@ -32,7 +32,11 @@ final class KvApi {
 
     void handle(RestRequest request, Consumer<FullHttpResponse> sink) {
         Consumer<FullHttpResponse> marked = response -> sink.accept(mark(response));
-        Bytes key = key(request);
+        if (request.path().size() == 1) {
+            BulkWrite.handle(request, submitter, answers, marked);
+            return;
+        }
+        Bytes key = key(request.path().get(1));
         Precondition condition = Precondition.of(request.headers());
         boolean stale = request.flag("stale") || STALE.equals(request.query().get("read"));
         List<String> path = request.path();
@@ -96,8 +100,8 @@ final class KvApi {
         }
     }
 
-    private static Bytes key(RestRequest request) {
-        Bytes key = Bytes.ofUtf8(request.path().get(1));
+    static Bytes key(String text) {
+        Bytes key = Bytes.ofUtf8(text);
         if (key.length() < 1 || key.length() > KeyOperation.MAX_KEY) {
             throw new BadRequest("invalid key length: " + key.length() + " bytes",
                     "use a key of 1 to " + KeyOperation.MAX_KEY + " bytes of UTF-8");

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** The {@code longhaul-node} command: one node, or with {@code monitor} the table of a cluster. */
+/** The {@code longhaul-node} command: one node, the table of a cluster ({@code monitor}), or a {@code restore}. */
 public final class Main {
     private static final int BAD_CONFIG = 2;
     /** Null while this process is no node. */
@@ -24,6 +24,8 @@ public final class Main {
         try {
             if (args.length > 0 && args[0].equals("monitor")) {
                 Monitor.run(Arrays.copyOfRange(args, 1, args.length));
+            } else if (args.length > 0 && args[0].equals("restore")) {
+                Restore.run(Arrays.copyOfRange(args, 1, args.length), System.out);
             } else if (args.length > 1 && args[args.length - 2].equals(Spare.FLAG)) {
                 quietNetty();
                 stopAtTheEnd();

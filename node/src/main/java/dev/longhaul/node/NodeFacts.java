@@ -62,7 +62,7 @@ record NodeFacts(NodeConfig config, Address rest, Address peerListen, String boo
      * {@code rehearsed} is true its first election could be slow for reasons that are not the network. A node with {@code waits_for} does not vote yet. The other
      * fields are older by what an answer waits for the event loop; {@code now} is written last.
      */
-    void writeStatus(JsonGenerator out, ServerView view, Peers peers) throws IOException {
+    void writeStatus(JsonGenerator out, ServerView view, int snapshotsInstalled, Peers peers) throws IOException {
         out.writeNumberField("id", config.id().value());
         out.writeStringField("state", view.role().text());
         out.writeNumberField("current_term", view.currentTerm());
@@ -73,6 +73,7 @@ record NodeFacts(NodeConfig config, Address rest, Address peerListen, String boo
         out.writeNumberField("last_log_index", view.lastLogIndex());
         out.writeNumberField("last_log_term", view.lastLogTerm());
         out.writeNumberField("snapshot_index", view.snapshotIndex());
+        out.writeNumberField("snapshots_installed", snapshotsInstalled);
         if (view.abstention().isPresent()) {
             out.writeStringField("waits_for",
                     NonVoterNotice.text(config.dataDir(), view.abstention().get(), view.leader()));

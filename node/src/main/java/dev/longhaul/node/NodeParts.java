@@ -28,6 +28,7 @@ final class NodeParts implements AutoCloseable {
     private final PeerDistances distances;
     private final NonVoterNotice waiting;
     private final Optional<FaultApi> faults;
+    private final SnapshotFiles snapshots;
 
     /** Where a node is reached; nobody is let in before {@link #serve}. */
     record Doors(Acceptor peer, Acceptor rest) {
@@ -78,6 +79,7 @@ final class NodeParts implements AutoCloseable {
         this.network = network;
         this.doors = doors;
         this.remarks = remarks;
+        snapshots = stored.storage().snapshots();
         feed = new EventFeed(remarks.log(config.id()));
         newcomer = new Newcomer(config, stored.recovered(), remarks);
         faults = hardware.faults().map(some -> new FaultApi(some, inbox));
@@ -107,12 +109,13 @@ final class NodeParts implements AutoCloseable {
         OperationAnswers answers = new OperationAnswers(config, peers);
         Submitter submitter = new Submitter(config, inbox, answers, network.next());
         LeaderApi leader = new LeaderApi(config, inbox, peers, network.next());
-        RestApi.Status status = sink -> inbox.offer(
-                new Work.Status(view -> sink.accept(out -> facts.writeStatus(out, view, peers))));
+        RestApi.Status status = sink -> inbox.offer(new Work.Status(
+                view -> sink.accept(out -> facts.writeStatus(out, view, snapshots.installed(), peers))));
         KvApi kv = new KvApi(config, inbox, () -> OptionalLong.of(loop.currentTerm()), submitter, answers);
         RestApi api = new RestApi(status, peers, probes,
                 new RestApi.Protocol(kv::handle, leader::handle, new SessionApi(submitter, answers)::handle,
-                        new MemberApi(config, inbox, peers, leader, submitter)::handle),
+                        new MemberApi(config, inbox, peers, leader, submitter)::handle,
+                        new BackupApi(inbox, submitter)::handle),
                 faults);
         doors.serve(config,
                 new Visitors(peers, probes, distances, new RaftMail(config.id(), inbox, peers, newcomer)),

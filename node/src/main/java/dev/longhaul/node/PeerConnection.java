@@ -68,6 +68,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
             // it may be another program than before
             peers.speaks(from, Greeting.FIRST);
             distances.greet(from);
+            mail.connected(from);
         }
     }
 

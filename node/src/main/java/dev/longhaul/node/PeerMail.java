@@ -7,4 +7,8 @@ import dev.longhaul.raft.ServerId;
 interface PeerMail {
     /** @throws BadFrame when it is none of them */
     void take(ServerId from, Frame frame);
+
+    /** A member has opened a new connection to this node. */
+    default void connected(ServerId from) {
+    }
 }

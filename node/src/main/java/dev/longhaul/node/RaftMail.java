@@ -31,6 +31,11 @@ final class RaftMail implements PeerMail {
         }
     }
 
+    @Override
+    public void connected(ServerId from) {
+        inbox.offer(new Work.Connected(from));
+    }
+
     private void forward(ServerId asker, Frame.Forward forward) {
         ClientCall call = new ClientCall(forward.operation(), false, System.nanoTime() + Submitter.LONGEST_TIMEOUT,
                 answer -> peers.send(asker, new Frame.ForwardReply(forward.number(), answer)));

@@ -39,7 +39,7 @@ final class RestApi {
     }
 
     /** What depends on the protocol. */
-    record Protocol(Handler kv, Handler leader, Handler sessions, Handler members) {}
+    record Protocol(Handler kv, Handler leader, Handler sessions, Handler members, Handler backup) {}
 
     RestApi(Status status, Peers peers, Probes probes, Protocol protocol, Optional<FaultApi> faults) {
         this.status = status;
@@ -55,10 +55,10 @@ final class RestApi {
         String first = path.get(0);
         if (first.equals("status") && path.size() == 1) {
             status(request, sink);
-        } else if (peers.isWitness() && (first.equals("kv") || first.equals("sessions"))) {
+        } else if (peers.isWitness() && List.of("kv", "sessions", "snapshot").contains(first)) {
             sink.accept(RestAnswer.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "a witness does not serve clients",
                     "send the request to another member"));
-        } else if (first.equals("kv") && isKv(path)) {
+        } else if (first.equals("kv") && isKv(request.method(), path)) {
             protocol.kv.handle(request, sink);
         } else if (first.equals("leader") && path.size() == 1) {
             protocol.leader.handle(request, sink);
@@ -66,6 +66,8 @@ final class RestApi {
             protocol.sessions.handle(request, sink);
         } else if (first.equals("members") && path.size() <= 2) {
             protocol.members.handle(request, sink);
+        } else if (first.equals("snapshot") && path.size() == 1) {
+            protocol.backup.handle(request, sink);
         } else if (first.equals("probe") && path.size() == 2) {
             probe(request, sink);
         } else if (first.equals("faults")) {
@@ -75,12 +77,12 @@ final class RestApi {
         } else {
             sink.accept(RestAnswer.error(HttpResponseStatus.NOT_FOUND, "unknown path",
                     "use /status, /kv/KEY, /kv/KEY/append, /kv/KEY/increment, /sessions, /members, /leader,"
-                            + " /probe/PEER or /events"));
+                            + " /snapshot, /probe/PEER or /events"));
         }
     }
 
-    private static boolean isKv(List<String> path) {
-        return path.size() == 2
+    private static boolean isKv(String method, List<String> path) {
+        return path.size() == 1 && method.equals("POST") || path.size() == 2
                 || path.size() == 3 && (path.get(2).equals("append") || path.get(2).equals("increment"));
     }
 

@@ -31,6 +31,8 @@ final class RestConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private final Queue<FullHttpRequest> waiting = new ArrayDeque<>();
     private boolean busy;
     private EventStream events;
+    /** Null unless a backup is being sent. */
+    private BackupResponse backup;
 
     RestConnection(RestApi api, NodeFacts facts, EventFeed feed) {
         super(false);
@@ -119,6 +121,11 @@ final class RestConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             context.executor().execute(() -> answer(context, response, keepAlive));
             return;
         }
+        if (response instanceof BackupResponse file) {
+            backup = file;
+            file.send(context);
+            return;
+        }
         HttpUtil.setKeepAlive(response, keepAlive);
         if (!keepAlive) {
             context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
@@ -138,7 +145,7 @@ final class RestConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof IdleStateEvent && !busy && events == null) {
+        if (event instanceof IdleStateEvent && (!busy && events == null || backup != null && backup.isStuck())) {
             context.close();
         }
     }

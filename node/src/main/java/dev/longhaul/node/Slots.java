@@ -4,6 +4,7 @@ import dev.longhaul.raft.Bytes;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apiguardian.api.API;
 
@@ -17,7 +18,8 @@ public final class Slots {
     private static final Slot GONE = new Slot(0, Bytes.EMPTY);
 
     private final Map<Bytes, Slot> slots = new HashMap<>();
-    private final Map<Bytes, Slot> changes = new HashMap<>();
+    /** Linked, because {@link #settle} would otherwise scan all the emptied buckets again for each entry. */
+    private final Map<Bytes, Slot> changes = new LinkedHashMap<>();
     private boolean frozen;
 
     /** @param version index of the entry that wrote the value */

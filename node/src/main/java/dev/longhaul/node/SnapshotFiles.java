@@ -13,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 
 import dev.longhaul.raft.Bytes;
 import dev.longhaul.raft.Snapshot;
@@ -39,6 +40,7 @@ final class SnapshotFiles implements AutoCloseable {
     private FileChannel incoming;
     private FileChannel latestFile;
     private Snapshot latest = Snapshot.NONE;
+    private volatile int installed;
 
     /** Writes a state machine. */
     @FunctionalInterface
@@ -57,6 +59,11 @@ final class SnapshotFiles implements AutoCloseable {
 
     private Path file(Snapshot snapshot) {
         return directory.path().resolve(name(snapshot.lastIncludedIndex()));
+    }
+
+    /** Where {@link #write} puts a snapshot. The next start removes the file. */
+    Path unfinished(long lastIncludedIndex) {
+        return directory.path().resolve(name(lastIncludedIndex) + UNFINISHED);
     }
 
     /** The latest, {@link Snapshot#NONE} when there is none. */
@@ -104,7 +111,7 @@ final class SnapshotFiles implements AutoCloseable {
         }
     }
 
-    private static Snapshot header(Path file, DataInputStream in) throws IOException {
+    static Snapshot header(Path file, DataInputStream in) throws IOException {
         int magic = in.readInt();
         if (magic != MAGIC && magic != FIRST_MAGIC) {
             throw FileStorage.corrupt(file, 0, "the file is not in a snapshot format that this version supports");
@@ -129,7 +136,7 @@ final class SnapshotFiles implements AutoCloseable {
      */
     Snapshot write(long lastIncludedIndex, long lastIncludedTerm, Bytes configuration, Content content)
             throws IOException {
-        Path unfinished = directory.path().resolve(name(lastIncludedIndex) + UNFINISHED);
+        Path unfinished = unfinished(lastIncludedIndex);
         try (SnapshotWriter blocks = new SnapshotWriter(directory.disk(), FileChannel.open(unfinished,
                 StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.READ,
                 StandardOpenOption.TRUNCATE_EXISTING))) {
@@ -147,7 +154,7 @@ final class SnapshotFiles implements AutoCloseable {
 
     /** Puts a snapshot that {@link #write} wrote in the place of the latest; false, and it is removed, when a later one has come since. */
     boolean use(Snapshot snapshot) throws IOException {
-        Path unfinished = directory.path().resolve(name(snapshot.lastIncludedIndex()) + UNFINISHED);
+        Path unfinished = unfinished(snapshot.lastIncludedIndex());
         if (snapshot.lastIncludedIndex() <= latest.lastIncludedIndex()) {
             Files.deleteIfExists(unfinished);
             return false;
@@ -161,11 +168,22 @@ final class SnapshotFiles implements AutoCloseable {
 
     private void replaceLatest(Snapshot snapshot) throws IOException {
         if (latestFile != null) {
-            latestFile.close();
-            latestFile = null;
             Files.delete(file(latest));
+            discard(latestFile);
+            latestFile = null;
         }
         latest = snapshot;
+    }
+
+    /** Closes a deleted file in the background: the close frees its blocks, which can outlast an election timeout. */
+    static void discard(FileChannel deleted) {
+        ForkJoinPool.commonPool().execute(() -> {
+            try {
+                deleted.close();
+            } catch (IOException ignored) {
+                // nobody needs the file's content any more
+            }
+        });
     }
 
     /** Stores a part of a leader's snapshot; the last makes the whole durable under its name, with {@link #ALONE} if so. */
@@ -184,10 +202,19 @@ final class SnapshotFiles implements AutoCloseable {
                     StandardCopyOption.ATOMIC_MOVE);
             directory.syncEntries();
             replaceLatest(part.snapshot());
+            installed++;
             if (!alone) {
                 latestFile = FileChannel.open(file, StandardOpenOption.READ);
             }
+        } else if ((part.offset() + part.data().length()) % SnapshotWriter.SYNC_BYTES == 0) {
+            // A single sync at the end would stall the event loop for the whole file.
+            directory.disk().force(incoming, false);
         }
+    }
+
+    /** The number of snapshots received from leaders since the start. */
+    int installed() {
+        return installed;
     }
 
     private void closeIncoming() throws IOException {

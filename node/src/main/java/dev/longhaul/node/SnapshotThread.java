@@ -9,6 +9,8 @@ import dev.longhaul.raft.Snapshot;
 /** Writes snapshots, one at a time, while the event loop goes on. */
 final class SnapshotThread {
     private static final long PAUSE = 10_000_000;
+    /** The log may grow to this fraction of the snapshot. Otherwise loading N bytes would write N squared. */
+    private static final int LOG_SHARE = 4;
 
     private final FileStorage storage;
     private final Inbox inbox;
@@ -19,26 +21,39 @@ final class SnapshotThread {
         this.inbox = inbox;
     }
 
-    /** Whether the log behind the last one has grown as long as a segment, and none is being written. */
+    /** Whether none is being written, and the log after the last one is as long as a segment and a quarter of it. */
     boolean isDue() {
-        return !taking && storage.bytesAfterSnapshot() >= storage.segmentBytes();
+        return !taking && storage.bytesAfterSnapshot() >= Math.max(storage.segmentBytes(),
+                storage.snapshots().latest().size() / LOG_SHARE);
+    }
+
+    boolean isBusy() {
+        return taking;
     }
 
     /** Ends with a {@link Work.SnapshotWritten}. See {@link SnapshotFiles#write}. */
     void begin(long lastIncludedIndex, long lastIncludedTerm, Bytes configuration, SnapshotFiles.Content content) {
+        begin(() -> storage.snapshots().write(lastIncludedIndex, lastIncludedTerm, configuration, content));
+    }
+
+    /** Writes a snapshot, and returns it if it is to replace the latest; otherwise returns {@link Snapshot#NONE}. */
+    @FunctionalInterface
+    interface Job {
+        Snapshot write() throws IOException;
+    }
+
+    /** Ends with a {@link Work.SnapshotWritten}. */
+    void begin(Job job) {
         taking = true;
-        Thread thread = new Thread(() -> write(lastIncludedIndex, lastIncludedTerm, configuration, content),
-                "snapshot");
+        Thread thread = new Thread(() -> write(job), "snapshot");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void write(long lastIncludedIndex, long lastIncludedTerm, Bytes configuration,
-            SnapshotFiles.Content content) {
+    private void write(Job job) {
         Work.SnapshotWritten end;
         try {
-            end = new Work.SnapshotWritten(
-                    storage.snapshots().write(lastIncludedIndex, lastIncludedTerm, configuration, content), null);
+            end = new Work.SnapshotWritten(job.write(), null);
         } catch (IOException | OutOfMemoryError e) {
             end = new Work.SnapshotWritten(Snapshot.NONE, e);
         }

@@ -14,7 +14,7 @@ final class SnapshotWriter extends OutputStream {
     static final int BLOCK = 64 << 10;
     static final int HEADER = 8;
     /** What is not synced must not become so much that a sync of the log would wait for it. */
-    private static final long SYNC_BYTES = 4 << 20;
+    static final long SYNC_BYTES = 4 << 20;
 
     private final Disk disk;
     private final FileChannel channel;

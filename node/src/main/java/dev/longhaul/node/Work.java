@@ -9,6 +9,7 @@ import dev.longhaul.raft.ServerView;
 import dev.longhaul.raft.Snapshot;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** What other threads ask of the event loop. */
 sealed interface Work {
@@ -55,6 +56,15 @@ sealed interface Work {
 
     /** A snapshot of this node's state machine is on the disk, or could not be written. */
     record SnapshotWritten(Snapshot snapshot, Throwable failure) implements Work {}
+
+    /** Another node has opened a new connection to this one. */
+    record Connected(ServerId from) implements Work {}
+
+    /** A client wants a backup of this node's state machine. The snapshot thread calls one of the two consumers. */
+    record Backup(Consumer<BackupFile> written, Consumer<String> failed) implements Work {}
+
+    /** A client wants the log compacted now; {@code sink} is told the index that the snapshot will reach. */
+    record Compact(LongConsumer sink) implements Work {}
 
     /** Somebody else is to lead: {@code target}, or whoever is most up to date; {@code sink} is told what came of it, if anything did. */
     record TransferLeadership(Optional<ServerId> target, Consumer<Reply> sink) implements Work {}

@@ -138,6 +138,17 @@ public final class RaftServer {
         return leadership != null && leadership.isSendingSnapshot(state.now, 10 * state.options.electionTimeoutMax());
     }
 
+    /**
+     * An optional hint from the driver: a server has connected again. A snapshot transfer that backed off while the
+     * server was down resumes within two election timeouts, instead of up to 64.
+     */
+    public void reconnected(ServerId server) {
+        Progress follower = state.leadership() == null ? null : state.leadership().progress(server);
+        if (follower != null && follower.transfer() != null) {
+            follower.transfer().forgetLosses();
+        }
+    }
+
     private void take(Input input) {
         if (input instanceof Input.Received received) {
             receive(received.envelope());

@@ -57,6 +57,11 @@ final class SnapshotTransfer {
         }
     }
 
+    /** The losses so far were those of a broken connection, and say nothing about the new one. */
+    void forgetLosses() {
+        losses = 0;
+    }
+
     boolean isWhole() {
         return acknowledged == snapshot.size();
     }

@@ -96,6 +96,16 @@ class SnapshotsTest {
         assertTrue(script.server.isSendingSnapshot());
     }
 
+    @Test
+    void aFollowerThatReconnectsDoesNotWaitForTheBackoff() {
+        Scripted script = compactedLeader();
+        script.receive(2, new Message.AppendEntriesReply(3, false, 0, 1, 0, script.now));
+        assertEquals(List.of(0L, 4L, 8L), offsets(script.later(2 * Scripted.T_MAX)));
+        assertEquals(List.of(), offsets(script.later(2 * Scripted.T_MAX)));
+        script.server.reconnected(new ServerId(2));
+        assertEquals(List.of(0L, 4L, 8L), offsets(script.later(Scripted.HEARTBEAT)));
+    }
+
     /** Late answers must not set off one copy after the other; a follower that was started anew says for good that it has nothing. */
     @Test
     void aLowerOffsetCountsOnlyWhenNothingElseComes() {
