@@ -11,6 +11,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apiguardian.api.API;
 
 /** The harness's own questions to nodes. They go straight to the node, over no link: what they ask about is timed by the node. */
 public final class NodeRest {
@@ -62,6 +65,18 @@ public final class NodeRest {
                     .method(method, HttpRequest.BodyPublishers.ofString(body)).build()));
         } catch (IOException unreachable) {
             return Optional.empty();
+        }
+    }
+
+    /** Streams the response to a GET into a file, and fails unless its status is 200. */
+    @API(status = API.Status.INTERNAL)
+    public void download(InetSocketAddress node, String path, Path file, Duration timeout) throws IOException {
+        int status = send(HttpRequest.newBuilder(uri(node, path)).timeout(timeout).build(),
+                HttpResponse.BodyHandlers.ofFile(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+                        StandardOpenOption.TRUNCATE_EXISTING))
+                .statusCode();
+        if (status != 200) {
+            throw new IOException("a node responded to GET " + path + " with status " + status);
         }
     }
 
@@ -116,7 +131,11 @@ public final class NodeRest {
     }
 
     private HttpResponse<String> send(HttpRequest request) throws IOException {
-        CompletableFuture<HttpResponse<String>> answer = http.sendAsync(request, ShortText.HANDLER);
+        return send(request, ShortText.HANDLER);
+    }
+
+    private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) throws IOException {
+        CompletableFuture<HttpResponse<T>> answer = http.sendAsync(request, body);
         try {
             return answer.get(request.timeout().orElseThrow().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException slow) {

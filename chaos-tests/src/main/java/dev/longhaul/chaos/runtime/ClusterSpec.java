@@ -14,9 +14,15 @@ import org.apiguardian.api.API;
  *
  * @param name unique within the run, such as {@code c1}
  * @param proxySettings the seed and the stall watch for the packet router, or for a proxy inside the harness
+ * @param filled whether the cluster gets a fill. Its built-in nodes then have a heap of their own size, and cannot
+ *        share containers with other clusters.
  */
 @API(status = API.Status.INTERNAL)
-public record ClusterSpec(String name, Layout layout, SystemUnderTest system, Settings proxySettings) {
+public record ClusterSpec(String name, Layout layout, SystemUnderTest system, Settings proxySettings, boolean filled) {
+    public ClusterSpec(String name, Layout layout, SystemUnderTest system, Settings proxySettings) {
+        this(name, layout, system, proxySettings, false);
+    }
+
     boolean hasBuiltInNodes() {
         return system.rest().isPresent();
     }

@@ -174,7 +174,7 @@ public final class ContainerProvider implements RuntimeProvider {
                         OptionalInt.of(Math.max(layout.world().clients().size(), expectsKills ? USUAL_REGIONS : 0)))
                 : new PodShape(published, clientLinks, gateway.image().name(), setup.direct());
         return new ContainerRuntime(this, cluster, shape.withSysctls(cluster.sysctls()), gateway,
-                expectsKills && cluster.hasBuiltInNodes());
+                expectsKills && cluster.hasBuiltInNodes() && !cluster.filled());
     }
 
     /** Returns pods that an earlier cluster has left, or new ones. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster.own;
 
+import dev.longhaul.chaos.cluster.DataStore;
 import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.NodeOptions;
@@ -44,7 +45,7 @@ record OwnDeployment(OwnSystem system, Ground ground, NodeOptions options, Strea
         NodeOptions own = options.of(node);
         arguments.addAll(timeouts(own.timeouts()));
         arguments.addAll(own.tuning().arguments());
-        return system.start().with(arguments);
+        return options.fill().map(system::startFor).orElse(system.start()).with(arguments);
     }
 
     private List<String> members(String flag, NodeRole role) {
@@ -102,6 +103,11 @@ record OwnDeployment(OwnSystem system, Ground ground, NodeOptions options, Strea
     @Override
     public boolean handOver(int leader, int to) {
         return ok(leader, "POST", "/leader?to=" + to, "", HANDED_OVER_WITHIN).isPresent();
+    }
+
+    @Override
+    public Optional<DataStore> store() {
+        return Optional.of(new OwnStore(system, ground));
     }
 
     @Override

@@ -75,7 +75,8 @@ public final class RealCluster extends RealTimeCluster {
         layout = new Layout(world, system);
         runtime = backend.provider().create(new ClusterSpec(id, layout, system,
                 Settings.defaults().withSeed(streams.named("links").seed()).withStallWatch(lateness(options),
-                        (due, length) -> late(backend, id, journal, due, length, "links"))));
+                        (due, length) -> late(backend, id, journal, due, length, "links")),
+                options.fill().isPresent()));
         pool = new WarmPool(runtime, id, backend::spares);
         links = new EmulatedLinks(layout, id, backend.origin(), journal, streams.named("delays").seed());
         traffic = new TrafficCount(world, system.rest());
