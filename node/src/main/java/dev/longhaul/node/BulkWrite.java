@@ -76,7 +76,7 @@ final class BulkWrite {
 
     private static void require(boolean valid) {
         if (!valid) {
-            throw new BadRequest("the body is not a JSON object of 1 to " + MAX_KEYS + " distinct keys with text values",
+            throw new BadRequest("the body is not a JSON object of 1 to " + MAX_KEYS + " distinct keys and texts",
                     "send a body such as {\"a\":\"1\",\"b\":\"2\"}");
         }
     }

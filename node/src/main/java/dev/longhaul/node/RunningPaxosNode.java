@@ -61,7 +61,8 @@ final class RunningPaxosNode implements StartedNode {
         RestApi api = new RestApi(status, peers, probes,
                 new RestApi.Protocol(new KvApi(config, inbox, OptionalLong::empty, submitter, answers)::handle,
                         RestApi.Handler.absent("leadership transfer"), RestApi.Handler.absent("sessions"),
-                        RestApi.Handler.absent("membership changes"), RestApi.Handler.absent("backups or compaction on request")),
+                        RestApi.Handler.absent("membership changes"),
+                        RestApi.Handler.absent("backups or compaction on request")),
                 faults);
         doors.serve(config, new NodeParts.Visitors(peers, probes, distances, (from, frame) -> {
             if (!(frame instanceof Frame.Paxos paxos)) {

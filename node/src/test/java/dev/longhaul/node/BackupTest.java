@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.raft.Bytes;
+import dev.longhaul.raft.Entry;
+import dev.longhaul.raft.ServerId;
+import dev.longhaul.raft.Write;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -157,6 +163,26 @@ class BackupTest {
             assertTrue(nodes.send(2, "GET", "/snapshot", "", "Longhaul-Timeout-Ms", "100").statusCode() >= 503);
             assertTrue(restore(0, backUp(nodes, 2, "?stale=true"), temporary.resolve("new")).contains("keys 200"));
         }
+    }
+
+    @Test
+    void theLogMayGrowToAQuarterOfALargeSnapshot() throws IOException {
+        try (FileStorage storage = FileStorage.open(temporary, new ServerId(0), 65_536).storage()) {
+            SnapshotThread thread = new SnapshotThread(storage, new Inbox());
+            append(storage, 1);
+            assertTrue(thread.isDue());
+            storage.use(storage.snapshots().write(1, 1, Bytes.EMPTY, out -> out.write(new byte[1_000_000])));
+            append(storage, 2);
+            append(storage, 3);
+            assertFalse(thread.isDue());
+            append(storage, 4);
+            assertTrue(thread.isDue());
+        }
+    }
+
+    private static void append(FileStorage storage, long index) throws IOException {
+        storage.write(new Write(index, Optional.empty(), OptionalLong.empty(),
+                List.of(new Entry(index, 1, Entry.Kind.COMMAND, Bytes.of(new byte[100_000])))));
     }
 
     @Test
