@@ -3,11 +3,17 @@ package dev.longhaul.chaos.cli;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Optimiser;
 import dev.longhaul.chaos.experiment.Summary;
+import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.DocumentedFile;
+import dev.longhaul.chaos.scenario.Setting;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.finding.FindingList.Baseline;
+import dev.longhaul.results.report.finding.RecordInputs;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -26,9 +32,26 @@ final class ReportCommand implements Callable<Integer> {
     @Option(names = "--documented", paramLabel = "FILE", description = "A YAML file of vendor-documented figures to add to the decision page.")
     private Optional<Path> documented = Optional.empty();
 
+    @Option(names = "--author", paramLabel = "TEXT", description = "The author that the test record names.")
+    private Optional<String> author = Optional.empty();
+
+    @Option(names = "--baseline", paramLabel = "DIR", description = {
+            "An earlier run. The test record marks each finding as new, unchanged or fixed since that run."})
+    private Optional<String> baseline = Optional.empty();
+
     @Override
     public Integer call() throws Exception {
         Writable.input(directory);
+        Optional<String> name = author.map(text -> parse(Settings.AUTHOR, text));
+        Optional<Baseline> earlier = baseline.map(text -> parse(Settings.BASELINE, text));
+        if (name.isPresent() || earlier.isPresent()) {
+            RunHeader run = RunReader.header(directory);
+            if (earlier.filter(before -> !before.precedes(run)).isPresent()) {
+                throw new BadOption("--baseline", baseline.orElseThrow(), "that run did not start before " + run.id()
+                        + ". Pass the later run as DIR, and the earlier run as --baseline.");
+            }
+            RecordInputs.read(directory).with(name, earlier).write(directory);
+        }
         if (documented.isPresent()) {
             Documented.write(directory, DocumentedFile.read(documented.get()));
         }
@@ -37,5 +60,13 @@ final class ReportCommand implements Callable<Integer> {
         Path page = Report.write(analysis, directory);
         System.out.println(Summary.ending(analysis, page));
         return ExitCode.of(analysis, "failed".equals(analysis.run().header().status())).code();
+    }
+
+    private static <T> T parse(Setting<T> setting, String text) {
+        try {
+            return setting.parser().parse(setting.name(), text);
+        } catch (BadChoice wrong) {
+            throw new BadOption("--" + setting.name(), text, wrong.cure());
+        }
     }
 }

@@ -10,8 +10,11 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.finding.RecordInputs;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 
 /** Analyzes a run after its last trial, writes the report, and decides the exit code. */
 record RunConclusion(RunConfig config, Console console, RunWriter writer, Header header, ShutdownHook stop) {
@@ -68,6 +71,7 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
             if (config.find(Settings.DOCUMENTED).isPresent()) {
                 Documented.write(writer.directory(), config.get(Settings.DOCUMENTED));
             }
+            keepRecordInputs(analysis);
             report = Report.write(analysis.with(ended), writer.directory());
             // last, with the room that is kept for it: what it says has to be true
             stop.header(ended);
@@ -77,5 +81,13 @@ record RunConclusion(RunConfig config, Console console, RunWriter writer, Header
         }
         console.block(System.lineSeparator() + Summary.ending(analysis.with(ended), report));
         return new Finished(writer.directory(), report, analysis, exit);
+    }
+
+    private void keepRecordInputs(Analysis analysis) throws IOException {
+        RecordInputs inputs = new RecordInputs("", Instant.now().toString(), List.of())
+                .with(config.find(Settings.AUTHOR), config.find(Settings.BASELINE));
+        if (inputs.requested() || analysis.cells().stream().anyMatch(result -> !result.cell().own())) {
+            inputs.write(writer.directory());
+        }
     }
 }

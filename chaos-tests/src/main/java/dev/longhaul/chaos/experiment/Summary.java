@@ -63,6 +63,10 @@ public final class Summary {
         if (Files.exists(decision)) {
             lines.add("decision page: " + decision.toAbsolutePath().normalize());
         }
+        Path testRecord = report.resolveSibling(Report.RECORD);
+        if (Files.exists(testRecord)) {
+            lines.add("test record: " + testRecord.toAbsolutePath().normalize());
+        }
         lines.add(TerminalText.paragraph("Result: " + headline));
         lines.add("report: " + report.toAbsolutePath().normalize());
         return String.join(NEWLINE, lines);

@@ -155,9 +155,15 @@ public final class RunProperties {
                 // A list of sites means the same without spaces and brackets, which a shell would interpret.
                 boolean sites = name.equals(Settings.SITES.name())
                         || name.equals(Settings.REGIONS.name()) && CloudSites.isList(value);
-                line.append(" -D").append(name).append('=').append(sites ? value.replaceAll("[\\s\\[\\]]", "") : value);
+                line.append(" -D").append(name).append('=')
+                        .append(sites ? value.replaceAll("[\\s\\[\\]]", "") : quoted(value));
             }
         });
         return line.toString();
+    }
+
+    /** Quotes a value that a POSIX shell would split or interpret. */
+    private static String quoted(String value) {
+        return value.matches("[^\\s'\"`$\\\\&;|<>()!*?{}]*") ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 }

@@ -21,6 +21,7 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.report.finding.FindingList.Baseline;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -275,7 +276,7 @@ public final class Settings {
 
     public static final Setting<String> AUTHOR = add(Setting.of(OUTPUT, "author", "TEXT", Parsers::line)
             .ignoredIn(CHAOS, SCENARIO).help("The author that the [test record](../guides/test-record.md) names."));
-    public static final Setting<Path> BASELINE = add(Setting.of(OUTPUT, "baseline", "DIR", Parsers::path)
+    public static final Setting<Baseline> BASELINE = add(Setting.of(OUTPUT, "baseline", "DIR", BaselineRun::read)
             .ignoredIn(CHAOS, SCENARIO)
             .help("An earlier run. The [test record](../guides/test-record.md) marks each finding as new, unchanged or"
                     + " fixed since that run."));

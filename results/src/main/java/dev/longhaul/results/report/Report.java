@@ -7,11 +7,12 @@ import dev.longhaul.results.play.FilmPages;
 import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.report.decision.DecisionPage;
+import dev.longhaul.results.report.decision.RecordPage;
 import dev.longhaul.results.report.export.JunitXml;
 import dev.longhaul.results.report.export.MetricsJson;
 import dev.longhaul.results.report.export.SummaryCsv;
+import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.page.AtomicFile;
-import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.run.Headline;
@@ -30,6 +31,8 @@ public final class Report {
     public static final String PAGE = "report.html";
     /** The page for whoever chooses between systems, where a run compares some. */
     public static final String DECISION = "decision.html";
+    /** The test record alone, for printing. */
+    public static final String RECORD = "record.html";
 
     private Report() {
     }
@@ -52,7 +55,7 @@ public final class Report {
      */
     public static Path write(Analysis analysis, Path directory) throws IOException {
         Map<String, String> files = files(analysis, Documented.read(directory),
-                FailedTest.read(directory));
+                FailedTest.read(directory), RecordInputs.read(directory));
         for (Map.Entry<String, String> file : files.entrySet()) {
             AtomicFile.write(directory.resolve(file.getKey()), file.getValue());
         }
@@ -70,24 +73,31 @@ public final class Report {
     }
 
     static Map<String, String> files(Analysis analysis, List<Documented> documented) {
-        return files(analysis, documented, Optional.empty());
+        return files(analysis, documented, Optional.empty(), RecordInputs.NONE);
     }
 
     /**
      * @param documented what the decision page shows beside what was measured
      * @param failed the test whose run it was
      */
-    static Map<String, String> files(Analysis analysis, List<Documented> documented, Optional<FailedTest> failed) {
+    static Map<String, String> files(Analysis analysis, List<Documented> documented, Optional<FailedTest> failed,
+            RecordInputs inputs) {
         Facts facts = new Facts(analysis);
         Map<String, String> files = new LinkedHashMap<>();
         RunReport report = new RunReport(facts, failed);
         Document page = report.page();
         List<Picture> pictures = new ArrayList<>(page.pictures());
         files.put(PAGE, page.html());
-        if (facts.products() && failed.isEmpty()) {
-            Document decision = DecisionPage.of(facts, documented);
-            files.put(DECISION, decision.html());
-            pictures.addAll(decision.pictures());
+        boolean compares = facts.products() && failed.isEmpty();
+        if (compares || inputs.requested()) {
+            RecordPage testRecord = new RecordPage(facts, inputs);
+            files.put(RECORD, testRecord.document().html());
+            files.put("findings.json", testRecord.json());
+            if (compares) {
+                Document decision = DecisionPage.of(facts, documented, testRecord);
+                files.put(DECISION, decision.html());
+                pictures.addAll(decision.pictures());
+            }
         }
         pictures.forEach(picture -> files.put(Document.file(picture), picture.file()));
         pictures.stream().map(Picture::trial).filter(trial -> !trial.isEmpty()).distinct()

@@ -4,11 +4,14 @@ import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.decision.Ranking;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.recovery.RecoverySection;
@@ -45,7 +48,15 @@ public final class DecisionPage {
 
     /** @param documented products that were not measured, as their documentation describes them */
     public static Document of(Facts facts, List<Documented> documented) {
-        return new DecisionPage(facts, documented).document();
+        return of(facts, documented, new RecordPage(facts, RecordInputs.NONE));
+    }
+
+    public static Document of(Facts facts, List<Documented> documented, RecordPage testRecord) {
+        Document page = new DecisionPage(facts, documented).document();
+        testRecord.write(page.section(RecordPage.ID, "Test record").note(Prose.of("To print the record alone, open ")
+                .link(Report.RECORD, Report.RECORD).text(". The ").link("full report", Report.PAGE)
+                .text(" has every confidence interval and the source of every RTT.")));
+        return page;
     }
 
     private List<Product> products(Ranking ranking, List<Assessment> all) {
@@ -79,7 +90,6 @@ public final class DecisionPage {
                 + "combination of client region and leader region. “Manual steps” is the largest number of recovery "
                 + "steps that an operator had to perform after one fault.");
         TestRecord.limits(page.section("limits", "Limits"), facts, products.stream());
-        TestRecord.method(page.section("method", "Test record"), facts);
         return page;
     }
 

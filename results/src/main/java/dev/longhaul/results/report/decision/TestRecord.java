@@ -6,8 +6,6 @@ import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Ranking;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.RunHeader.EarlierRun;
-import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -23,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What was tested, what was not, and how to repeat the run. */
+/** The context and the limits of the decision page. {@link RecordPage} has the record that can be filed. */
 final class TestRecord {
     private TestRecord() {
     }
@@ -78,28 +76,5 @@ final class TestRecord {
                         Table.Cell.of(Numbers.count(left.trials()), left.trials()),
                         left.why())));
         section.details("Planned trials that did not run", skipped);
-    }
-
-    static void method(Section section, Facts facts) {
-        RunHeader run = facts.header();
-        section.text(Prose.of("The ").link("full report", Report.PAGE)
-                .text(" has every confidence interval and the source of every RTT."));
-        Table systems = new Table("Product", "Version", "License", "Image", "Links");
-        boolean existing = facts.backend().existingCluster();
-        run.systems().forEach(system -> systems.row(existing ? system.title() : new ChoiceNames(run).of(system),
-                system.version(), system.licence(), system.image(), existing ? "none" : system.links()));
-        Table worlds = new Table("Topology", "Description", "Node regions", "Added latency");
-        run.worlds().forEach(world -> worlds.row(world.name(), world.title(), String.join(", ", world.nodesWithRoles()),
-                RunNotes.roundTrips(world)));
-        section.details("", "Versions and topologies").text("The trials ran " + facts.backend().phrase() + ".")
-                .table("Products", systems)
-                .table("Topologies", worlds);
-        section.details("", "Repeat run " + run.id())
-                .text(run.earlierRuns().isEmpty()
-                        ? ""
-                        : "This page includes the trials of these earlier runs: "
-                                + Words.list(run.earlierRuns().stream().map(EarlierRun::id).toList()) + ".")
-                .code(Stream.concat(run.earlierRuns().stream().map(EarlierRun::command), Stream.of(run.command()))
-                        .collect(Collectors.joining("\n")));
     }
 }

@@ -3,6 +3,7 @@ package dev.longhaul.results.report.page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -18,6 +19,19 @@ public final class Grid {
 
     public Grid(List<Value> head) {
         this.head = List.copyOf(head);
+    }
+
+    /** Returns a table of text in regular type, in which a line break in a cell is kept. */
+    public static Grid plain(String... head) {
+        Grid grid = new Grid(Stream.of(head).map(Value::of).toList());
+        grid.style = "plain";
+        return grid;
+    }
+
+    /** Adds a class of the style sheet. */
+    public Grid styled(String cssClass) {
+        style += " " + cssClass;
+        return this;
     }
 
     /** Draws a bar under each figure, scaled to the largest figure of its column. */

@@ -8,7 +8,8 @@ import org.apiguardian.api.API;
 /** Warns the reader where the kind of links affects the figures. The console and the pages use the same text. */
 @API(status = API.Status.INTERNAL)
 public final class LinkNotes {
-    private static final String PROXY_EFFECTS = "A proxy acknowledges TCP segments during a partition, so recovery"
+    /** What a run on a TCP proxy does not show. */
+    public static final String PROXY_EFFECTS = "A proxy acknowledges TCP segments during a partition, so recovery"
             + " after a partition looks too fast, connect and TCP timeouts do not fire, and TCP sysctls have no"
             + " effect. A proxy only models packet loss.";
 

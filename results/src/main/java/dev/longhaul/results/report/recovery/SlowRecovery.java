@@ -17,7 +17,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record SlowRecovery(Facts facts, Cell cell, RecoveryTimes fault, Sample times) {
-    private static final long SLOW = 10_000_000_000L;
+    /** A recovery of at least this many nanoseconds is slow. */
+    public static final long SLOW = 10_000_000_000L;
 
     /** Returns the longest recovery of these configurations, if it is slow. */
     public static Optional<SlowRecovery> of(Facts facts, Stream<Cell> cells) {

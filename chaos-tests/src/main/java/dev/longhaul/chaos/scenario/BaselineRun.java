@@ -1,0 +1,19 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.results.report.finding.FindingList.Baseline;
+import java.io.IOException;
+
+/** Reads the run that {@code -Dbaseline} names before any trial starts, and before old runs are removed. */
+final class BaselineRun {
+    private BaselineRun() {
+    }
+
+    /** @throws BadChoice if there is no run with trials */
+    static Baseline read(String name, String text) {
+        try {
+            return Baseline.read(Parsers.path(name, text));
+        } catch (IOException unreadable) {
+            throw new BadChoice(name, text, unreadable.getMessage());
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.longhaul.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.results.record.RunReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TestRecordCommandTest {
+    @TempDir
+    private Path folder;
+
+    /** Returns the error output. */
+    private static String execute(String... arguments) {
+        StringWriter err = new StringWriter();
+        Main.line().setOut(new PrintWriter(new StringWriter())).setErr(new PrintWriter(err, true)).execute(arguments);
+        return err.toString();
+    }
+
+    private String simulate(String runs, String... more) {
+        return execute(Stream.concat(Stream.of("run", "--runs=" + folder.resolve(runs), "-Dcluster=simulated",
+                "-Dregions=single-zone", "-Dtrials=1", "-Dtwin=off", "-Dtimeouts=800-1200", "-Dsuites=TimeToLeader",
+                "-Dfaults=kill", "-Dseed=1"), Stream.of(more)).toArray(String[]::new));
+    }
+
+    private Path run(String runs, String... more) throws IOException {
+        assertThat(simulate(runs, more)).isEmpty();
+        try (Stream<Path> all = Files.list(folder.resolve(runs))) {
+            return all.filter(Files::isDirectory).findFirst().orElseThrow();
+        }
+    }
+
+    @Test
+    void theRecordIsRebuiltWithoutItsBaseline() throws IOException {
+        Path first = run("first", "-Dobjective.rto=100ms");
+        assertThat(first.resolve("record.html")).doesNotExist();
+        Path second = run("second", "-Dobjective.rto=100ms", "-Dauthor=Ann O'Neil", "-Dbaseline=" + first);
+        String page = Files.readString(second.resolve("record.html"));
+        assertThat(page).contains("Neil", "[Unchanged] RTO missed", "<dd>Simulation</dd>");
+        assertThat(RunReader.header(second).command()).contains(" -Dauthor='Ann O'\\''Neil' ");
+        assertThat(execute("report", first.toString(), "--baseline", second.toString()))
+                .contains("--baseline " + second + ": that run did not start before");
+
+        Files.delete(first.resolve("run.json"));
+        Files.delete(second.resolve("record.html"));
+        assertThat(execute("report", second.toString())).isEmpty();
+        assertThat(Files.readString(second.resolve("record.html"))).isEqualTo(page);
+        assertThat(execute("report", second.toString(), "--author", "Bo")).isEmpty();
+        assertThat(Files.readString(second.resolve("record.html"))).contains("<dd>Bo</dd>", "[Unchanged] RTO missed");
+    }
+
+    @Test
+    void wrongInputIsRefusedBeforeAnythingIsWritten() {
+        assertThat(simulate("runs", "-Dbaseline=" + folder)).contains("-Dbaseline=" + folder, "not a run directory");
+        assertThat(folder.resolve("runs")).doesNotExist();
+        assertThat(execute("report", folder.toString(), "--author", "a\nb")).contains("--author", "Use one line");
+    }
+}

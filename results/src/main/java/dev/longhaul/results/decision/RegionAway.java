@@ -1,0 +1,122 @@
+package dev.longhaul.results.decision;
+
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Lateness;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+
+/**
+ * The service that clients in the surviving regions got in the region-loss trials of one configuration. A request
+ * belongs to the period in which it was due, so that slow requests count as often as fast ones.
+ *
+ * @param unresumed the trials in which a surviving region could not write until the lost region returned
+ * @param before includes the fault-free trials, because a fault follows the warm-up almost at once
+ * @param failover until every surviving region has had a write acknowledged
+ * @param after from then until the lost region begins to return
+ */
+@API(status = API.Status.INTERNAL)
+public record RegionAway(int trials, int unresumed, Period before, Period failover, Period after) {
+    /** A request that is due this shortly before a fault or a heal may be affected by it. */
+    private static final long MARGIN = 1_000_000_000;
+
+    /**
+     * The requests of one period, without local reads.
+     *
+     * @param writes the latency of the acknowledged writes, including retries
+     * @param failed the requests that were refused or got no answer
+     */
+    public record Period(Sample writes, Sample reads, int requests, int failed) {
+        private static Period of(List<Operation> all) {
+            // A refusal that names a version is the correct answer to a conditional write.
+            long failed = all.stream().filter(
+                    one -> one.outcome() == Outcome.UNKNOWN || one.outcome() == Outcome.REFUSED && one.version() == 0)
+                    .count();
+            return new Period(latency(all, true), latency(all, false), all.size(), (int) failed);
+        }
+
+        private static Sample latency(List<Operation> all, boolean writes) {
+            return Sample.of(all.stream().filter(one -> one.outcome() == Outcome.OK && one.writes() == writes)
+                    .mapToLong(one -> one.end() - one.t()));
+        }
+    }
+
+    /** Returns the figures of every configuration of a run. */
+    public static Map<Cell, RegionAway> of(Analysis analysis) {
+        Lateness lateness = Lateness.of(analysis.run());
+        Map<String, List<Operation>> requests = analysis.run().operations().stream()
+                .filter(one -> !one.op().equals("stale_get") && !lateness.excuses(one))
+                .collect(Collectors.groupingBy(Operation::trial));
+        Map<Cell, RegionAway> all = new HashMap<>();
+        analysis.cells().forEach(result -> analysis.run().header().worlds().stream()
+                .filter(world -> world.name().equals(result.cell().world())).findFirst()
+                .ifPresent(world -> all.put(result.cell(), of(world.nodes(), requests, analysis.trials().stream()
+                        .filter(one -> one.trial().valid() && one.trial().cell().equals(result.cell())).toList()))));
+        return all;
+    }
+
+    private static RegionAway of(List<String> regions, Map<String, List<Operation>> requests, List<TrialResult> all) {
+        List<Operation> before = new ArrayList<>();
+        List<Operation> failover = new ArrayList<>();
+        List<Operation> after = new ArrayList<>();
+        Set<String> survivors = new HashSet<>();
+        int trials = 0;
+        int unresumed = 0;
+        for (TrialResult result : all) {
+            TrialRecord trial = result.trial();
+            if (trial.kind() != TrialKind.REGION_LOSS || result.fault().isEmpty()) {
+                continue;
+            }
+            FaultRecord fault = result.fault().get();
+            long heal = fault.healBegun() > 0 ? fault.healBegun() : trial.phases().to();
+            List<Operation> own = select(requests, trial, one -> !fault.cutsOff(one.client(), regions));
+            List<Operation> away = due(own, fault.inEffect(), heal);
+            if (away.isEmpty()) {
+                continue;
+            }
+            long resumed = Math.min(heal, resumed(away));
+            trials++;
+            unresumed += resumed == heal ? 1 : 0;
+            away.forEach(one -> survivors.add(one.client()));
+            before.addAll(due(own, trial.phases().warm(), fault.t() - MARGIN));
+            failover.addAll(due(own, fault.inEffect(), resumed));
+            after.addAll(due(own, resumed, heal - MARGIN));
+        }
+        all.stream().map(TrialResult::trial)
+                .filter(trial -> trial.kind() == TrialKind.QUIET || trial.kind() == TrialKind.WRITES)
+                .forEach(trial -> before.addAll(due(select(requests, trial, one -> survivors.contains(one.client())),
+                        trial.phases().from(), trial.phases().to())));
+        return new RegionAway(trials, unresumed, Period.of(before), Period.of(failover), Period.of(after));
+    }
+
+    /** Returns when the last region had its first write acknowledged; {@code Long.MAX_VALUE} if one never had. */
+    private static long resumed(List<Operation> away) {
+        return away.stream().filter(Operation::writes)
+                .collect(Collectors.toMap(Operation::client,
+                        one -> one.outcome() == Outcome.OK ? one.end() : Long.MAX_VALUE, Math::min))
+                .values().stream().max(Long::compare).orElse(Long.MAX_VALUE);
+    }
+
+    private static List<Operation> select(Map<String, List<Operation>> requests, TrialRecord trial,
+            Predicate<Operation> wanted) {
+        return requests.getOrDefault(trial.trial(), List.of()).stream().filter(wanted).toList();
+    }
+
+    private static List<Operation> due(List<Operation> requests, long from, long to) {
+        return requests.stream().filter(one -> one.t() >= from && one.t() < to).toList();
+    }
+}

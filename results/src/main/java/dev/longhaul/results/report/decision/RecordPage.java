@@ -1,0 +1,221 @@
+package dev.longhaul.results.report.decision;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Confidence;
+import dev.longhaul.results.decision.Confidence.Claim;
+import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.decision.Lost;
+import dev.longhaul.results.decision.RegionAway;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.report.finding.Finding;
+import dev.longhaul.results.report.finding.FindingList;
+import dev.longhaul.results.report.finding.RecordInputs;
+import dev.longhaul.results.report.finding.Subject;
+import dev.longhaul.results.report.page.Document;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.RunNotes;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** The record of a resilience test: the last section of {@code decision.html}, and all of {@code record.html}. */
+@API(status = API.Status.INTERNAL)
+public final class RecordPage {
+    /** The id of the record's section. The style sheet starts a new printed page there. */
+    static final String ID = "record";
+    /** With fewer requests, a period has no median and no error rate. */
+    private static final int MIN_REQUESTS = 10;
+
+    private final Facts facts;
+    private final RecordInputs inputs;
+    private final List<Subject> subjects;
+    private final FindingList findings;
+    private final Map<Cell, RegionAway> away;
+
+    public RecordPage(Facts facts, RecordInputs inputs) {
+        this.facts = facts;
+        this.inputs = inputs;
+        subjects = Subject.of(facts);
+        findings = FindingList.of(facts, inputs.baseline());
+        away = RegionAway.of(facts.analysis);
+    }
+
+    /** Returns the record as a page of its own. */
+    public Document document() {
+        Document page = new Document("Longhaul · " + RunNotes.date(facts.header()),
+                "Resilience test record " + facts.header().id());
+        write(page.top());
+        return page;
+    }
+
+    /** Returns the text of {@code findings.json}. */
+    public String json() {
+        return inputs.json(facts.header(), findings);
+    }
+
+    void write(Section section) {
+        RecordScope scope = new RecordScope(facts, inputs);
+        Map<String, String> summary = scope.identity();
+        summary.put("Result", subjects.stream()
+                .map(one -> one.name() + ": " + DecisionTitle.status(one.assessment()).label().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining("; ")));
+        summary.put("Open findings",
+                Numbers.count(findings.entries().size() - findings.count(FindingList.Status.FIXED)));
+        section.facts(summary);
+        HarnessNotes.title(facts.header()).ifPresent(failure -> section.error(Prose.of(failure)));
+        RunNotes.addWarnings(section, facts);
+        section.note("This record reports measurements. It claims no compliance with any standard or regulation.");
+        scope.tested(section.heading("1. What was tested"));
+        scope.evidence(section.heading("2. Kind of evidence"));
+        objectives(section.heading("3. Objectives and results"));
+        regionAway(section.heading("4. Service while a region is away"));
+        findings(section.heading("5. Findings"));
+        Grid signatures = Grid.plain("Role", "Name", "Date", "Signature").styled("signatures");
+        Stream.of("Tested by", "Reviewed by", "Approved by")
+                .forEach(role -> signatures.row(Stream.of(role, "", "", "").map(Value::of).toList()));
+        section.heading("6. Signatures").grid(signatures);
+    }
+
+    private void objectives(Section section) {
+        Goals goals = facts.decision().goals();
+        section.text("Clients must be served again within " + Numbers.duration(goals.service()) + " of a fault (RTO). "
+                + (goals.loss() == 0
+                        ? "No acknowledged write may be lost"
+                        : "Lost writes may be at most " + Numbers.duration(goals.loss()) + " old")
+                + " (RPO). A revocation must take effect in every region within "
+                + Numbers.duration(goals.revocation()) + ". An objective is confirmed if the trials show, at 95% "
+                + "confidence, that at least 95% of such failures meet it.");
+        for (Subject subject : subjects) {
+            Grid grid = Grid.plain(subject.name() + ": " + DecisionTitle.status(subject.assessment()).text(), "Result",
+                    "Worst case", "Confidence (95%)").styled("objectives");
+            Confidence.of(subject.assessment()).claims().forEach(claim -> grid.row(List.of(
+                    Value.of(subject.objective(claim)), result(claim), worst(subject.assessment(), claim),
+                    confidence(claim))));
+            section.grid(grid);
+        }
+        if (subjects.size() < facts.decision().choices().size()) {
+            section.note("The built-in node ran only as a reference, so this record does not assess it.");
+        }
+    }
+
+    private static Value result(Claim claim) {
+        String trials = Words.count(claim.trials(), "trial", "trials");
+        int met = claim.trials() - claim.undecided();
+        if (claim.misses() > 0) {
+            return Value.of("Missed in " + claim.misses() + " of " + trials).status(Status.MISSES_OBJECTIVE);
+        }
+        if (met == 0) {
+            return Value.of(claim.trials() == 0 ? "Not tested" : "Undecided in " + trials).status(Status.UNKNOWN);
+        }
+        return Value.of("Met in " + met + " of " + trials)
+                .status(claim.status() == Confidence.Status.MET ? Status.PASS : Status.PROVISIONAL)
+                .note(claim.undecided() == 0 ? "" : claim.undecided() + " undecided");
+    }
+
+    private static Value worst(Assessment product, Claim claim) {
+        Lost lost = product.choice().lost();
+        return Value.of(claim.trials() == 0 ? "–" : switch (claim.objective()) {
+            case RTO -> Words.longest(product.waits(claim.kinds().get(0)));
+            case RPO -> Words.count(lost.writes(), "write", "writes") + " lost"
+                    + (lost.writes() == 0 ? "" : ", up to " + Numbers.duration(lost.reach()) + " old");
+            case REVOCATION -> product.revocationDelay().longest() == 0
+                    ? "0 s"
+                    : Words.longest(product.revocationDelay());
+        });
+    }
+
+    private static Value confidence(Claim claim) {
+        String bound = "up to " + Numbers.percent(claim.upperBound()).replace("> 99.9", "100") + " may miss";
+        return Value.of(claim.trials() == 0 ? "–" : switch (claim.status()) {
+            case MET -> "Confirmed: " + bound;
+            case OPEN -> "Not confirmed: " + bound;
+            case MISSED -> "Refuted: more than 5% miss";
+        });
+    }
+
+    private void regionAway(Section section) {
+        List<Subject> measured = subjects.stream().filter(subject -> away.get(subject.cell()).trials() > 0).toList();
+        if (!measured.isEmpty()) {
+            section.text("The figures cover the clients in the surviving regions. The failover lasts until each of "
+                    + "those regions has had a write acknowledged. “Before the fault” includes the trials without a "
+                    + "fault, in which the leader may be in another region. Latency is that of successful "
+                    + "requests, including retries. A p99 needs "
+                    + Sample.MIN_FOR_P99 + " requests, so smaller samples show their maximum.");
+        }
+        for (Subject subject : measured) {
+            RegionAway figures = away.get(subject.cell());
+            section.grid(Grid.plain(subject.name() + ": " + Words.count(figures.trials(), "trial", "trials"),
+                    "Writes", "Reads", "Error rate").styled("periods")
+                    .row(period(Value.of("Before the fault"), figures.before()))
+                    .row(period(Value.of("During the failover").note(figures.unresumed() == 0
+                            ? ""
+                            : "lasted until the region returned in " + figures.unresumed() + " of "
+                                    + Words.count(figures.trials(), "trial", "trials")),
+                            figures.failover()))
+                    .row(period(Value.of("After the failover"), figures.after())));
+        }
+        List<String> others = subjects.stream().filter(one -> !measured.contains(one)).map(Subject::name).toList();
+        section.text(others.isEmpty()
+                ? ""
+                : "Not measured for " + Words.list(others)
+                        + ": no valid region-loss trial had clients in another region.");
+    }
+
+    private static List<Value> period(Value name, RegionAway.Period period) {
+        return List.of(name, latency(period.writes()), latency(period.reads()), period.requests() < MIN_REQUESTS
+                ? tooFew(period.requests())
+                : Value.of(Numbers.percent((double) period.failed() / period.requests()))
+                        .note(Numbers.count(period.failed()) + " of " + Numbers.count(period.requests())
+                                + " requests"));
+    }
+
+    private static Value latency(Sample sample) {
+        return sample.n() < MIN_REQUESTS
+                ? tooFew(sample.n())
+                : Value.of("median " + Words.middle(sample) + sample.p99()
+                        .map(p99 -> ", p99 " + Numbers.duration(p99.value())).orElse(", max " + Words.longest(sample)))
+                        .note("n = " + Numbers.count(sample.n()));
+    }
+
+    private static Value tooFew(int n) {
+        return Value.missing("not measured").note("n = " + n);
+    }
+
+    private void findings(Section section) {
+        if (findings.entries().isEmpty()) {
+            section.text(subjects.isEmpty() ? "The run assessed no system." : "The trials produced no findings.");
+        } else if (inputs.baseline().isPresent()) {
+            section.text("Since the baseline: " + Stream.of(FindingList.Status.values())
+                    .filter(status -> status != FindingList.Status.OPEN)
+                    .map(status -> findings.count(status) + " " + status.label()).collect(Collectors.joining(", "))
+                    + ". A finding is new if the baseline did not have it, even if the baseline did not test for it. "
+                    + "It is fixed only if at least as many trials, under the same conditions, no longer show it.");
+        }
+        Grid grid = Grid.plain("Finding", "Evidence", "Remedy", "Owner", "Due date").styled("findings");
+        for (FindingList.Entry entry : findings.entries()) {
+            Finding finding = entry.finding();
+            boolean fixed = entry.status() == FindingList.Status.FIXED;
+            String status = entry.status() == FindingList.Status.OPEN
+                    ? ""
+                    : "[" + Words.sentence(entry.status().label()) + "] ";
+            grid.row(List.of(Value.of(status + finding.title()).note(finding.product()).note(finding.id()),
+                    entry.retest().isEmpty()
+                            ? Value.of(finding.evidence())
+                            : Value.of(entry.retest()).note("Baseline: " + finding.evidence()),
+                    Value.of(fixed ? "–" : finding.remedy()), Value.of(""), Value.of("")));
+        }
+        section.grid(grid);
+    }
+}

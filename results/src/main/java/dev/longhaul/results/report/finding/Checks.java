@@ -1,0 +1,348 @@
+package dev.longhaul.results.report.finding;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.check.Safety;
+import dev.longhaul.results.check.TrialCheck;
+import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Choice;
+import dev.longhaul.results.decision.Confidence;
+import dev.longhaul.results.decision.Confidence.Claim;
+import dev.longhaul.results.decision.Withdrawn;
+import dev.longhaul.results.measure.ClientView;
+import dev.longhaul.results.measure.RecoveryTimes;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceFault;
+import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.SplitBrain;
+import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.record.TransferRecord;
+import dev.longhaul.results.record.TransferRecord.Keys;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.VerdictWords;
+import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.recovery.SlowRecovery;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Derives the checks of one configuration from its figures, the gravest first. Their names must never change. */
+final class Checks {
+    private final Subject subject;
+    private final Assessment assessment;
+    private final Choice choice;
+    private final Confidence confidence;
+    private final Map<String, TrialRecord> trials = new LinkedHashMap<>();
+    private final List<Check> all = new ArrayList<>();
+
+    private Checks(Subject subject) {
+        this.subject = subject;
+        assessment = subject.assessment();
+        choice = assessment.choice();
+        confidence = Confidence.of(assessment);
+        subject.facts().analysis.trials().stream().map(TrialResult::trial)
+                .filter(trial -> trial.cell().equals(subject.cell()))
+                .forEach(trial -> trials.put(trial.trial(), trial));
+    }
+
+    static List<Check> of(Subject subject) {
+        Checks checks = new Checks(subject);
+        subject.facts().analysis.clients(subject.cell())
+                .ifPresent(clients -> Stream.of(TrialKind.values())
+                        .forEach(kind -> checks.safety(clients.safety(), kind)));
+        Stream.of(TrialKind.values()).filter(TrialKind::movesData).forEach(checks::lostKeys);
+        checks.choice.cell().project().ifPresent(checks::singlePoints);
+        checks.verdict();
+        Assessment.FAULTS.forEach(checks::rto);
+        checks.revocation();
+        checks.choice.cell().splitBrain().forEach(checks::staleLeader);
+        checks.noRecovery();
+        subject.facts().figures(subject.cell()).recoveries().forEach(checks::slowRecovery);
+        Assessment.FAULTS.forEach(checks::manualSteps);
+        return checks.all;
+    }
+
+    /** Returns the checks of the evidence itself. */
+    static List<Check> gaps(Subject subject) {
+        Checks checks = new Checks(subject);
+        checks.gaps();
+        return checks.all;
+    }
+
+    private static String name(String check, Enum<?> kind) {
+        return check + "-" + Facts.slug(kind.name());
+    }
+
+    private static String trials(long n) {
+        return Words.count(n, "trial", "trials");
+    }
+
+    private void safety(Safety safety, TrialKind kind) {
+        List<CheckResult> loss = safety.checks().stream().filter(one -> one.name().equals(Safety.NOTHING_LOST))
+                .toList();
+        List<TrialCheck> lossy = checked(loss, kind).filter(one -> one.violations() > 0).toList();
+        Check lost = Check.of(name("lost-writes", kind), decided(loss, Safety.NOTHING_LOST, kind));
+        all.add(lossy.isEmpty()
+                ? lost
+                : lost.found("Lost writes: " + subject.kind(kind),
+                        Words.count(lossy.stream().mapToLong(TrialCheck::violations).sum(), "acknowledged write was",
+                                "acknowledged writes were") + " lost" + where(lossy, lost)
+                                + (choice.loss(assessment.goals()) == Choice.Status.KEPT
+                                        ? " The loss is within the RPO."
+                                        : ""),
+                        "Acknowledge a write only after a second region has stored it, by synchronous replication or "
+                                + "a quorum that spans regions. Never promote a replica that is behind."));
+        List<CheckResult> others = safety.checks().stream().filter(one -> !one.name().equals(Safety.NOTHING_LOST))
+                .toList();
+        List<TrialCheck> broken = checked(others, kind).filter(one -> one.violations() > 0).toList();
+        List<String> failed = others.stream()
+                .filter(one -> checked(List.of(one), kind).anyMatch(trial -> trial.violations() > 0))
+                .map(one -> "“" + one.name() + "”").toList();
+        Check safe = Check.of(name("safety", kind), decided(others, CheckResult.LINEARIZABLE, kind));
+        all.add(broken.isEmpty()
+                ? safe
+                : safe.found("Safety violation: " + subject.kind(kind),
+                        "Safety checks failed" + where(broken, safe) + " Failed: " + Words.list(failed) + ".",
+                        lossy.isEmpty()
+                                ? "Read the conflicting requests in the full report. Fence the old leader before a "
+                                        + "new one serves, and read through the quorum."
+                                : "Fix the lost writes first, because a read that misses a lost write also fails "
+                                        + "these checks. Fence the old leader before a new one serves."));
+    }
+
+    private Stream<TrialCheck> checked(List<CheckResult> results, TrialKind kind) {
+        return results.stream().flatMap(result -> result.trials().stream())
+                .filter(one -> trials.containsKey(one.trial()) && trials.get(one.trial()).kind() == kind);
+    }
+
+    /** Counts the trials that failed any of these checks, and the valid ones that passed the strongest. */
+    private long decided(List<CheckResult> results, String strongest, TrialKind kind) {
+        return results.stream().flatMap(result -> checked(List.of(result), kind)
+                .filter(one -> one.violations() > 0 || result.name().equals(strongest)
+                        && one.answer() == CheckResult.Answer.OK && trials.get(one.trial()).valid()))
+                .map(TrialCheck::trial).distinct().count();
+    }
+
+    private static String where(List<TrialCheck> broken, Check check) {
+        return " in " + broken.stream().map(TrialCheck::trial).distinct().count() + " of " + trials(check.trials())
+                + ", for example in trial " + broken.get(0).trial() + ".";
+    }
+
+    private void lostKeys(TrialKind kind) {
+        List<Keys> verified = trials.values().stream().filter(trial -> trial.valid() && trial.kind() == kind)
+                .flatMap(trial -> trial.transfer().stream()).map(TransferRecord::keys)
+                .filter(keys -> keys.missing() + keys.wrong() > 0 || keys.checked() > 0 && keys.unread() == 0).toList();
+        long lost = verified.stream().mapToLong(keys -> keys.missing() + keys.wrong()).sum();
+        Check check = Check.of(name("lost-keys", kind), verified.size());
+        all.add(lost == 0
+                ? check
+                : check.found("Lost keys: " + subject.kind(kind),
+                        Words.count(lost, "key was", "keys were") + " missing or wrong after " + trials(verified.size())
+                                + ".",
+                        "Correct the procedure, and make it compare the data before a node serves clients."));
+    }
+
+    private void singlePoints(ServiceFaults project) {
+        project.targets().forEach(target -> ServiceFaults.KINDS.forEach(kind -> {
+            List<ServiceFault> faults = project.of(target, kind).stream().filter(ServiceFault::conclusive).toList();
+            List<ServiceFault> stopped = faults.stream().filter(ServiceFault::stoppedWrites).toList();
+            Check check = Check.of(name("single-point-" + target.name(), kind), faults.size());
+            all.add(ServiceFaults.worst(stopped).map(worst -> check.found(
+                    "Single point of failure: " + ServiceText.fault(worst),
+                    "Writes stopped until the heal in " + stopped.size() + " of " + trials(faults.size())
+                            + ". Worst case: " + ServiceText.worstCase(worst) + ".",
+                    target.wholeRegion()
+                            ? "Place a quorum and an instance of every service outside " + target.name() + "."
+                            : "Run a second instance of " + target.name() + " in another region, and make its "
+                                    + "clients fail over to that instance."))
+                    .orElse(check));
+        }));
+    }
+
+    /** Covers a failed verdict that no earlier check explains. */
+    private void verdict() {
+        boolean failed = assessment.grade() == Assessment.Grade.FAIL || assessment.grade() == Assessment.Grade.UNSAFE;
+        if (failed && all.stream().allMatch(check -> check.problem().isEmpty())) {
+            all.add(Check.of("verdict", choice.outages().size()).found("The cluster does not work in this topology",
+                    Words.sentence(VerdictWords.reason(subject.facts(), choice.cell())) + ".",
+                    "Place the voters so that a quorum survives the loss of any region, and set the election timeout "
+                            + "well above the longest RTT. “longhaul advise” recommends a timeout."));
+        } else if (!failed && assessment.grade() != Assessment.Grade.UNKNOWN) {
+            all.add(Check.of("verdict", choice.outages().size()));
+        }
+    }
+
+    private void rto(TrialKind fault) {
+        confidence.claim(Confidence.Objective.RTO, fault).ifPresent(claim -> {
+            Sample waits = assessment.waits(fault);
+            long limit = assessment.goals().service();
+            Check check = Check.of(name("rto", fault), claim.trials() - claim.undecided()).against(waits.longest(),
+                    limit);
+            all.add(claim.misses() == 0
+                    ? check
+                    : check.found("RTO missed: " + subject.kind(fault),
+                            "Clients waited longer than the RTO of " + Numbers.duration(limit) + " in " + claim.misses()
+                                    + " of " + trials(claim.trials()) + ". Longest wait: " + Words.longest(waits) + ".",
+                            rtoRemedy(fault, waits)));
+        });
+    }
+
+    private String rtoRemedy(TrialKind fault, Sample waits) {
+        if (choice.effort().work().stream().anyMatch(work -> work.fault() == fault)) {
+            return "Shorten the manual failover, or choose a deployment that fails over automatically.";
+        }
+        return waits.censoredCount() > 0
+                ? "Service had not resumed when a trial ended. Check that a quorum survives this fault, and that "
+                        + "clients try the surviving nodes."
+                : "Shorten the failure detection timeout and the clients’ request timeout. Then check in a new run "
+                        + "that no spurious elections occur.";
+    }
+
+    private void revocation() {
+        long limit = assessment.goals().revocation();
+        choice.judged().stream()
+                .collect(Collectors.groupingBy(one -> name("revocation-" + one.thing(), one.meanwhile()), TreeMap::new,
+                        Collectors.toList()))
+                .forEach((name, regions) -> {
+                    Withdrawn worst = regions.stream().max(Comparator.comparingLong(one -> one.honoured().longest()))
+                            .orElseThrow();
+                    long longest = worst.honoured().longest();
+                    boolean open = regions.stream().anyMatch(one -> one.honoured().censoredCount() > 0);
+                    int n = regions.stream().mapToInt(one -> one.honoured().n()).max().orElseThrow();
+                    Check check = Check.of(name, open && longest <= limit ? 0 : n).against(longest, limit);
+                    all.add(longest <= limit ? check : staleRevocation(check, worst));
+                });
+    }
+
+    private static Check staleRevocation(Check check, Withdrawn worst) {
+        return check.found(
+                (worst.thing().equals("token") ? "Revoked token accepted" : "Old secret served")
+                        + switch (worst.meanwhile()) {
+                            case NOTHING -> " without a fault";
+                            case CUT_OFF -> " during a partition";
+                            case REGION_LOST -> " after a region loss";
+                        },
+                "This lasted " + Words.longest(worst.honoured()) + " in " + worst.client() + " (worst of "
+                        + trials(check.trials()) + "). The objective is " + Numbers.duration(check.limit()) + ".",
+                worst.meanwhile() == Withdrawn.Meanwhile.REGION_LOST
+                        ? "Replicate synchronously, or repeat recent revocations before the promoted site serves."
+                        : "Disable reads from standbys and replicas, or issue tokens and secrets that expire within "
+                                + "the objective.");
+    }
+
+    private void staleLeader(SplitBrain split) {
+        ClientView.Outcomes served = split.seen().atOldLeader();
+        if (served.acknowledged() > 0) {
+            all.add(Check.of(name("stale-leader", split.kind()), split.trials()).found(
+                    "Stale leader served requests: " + subject.kind(split.kind()),
+                    "After its successor was elected, the old leader completed "
+                            + Words.count(served.writes(), "write", "writes") + " and "
+                            + Words.count(served.reads(), "linearizable read", "linearizable reads") + " in "
+                            + trials(split.trials()) + ". Two nodes claimed leadership for up to "
+                            + Words.longest(split.windows()) + ". This alone is no safety violation.",
+                    "Make the leader confirm its quorum before it answers, or fence it sooner than a successor can "
+                            + "be elected."));
+        } else if (choice.seenToLead()) {
+            all.add(Check.of(name("stale-leader", split.kind()),
+                    Math.min(split.trials(), choice.outages(split.kind()).size())));
+        }
+    }
+
+    private void noRecovery() {
+        trials.values().stream().filter(TrialRecord::valid)
+                .collect(Collectors.groupingBy(TrialRecord::kind, TreeMap::new, Collectors.toList()))
+                .forEach((kind, ran) -> {
+                    List<TrialRecord> stuck = ran.stream()
+                            .filter(trial -> trial.outcome() == TrialRecord.Outcome.NOT_RECOVERED).toList();
+                    Check check = Check.of(name("no-recovery", kind), stuck.size()
+                            + ran.stream().filter(trial -> trial.outcome() == TrialRecord.Outcome.OK).count());
+                    all.add(stuck.isEmpty()
+                            ? check
+                            : check.found("No recovery: " + subject.kind(kind),
+                                    "The cluster had not recovered at the end of " + stuck.size() + " of "
+                                            + trials(check.trials()) + ", first in trial " + stuck.get(0).trial() + ".",
+                                    "Find the cause in the nodes’ logs in the run directory. Until it is fixed, alert "
+                                            + "on nodes that do not rejoin, and write a runbook that restores them."));
+                });
+    }
+
+    private void slowRecovery(RecoveryTimes times) {
+        String fault = times.fixedLength() ? times.label() : subject.kind(times.kind());
+        Sample slower = times.service().longest() >= times.redundancy().longest()
+                ? times.service()
+                : times.redundancy();
+        Check check = Check.of(times.fixedLength()
+                ? "slow-recovery-" + Facts.slug(times.label())
+                : name("slow-recovery", times.kind()), slower.n());
+        if (slower.longest() >= SlowRecovery.SLOW) {
+            all.add(check.found("Slow recovery: " + fault,
+                    "After the heal, the returned region waited " + Words.longest(times.service())
+                            + " for service, and the cluster needed " + Words.longest(times.redundancy())
+                            + " to regain redundancy (worst of " + trials(slower.n())
+                            + "). No objective covers recovery.",
+                    times.kind() == TrialKind.RECOVERY || times.kind() == TrialKind.CUT_OFF
+                            ? "Make the nodes drop dead connections sooner. Test a shorter TCP back-off with "
+                                    + "-Dsysctls=tcp_retries2=5, and check the product’s reconnect interval."
+                            : "Find the slow step of the restart in the nodes’ logs, and shorten or automate it."));
+        } else if (times.service().censoredCount() + times.redundancy().censoredCount() == 0) {
+            all.add(check);
+        }
+    }
+
+    private void manualSteps(TrialKind fault) {
+        Check check = Check.of(name("manual-steps", fault), choice.outages(fault).size());
+        all.add(choice.effort().work().stream().filter(work -> work.fault() == fault).findFirst()
+                .map(work -> check.found("Operator must act: " + subject.kind(fault),
+                        "Recovery needed " + (work.most() > 1 && work.trials() > 1 ? "up to " : "")
+                                + Words.count(work.most(), "manual step", "manual steps") + " in "
+                                + trials(work.trials()) + ". The steps took " + Words.middle(work.time())
+                                + " (median), without the time to alert an operator."
+                                + (work.undone() == 0 ? "" : " Failed steps: " + work.undone() + "."),
+                        "Automate the steps. Otherwise, put them in a runbook, rehearse it, and add the on-call "
+                                + "response time to the downtime."))
+                .orElse(check));
+    }
+
+    /** These checks count as one trial, so that any run that closes the gap fixes the finding. */
+    private void gaps() {
+        List<Claim> untested = confidence.claims().stream().filter(claim -> claim.trials() == 0).toList();
+        List<Claim> open = confidence.claims().stream()
+                .filter(claim -> claim.trials() > 0 && claim.misses() == 0 && claim.status() == Confidence.Status.OPEN)
+                .toList();
+        Check tested = Check.of("untested", 1);
+        all.add(untested.isEmpty()
+                ? tested
+                : tested.found("Objectives not tested", "No trial tested: " + objectives(untested) + ".",
+                        "Run the missing trials with -Dadd and a larger -Dbudget. If Longhaul cannot run them for "
+                                + "this system, test the objective by other means."));
+        Check certain = Check.of("uncertain", open.isEmpty() && !untested.isEmpty() ? 0 : 1);
+        all.add(open.isEmpty()
+                ? certain
+                : certain.found("Objectives not yet confirmed",
+                        "No trial missed these objectives, but the trials are too few for 95% confidence: "
+                                + objectives(open) + ".",
+                        "Add trials with -Dadd and --until-confident. Each objective needs up to "
+                                + trials(open.stream().mapToInt(Claim::moreTrials).max().orElseThrow())
+                                + " more without a miss."));
+        choice.cell().project().ifPresent(project -> {
+            Check covered = Check.of("untested-services", 1);
+            all.add(ServiceText.untested(project).isEmpty()
+                    ? covered
+                    : covered.found("Faults not tested",
+                            ServiceText.untested(project) + ", so a single point of failure may have been missed.",
+                            "Repeat the run with every fault and a larger -Dbudget."));
+        });
+    }
+
+    private String objectives(List<Claim> claims) {
+        return claims.stream().map(subject::objective).collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,15 @@
+package dev.longhaul.results.report.finding;
+
+import org.apiguardian.api.API;
+
+/**
+ * A weakness that the trials showed, or a gap in the evidence.
+ *
+ * @param id {@code TOPOLOGY/SYSTEM/CHECK}; without timeouts and sysctls, because changing those is a common remedy
+ * @param conditions the kind of evidence and the RTTs; a retest must have the same
+ * @param trials how many trials could have shown it; a retest needs at least as many
+ * @param limit the objective that was missed, in nanoseconds, or 0; a retest must meet this one
+ */
+@API(status = API.Status.INTERNAL)
+public record Finding(String id, String product, String title, String evidence, String remedy, String conditions,
+        int trials, long limit) {}

@@ -1,0 +1,80 @@
+package dev.longhaul.results.report.finding;
+
+import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Confidence;
+import dev.longhaul.results.decision.Ranking;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.ChoiceNames;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.RunNotes;
+import dev.longhaul.results.report.page.Words;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** A configuration that a test record assesses. */
+@API(status = API.Status.INTERNAL)
+public record Subject(Facts facts, Assessment assessment, String topology, String name) {
+    /** Returns the products of a run, or the built-in node if the run has no products. */
+    public static List<Subject> of(Facts facts) {
+        List<Ranking> rankings = Ranking.of(facts.header(), facts.decision());
+        ChoiceNames names = new ChoiceNames(facts.header());
+        return rankings.stream()
+                .flatMap(ranking -> (facts.products() ? ranking.products() : ranking.references()).stream()
+                        .map(one -> new Subject(facts, one, ranking.topology(), names.of(one.choice().cell().cell())
+                                + (rankings.size() > 1 ? " in " + ranking.topology() : ""))))
+                .toList();
+    }
+
+    /** Returns the kind of evidence that a run gives: "emulated network with packet links". */
+    public static String evidence(RunHeader run) {
+        return switch (run.backendDescription().kind()) {
+            case SIMULATED -> "simulation";
+            case EXISTING -> "existing cluster";
+            case EMULATED -> "emulated network with " + switch (LinkKind.of(run).orElseThrow()) {
+                case PACKETS -> "packet links";
+                case NONE -> "direct connections between nodes";
+                default -> "a TCP proxy";
+            };
+        };
+    }
+
+    public Cell cell() {
+        return assessment.choice().cell().cell();
+    }
+
+    /** Returns "leader kill", or "node kill" for a system without a leader. */
+    public String kind(TrialKind kind) {
+        return Words.kind(kind, facts.header(), cell());
+    }
+
+    /** Returns "RTO, leader kill". */
+    public String objective(Confidence.Claim claim) {
+        return switch (claim.objective()) {
+            case RTO -> "RTO, " + kind(claim.kinds().get(0));
+            case RPO -> "RPO";
+            case REVOCATION -> "Revocation";
+        };
+    }
+
+    /** The name of a sysctl variant has a part such as {@code +tcp_retries2=5}. */
+    String id(Check check) {
+        String system = cell().system();
+        for (String sysctl : facts.header().system(cell()).map(SystemRecord::sysctls).orElse(Map.of()).keySet()) {
+            system = system.replaceAll("\\+" + Pattern.quote(sysctl.replaceFirst(".*:", "")) + "=[^+]*", "");
+        }
+        return topology + "/" + system + "/" + check.name();
+    }
+
+    String conditions() {
+        return Stream.of(evidence(facts.header()), facts.world(cell().world()).map(RunNotes::roundTrips).orElse(""))
+                .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+    }
+}
