@@ -144,8 +144,9 @@ clients:
     - {status: 503, text: sealed, is: not_leader}
     - {status: 4xx, is: refused}
 
-# The active node cannot name its successor.
+# The active node cannot name its successor. After it steps down, it does not try to become active for 10 s.
 transfer:
+  pause: 10 s
   leader:
     ask: PUT /v1/sys/step-down
     headers: {X-Vault-Token: "${secret.token}"}

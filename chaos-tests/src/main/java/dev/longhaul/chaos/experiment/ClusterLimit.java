@@ -16,6 +16,7 @@ final class ClusterLimit {
     private final LongFunction<Lag> lagSince;
     private final LongSupplier clock;
     private final Consumer<String> console;
+    private ExtraClusters extra = ExtraClusters.none();
     private volatile int limit;
     private long changed;
 
@@ -39,8 +40,29 @@ final class ClusterLimit {
         return new ClusterLimit(clusters, clusters, since -> Lag.NONE, () -> 0, line -> {});
     }
 
+    /** Adds the clusters for which the host has room. Call this method before the limit is used. */
+    ClusterLimit plus(ExtraClusters clusters) {
+        extra = clusters;
+        return this;
+    }
+
+    /** Returns a limit that has no extra clusters, for built-in nodes: their JVMs need whole cores to start. */
+    ClusterLimit withoutExtra() {
+        return new ClusterLimit(limit, ceiling, lagSince, clock, console);
+    }
+
     int get() {
-        return limit;
+        return limit + extra.get();
+    }
+
+    /** Returns the highest value that the limit can reach. */
+    int ceiling() {
+        return Math.max(ceiling, extra.ceiling());
+    }
+
+    /** Lets the limit follow the CPU load. The scheduler calls this method about once a second. */
+    void update(int open) {
+        extra.update(open, limit);
     }
 
     /**

@@ -27,7 +27,9 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
     @Override
     public void accept(Slot slot) {
         try {
-            run(slot);
+            do {
+                run(slot);
+            } while (slot.renew());
         } catch (ClusterFailure | SystemFailure | EngineException | LinkException | IllegalStateException failure) {
             handle(slot, failure);
         }

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -30,15 +29,6 @@ final class CpuStarvation implements AutoCloseable {
     /** Processes are not read at one instant, so reused ids could form a cycle of parents. */
     private static final int MAX_ANCESTORS = 100;
 
-    /** The host's CPU time in clock ticks. Stolen time went to other virtual machines. */
-    private record Ticks(long total, long idle, long stolen) {
-        static Ticks parse(String stat) {
-            long[] ticks = Arrays.stream(stat.lines().findFirst().orElse("").split(" +")).skip(1).limit(8)
-                    .mapToLong(Long::parseLong).toArray();
-            return new Ticks(Arrays.stream(ticks).sum(), ticks[3] + ticks[4], ticks[7]);
-        }
-    }
-
     /** One {@code /proc/PID/stat}. Times are clock ticks. */
     private record Task(long pid, String name, long parent, long used, long started, boolean lowPriority) {
         static Task parse(String stat) {
@@ -54,7 +44,7 @@ final class CpuStarvation implements AutoCloseable {
 
     private final Path proc;
     private long sampled;
-    private Ticks ticks = new Ticks(0, 0, 0);
+    private CpuTicks ticks = CpuTicks.ZERO;
     /** The processes at the previous sample; empty unless the host was saturated then. */
     private Map<Long, Task> tasks = Map.of();
     private volatile long starved;
@@ -84,9 +74,8 @@ final class CpuStarvation implements AutoCloseable {
     /** Judges the time since the previous sample. Reading every process takes CPU time, so it waits for saturation. */
     void sample(long now) {
         try {
-            Ticks current = Ticks.parse(read("stat"));
-            Ticks spent = new Ticks(current.total() - ticks.total(), current.idle() - ticks.idle(),
-                    current.stolen() - ticks.stolen());
+            CpuTicks current = CpuTicks.parse(read("stat"));
+            CpuTicks spent = current.since(ticks);
             Map<Long, Task> running = spent.idle() < IDLE * spent.total() ? readTasks() : Map.of();
             if (!tasks.isEmpty() && !running.isEmpty() && othersCompete(spent, running)) {
                 starved += now - sampled;
@@ -99,7 +88,7 @@ final class CpuStarvation implements AutoCloseable {
         sampled = now;
     }
 
-    private boolean othersCompete(Ticks spent, Map<Long, Task> running) throws IOException {
+    private boolean othersCompete(CpuTicks spent, Map<Long, Task> running) throws IOException {
         Task self = Task.parse(read("self/stat"));
         long spare = spent.idle();
         long others = spent.stolen();

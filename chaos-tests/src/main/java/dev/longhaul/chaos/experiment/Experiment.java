@@ -157,6 +157,10 @@ public final class Experiment {
                 backend.expectKills();
             }
             ClusterLimit limit = host.limit(concurrency(backend), length());
+            if (backend.sideBySide() && config.find(Settings.CONCURRENCY).isEmpty()
+                    && HostMonitor.toleratesSharing(plan)) {
+                limit.plus(host.extraClusters());
+            }
             RunSystems systems = new RunSystems(config, backend,
                     earlier.map(before -> before.header().systems()).orElse(List.of()));
             earlier.ifPresent(before -> {
@@ -302,9 +306,13 @@ public final class Experiment {
         stop.trialsBegin(() -> stopping(writer.directory()), () -> interrupt(backend, writer, header, begun, log));
         console.beginPhase(progress::now);
         try {
-            new Scheduler(queues, budget, limit, backend::now, log)
-                    .run(new ClusterWorker(backend, systems, writer, header.running(), log,
-                            host.watchStarvation(plan)));
+            Passes passes = new Passes(queues, budget, limit, backend::now, log,
+                    new ClusterWorker(backend, systems, writer, header.running(), log, host.watchStarvation(plan)));
+            if (config.get(Settings.UNTIL_CONFIDENT)) {
+                passes.run(new UntilConfident(passes.subjects(), writer, console), named > 0);
+            } else {
+                passes.run();
+            }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {

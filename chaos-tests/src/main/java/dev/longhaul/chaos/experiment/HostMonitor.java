@@ -1,6 +1,10 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.TrialKind;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -17,6 +21,16 @@ final class HostMonitor implements AutoCloseable {
      * other's writes severalfold before any link is late enough to show it.
      */
     private static final double CORES_PER_PRODUCT = 1.5;
+
+    /** With more clusters than this, their bursts of work would coincide even if the mean load is low. */
+    private static final double MAX_CLUSTERS_PER_CORE = 2.5;
+    /** Each cluster needs a container network, and Docker has addresses for about 30. */
+    private static final int MAX_CLUSTERS = 16;
+    /** From this RTT on, the milliseconds that clusters cost each other are small beside a write between regions. */
+    private static final long FAR = 50_000_000;
+    /** Shorter election timeouts could expire while another cluster starts. */
+    private static final long MIN_TIMEOUT = 500_000_000;
+    private static final Path STAT = Path.of("/proc/stat");
 
     private final Console console;
     private final Runnable resumeOptimizer;
@@ -42,10 +56,40 @@ final class HostMonitor implements AutoCloseable {
 
     /** Returns one cluster per topology, or fewer if the host lacks the cores for that many product clusters. */
     static int defaultConcurrency(Plan plan, int cores) {
-        int topologies = plan.inTurn().size();
+        // Loading and moving data takes all cores.
+        int topologies = plan.cells().stream().anyMatch(cell -> cell.fill().isPresent()) ? 1 : plan.inTurn().size();
         return plan.cells().stream().allMatch(cell -> cell.cell().yardstick())
                 ? topologies
                 : (int) Math.max(1, Math.min(topologies, cores / CORES_PER_PRODUCT));
+    }
+
+    /** Returns whether the figures of a plan hardly change if its clusters share the CPUs. */
+    static boolean toleratesSharing(Plan plan) {
+        return plan.cells().stream().anyMatch(cell -> !cell.cell().yardstick())
+                && plan.worlds().stream().allMatch(world -> world.cells().stream()
+                        .allMatch(cell -> cell.cell().timeouts().least() >= MIN_TIMEOUT && cell.fill().isEmpty()
+                                && (cell.count(TrialKind.WRITES) == 0 || isFar(world.world()))));
+    }
+
+    private static boolean isFar(World topology) {
+        return topology.nodeLinks().stream().anyMatch(link -> topology.roundTrip(link) >= FAR);
+    }
+
+    /** Returns the further clusters for which the CPUs have room. Only Linux reports the load of the containers. */
+    ExtraClusters extraClusters() {
+        int ceiling = (int) Math.min(MAX_CLUSTERS, MAX_CLUSTERS_PER_CORE * Runtime.getRuntime().availableProcessors());
+        return watch == null || !Files.isReadable(STAT)
+                ? ExtraClusters.none()
+                : new ExtraClusters(ceiling, HostMonitor::cpuTicks, watch::since, System::nanoTime, console::detail);
+    }
+
+    /** A reading that fails counts as a saturated host. */
+    private static CpuTicks cpuTicks() {
+        try {
+            return CpuTicks.parse(Files.readString(STAT));
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException unreadable) {
+            return CpuTicks.ZERO;
+        }
     }
 
     /**

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -22,9 +22,12 @@ import java.util.function.LongSupplier;
  * {@link #run} ever waits, and it opens no more clusters than the {@link ClusterLimit} permits.
  *
  * <p>Every configuration gets one cluster first. Free capacity then goes to configurations that have trials left, even
- * if they still have an open cluster.
+ * if they still have an open cluster. The second open cluster of a product runs its long trials, and nothing else.
  */
 final class Scheduler {
+    /** A product gets a new cluster after this many faults, so that no single cluster shapes its figures. */
+    static final int FAULTS_PER_CLUSTER = 15;
+
     private final List<Configuration> configurations;
     private final TimeBudget budget;
     private final ClusterLimit limit;
@@ -38,8 +41,9 @@ final class Scheduler {
     /** The scheduling state of one queue. */
     private static final class Configuration {
         private final TrialQueue queue;
-        private final AtomicInteger clusters = new AtomicInteger();
+        private final LeaderlessStreaks streaks = new LeaderlessStreaks();
         private volatile boolean started;
+        private volatile boolean opened;
         /** Set when a cluster found no trial to run, so that no further cluster is opened for nothing. */
         private volatile boolean exhausted;
         /** The expected nanoseconds to open a cluster. */
@@ -48,6 +52,11 @@ final class Scheduler {
         Configuration(TrialQueue queue) {
             this.queue = queue;
             this.opening = queue.plan().in(queue.topology()).opening();
+        }
+
+        /** A filled store takes too long to load again. */
+        boolean isCheapProduct() {
+            return !queue.plan().cell().yardstick() && queue.plan().fill().isEmpty();
         }
 
         Demand demand() {
@@ -111,7 +120,8 @@ final class Scheduler {
                 } else if (idle) {
                     break;
                 } else {
-                    changes.acquire();
+                    changes.tryAcquire(1, TimeUnit.SECONDS);
+                    limit.update(open.size());
                 }
             }
         } finally {
@@ -153,19 +163,31 @@ final class Scheduler {
 
     private Optional<Configuration> nextUnfinished() {
         return configurations.stream().filter(this::gainsFromCluster).min(Comparator
-                .comparingLong(this::openClusters).thenComparingInt(configuration -> configuration.queue.finished()));
+                .comparingDouble(this::supply).thenComparingInt(configuration -> configuration.queue.finished()));
+    }
+
+    /** Products get clusters in proportion to their remaining work, so that a slow product gets as many trials. */
+    private double supply(Configuration configuration) {
+        return (double) openClusters(configuration)
+                / (configuration.isCheapProduct() ? Math.max(1, configuration.queue.demand().total()) : 1);
     }
 
     /** A new cluster needs time for a trial. Beside open ones, it must work for longer than it takes to open. */
     private boolean gainsFromCluster(Configuration configuration) {
-        long ready = clock.getAsLong() + configuration.opening;
-        Allowance time = budget.allowance(new Claim(ready, configuration.demand()), load(), ready);
-        if (configuration.exhausted || !budget.covers(ready, 0) || !configuration.queue.hasTrial(time)) {
+        Allowance time = onceOpen(configuration);
+        if (configuration.exhausted || !budget.covers(time.now(), 0) || !configuration.queue.hasTrial(time)) {
             return false;
         }
         long others = openClusters(configuration);
-        return others == 0 || configuration.queue.finished() > 0
+        boolean proven = configuration.isCheapProduct() ? configuration.opened : configuration.queue.finished() > 0;
+        return others == 0 || proven && configuration.queue.plan().fill().isEmpty()
                 && configuration.queue.demand().total() / (others + 1) > configuration.opening;
+    }
+
+    /** Returns the time that a new cluster would have. */
+    private Allowance onceOpen(Configuration configuration) {
+        long ready = clock.getAsLong() + configuration.opening;
+        return budget.allowance(new Claim(ready, configuration.demand()), load(), ready);
     }
 
     private long openClusters(Configuration configuration) {
@@ -183,15 +205,21 @@ final class Scheduler {
     /** The permission to keep one cluster open. No method of a slot blocks. */
     final class Slot {
         private final Configuration configuration;
-        private final int number;
-        private final long granted = clock.getAsLong();
+        private final boolean forLongTrials;
+        private int number;
+        private long granted = clock.getAsLong();
         private final Thread thread;
         private volatile Claim claim;
+        private volatile boolean leaving;
         private boolean ranTrial;
+        private boolean renewal;
 
         private Slot(Configuration configuration, Consumer<Slot> worker) {
             this.configuration = configuration;
-            this.number = configuration.clusters.incrementAndGet();
+            this.number = configuration.queue.nextCluster();
+            this.forLongTrials = configuration.isCheapProduct() && openClusters(configuration) > 0
+                    && configuration.queue.hasLongTrial(onceOpen(configuration))
+                    && open.stream().noneMatch(slot -> slot.configuration == configuration && slot.forLongTrials);
             this.claim = new Claim(granted, configuration.demand());
             this.thread = new Thread(() -> work(worker), "longhaul-" + queue().topology().name());
         }
@@ -209,7 +237,9 @@ final class Scheduler {
                 if (configuration.started && budget.deadline() != Long.MAX_VALUE) {
                     stopIfOutOfTime();
                 }
-                log.released(queue());
+                if (leave()) {
+                    log.released(queue());
+                }
             } catch (RuntimeException | Error crash) {
                 log.crashed(queue(), crash);
             } finally {
@@ -218,8 +248,14 @@ final class Scheduler {
             }
         }
 
+        /** Returns whether this is the configuration's last open cluster. */
+        private boolean leave() {
+            leaving = true;
+            return open.stream().noneMatch(slot -> slot.configuration == configuration && !slot.leaving);
+        }
+
         private void stopIfOutOfTime() {
-            configuration.exhausted |= !ranTrial;
+            configuration.exhausted |= !ranTrial && !forLongTrials;
             if (openClusters(configuration) == 1 && !budget.covers(clock.getAsLong(), configuration.opening)) {
                 log.skip(queue(), TrialLog.NO_TIME);
             }
@@ -227,6 +263,42 @@ final class Scheduler {
 
         TrialQueue queue() {
             return configuration.queue;
+        }
+
+        /** Returns whether this cluster runs only long trials, whose partitions then delay no failover trial. */
+        boolean isForLongTrials() {
+            return forLongTrials;
+        }
+
+        /** Returns whether a cluster should be replaced after this many faults. If so, {@link #renew} is true next. */
+        boolean wearsOut(int faults) {
+            if (faults >= FAULTS_PER_CLUSTER && configuration.isCheapProduct()) {
+                long worthwhile = 2 * configuration.opening;
+                Demand demand = queue().demand();
+                renewal = demand.regular() / openClusters(configuration) > worthwhile
+                        && allowance().fits(Allowance.Priority.REGULAR, worthwhile + demand.required());
+            }
+            return renewal;
+        }
+
+        /** Gives up a cluster that is unfit for another trial. A product then keeps its slot for a new one. */
+        void abandonCluster() {
+            renewal = configuration.isCheapProduct() && queue().hasTrial(allowance());
+        }
+
+        LeaderlessStreaks streaks() {
+            return configuration.streaks;
+        }
+
+        /** Returns whether the worker should open another cluster in this slot, and numbers that cluster. */
+        boolean renew() {
+            if (!renewal || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            renewal = false;
+            number = queue().nextCluster();
+            granted = clock.getAsLong();
+            return true;
         }
 
         /** Returns the number of this cluster among those of its configuration, from 1. */
@@ -242,6 +314,7 @@ final class Scheduler {
         /** Starts the cluster's share of the budget now, so that a slow start costs all configurations alike. */
         void clusterReady() {
             claim = new Claim(clock.getAsLong(), queue().demand());
+            configuration.opened = true;
             // Later clusters of built-in nodes start much faster than the first ones, in warm processes.
             if (!queue().plan().cell().own()) {
                 configuration.opening = claim.start() - granted;

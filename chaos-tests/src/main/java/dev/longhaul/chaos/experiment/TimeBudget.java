@@ -53,6 +53,13 @@ record TimeBudget(long deadline, long hardEnd) {
         return new TimeBudget(deadline, aborts ? deadline + GRACE : Long.MAX_VALUE);
     }
 
+    /** Returns a budget that ends {@code nanos} earlier, but that keeps at least half of the remaining time. */
+    TimeBudget without(long nanos, long now) {
+        return deadline == Long.MAX_VALUE
+                ? this
+                : new TimeBudget(deadline - Math.min(nanos, Math.max(0, deadline - now) / 2), hardEnd);
+    }
+
     /** Returns whether work that takes {@code nanos} ends before the deadline. */
     boolean covers(long now, long nanos) {
         return nanos <= deadline - now;

@@ -44,14 +44,15 @@ final class TrialQueue {
      * A trial that a cluster has taken.
      *
      * @param index see {@link TrialType.Request}
+     * @param leader the leader whose region counts this failover
      */
-    record Entry(TrialType type, int index, Optional<Schedule> schedule) {}
+    record Entry(TrialType type, int index, Optional<Schedule> schedule, OptionalInt leader) {}
 
     /** The counters of one trial type. */
     private static final class Lane {
         private final TrialType type;
         private final Trials trials;
-        private final int planned;
+        private int planned;
         /** How many trials are likely to run. If no election can succeed, the first one shows it. */
         private final int likely;
         private int pending;
@@ -60,6 +61,8 @@ final class TrialQueue {
         private int valid;
         private int precise;
         private int repeats;
+        /** Whether trials were skipped, so that no further ones can run either. */
+        private boolean abandoned;
         /** The expected nanoseconds of the next trial. */
         private long duration;
 
@@ -95,12 +98,15 @@ final class TrialQueue {
     private final List<Lane> lanes;
     private final Set<Integer> measuredLeaders = new HashSet<>();
     private final Set<Integer> repeatedLeaders = new HashSet<>();
+    private final LeaderRegions regions;
     private int finished;
+    private int clusters;
 
     TrialQueue(CellPlan plan, World topology) {
         this.plan = plan;
         this.topology = topology;
         this.trials = plan.in(topology);
+        this.regions = new LeaderRegions(topology);
         this.lanes = TrialTypes.all().stream().filter(type -> plan.trials().containsKey(type.kind()))
                 .map(this::lane).toList();
     }
@@ -118,13 +124,19 @@ final class TrialQueue {
         return topology;
     }
 
+    /** Returns the number of this configuration's next cluster, from 1. */
+    synchronized int nextCluster() {
+        return ++clusters;
+    }
+
     /**
      * Takes the next trial that fits the allowance.
      *
      * @param newLeader the leader, if the cluster's previous trial elected one and it serves clients
+     * @param leader the leader, if the failovers are to be spread over the leader's regions
      */
-    synchronized Optional<Entry> poll(Allowance time, OptionalInt newLeader) {
-        Optional<Lane> next = next(time);
+    synchronized Optional<Entry> poll(Allowance time, OptionalInt newLeader, OptionalInt leader) {
+        Optional<Lane> next = next(time, leader);
         boolean urgent = next.filter(lane -> lane.is(Stage.START) || lane.isFault())
                 .filter(lane -> priority(lane) == Priority.REQUIRED).isPresent();
         if (!urgent && newLeader.isPresent() && !measuredLeaders.contains(newLeader.getAsInt())) {
@@ -133,29 +145,60 @@ final class TrialQueue {
             Optional<Lane> writes = pending(Stage.WRITE_LATENCY).findFirst().filter(lane -> fits(lane, time))
                     .filter(lane -> !faultsWait || !isExtra(lane) || time.fits(Priority.EXTRA, lane.duration));
             if (writes.isPresent()) {
-                return Optional.of(take(writes.get(), newLeader.getAsInt()));
+                return Optional.of(take(writes.get(), newLeader.getAsInt(), leader));
             }
         }
-        return next.map(lane -> take(lane, index(lane)));
+        return next.map(lane -> take(lane, index(lane), leader));
+    }
+
+    /** Takes the next operation or long partition that fits the allowance. */
+    synchronized Optional<Entry> pollLong(Allowance time) {
+        return nextLong(time).map(lane -> take(lane, index(lane), OptionalInt.empty()));
+    }
+
+    synchronized boolean hasLongTrial(Allowance time) {
+        return nextLong(time).isPresent();
+    }
+
+    private Optional<Lane> nextLong(Allowance time) {
+        return Stream.concat(pending(Stage.OPERATION), pending(Stage.RECOVERY)).filter(lane -> fits(lane, time))
+                .findFirst();
+    }
+
+    /** Returns where the leader should move before the next trial; empty if it may stay, or if time is short. */
+    synchronized List<Integer> wantedLeaders(Allowance time, int leader) {
+        return next(time, OptionalInt.of(leader))
+                .filter(lane -> lane.is(Stage.FAILOVER) && !regions.hasRoom(lane.type.kind(), lane.pending, leader)
+                        && time.fits(Priority.REGULAR, 2 * lane.duration + demand().required()))
+                .stream().flatMap(any -> pending(Stage.FAILOVER))
+                .flatMap(lane -> regions.withRoom(lane.type.kind(), lane.pending).stream()).distinct().toList();
+    }
+
+    /** Stops asking for a leader in this node's region. */
+    synchronized void cannotLead(int node) {
+        regions.giveUp(node);
     }
 
     /** Returns whether {@link #poll} would return a trial. */
     synchronized boolean hasTrial(Allowance time) {
-        return next(time).isPresent();
+        return next(time, OptionalInt.empty()).isPresent();
     }
 
-    private Optional<Lane> next(Allowance time) {
+    private Optional<Lane> next(Allowance time, OptionalInt leader) {
         List<Lane> order = new ArrayList<>(pending(Stage.START).toList());
-        nextFault().ifPresent(order::add);
+        nextFault(leader).ifPresent(order::add);
         Stream.of(Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.WRITE_LATENCY, Stage.RECOVERY)
                 .forEach(stage -> pending(stage).forEach(order::add));
         return order.stream().filter(lane -> fits(lane, time)).findFirst();
     }
 
-    private Optional<Lane> nextFault() {
+    private Optional<Lane> nextFault(OptionalInt leader) {
         // If one kind of fault visits all services without interruption, one of its trials must hit the leader.
         boolean byKind = trials.traits().isCompose() && !trials.hasBudget();
-        Optional<Lane> failover = pending(Stage.FAILOVER).min(Comparator.comparingInt(lane -> byKind ? 0 : lane.taken));
+        Optional<Lane> failover = pending(Stage.FAILOVER).min(Comparator
+                .comparing((Lane lane) -> leader.isPresent()
+                        && !regions.hasRoom(lane.type.kind(), lane.pending, leader.getAsInt()))
+                .thenComparingInt(lane -> byKind ? 0 : lane.taken));
         return failover.filter(lane -> !plan.cell().own() || lane.taken < ROUNDS_BEFORE_ASYMMETRIC)
                 .or(() -> pending(Stage.ASYMMETRIC).findFirst()).or(() -> failover);
     }
@@ -214,8 +257,10 @@ final class TrialQueue {
         return Optional.of(plan.rounds().round(lane.taken / perRound).get(lane.taken % perRound));
     }
 
-    private Entry take(Lane lane, int index) {
-        Entry entry = new Entry(lane.type, index, schedule(lane));
+    private Entry take(Lane lane, int index, OptionalInt leader) {
+        Entry entry = new Entry(lane.type, index, schedule(lane),
+                lane.is(Stage.FAILOVER) ? leader : OptionalInt.empty());
+        count(entry, 1);
         lane.pending--;
         lane.taken++;
         lane.running++;
@@ -225,10 +270,15 @@ final class TrialQueue {
         return entry;
     }
 
+    private void count(Entry entry, int change) {
+        entry.leader().ifPresent(leader -> regions.count(entry.type().kind(), leader, change));
+    }
+
     /** Returns a trial that produced no result to the head of its lane. */
     synchronized void putBack(Entry entry) {
         Lane lane = laneOf(entry);
         lane.running--;
+        count(entry, -1);
         requeue(lane, entry, true);
     }
 
@@ -241,6 +291,7 @@ final class TrialQueue {
         Lane lane = laneOf(entry);
         finished++;
         lane.running--;
+        count(entry, valid ? 0 : -1);
         lane.valid += valid ? 1 : 0;
         lane.precise += precise ? 1 : 0;
         if (!lane.is(Stage.STEADY_STATE)) {
@@ -281,8 +332,21 @@ final class TrialQueue {
     synchronized Map<TrialKind, Integer> remove(Predicate<TrialType> types) {
         Map<TrialKind, Integer> removed = pending();
         removed.keySet().removeIf(kind -> !types.test(TrialTypes.of(kind)));
-        lanes.stream().filter(lane -> types.test(lane.type)).forEach(lane -> lane.pending = 0);
+        for (Lane lane : lanes) {
+            if (types.test(lane.type)) {
+                lane.abandoned |= lane.pending > 0;
+                lane.pending = 0;
+            }
+        }
         return removed;
+    }
+
+    /** Changes the number of pending trials of a kind, unless trials of that kind have been skipped. */
+    synchronized void setPending(TrialKind kind, int count) {
+        lanes.stream().filter(lane -> lane.type.kind() == kind && !lane.abandoned).forEach(lane -> {
+            lane.planned += count - lane.pending;
+            lane.pending = count;
+        });
     }
 
     /** Returns the number of pending trials of each kind that has any. Endless schedules have the number 0. */

@@ -7,17 +7,16 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.experiment.Scheduler.Slot;
 import dev.longhaul.chaos.experiment.TrialQueue.Entry;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.LeaderPlacement;
 import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader.LeftOut;
-import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
-import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -44,10 +43,9 @@ final class TrialRunner {
     private final TrialLog log;
     private final long revocation;
     private final LongSupplier starved;
-    private final Map<TrialKind, Integer> leaderlessStreaks = new EnumMap<>(TrialKind.class);
-    private int leaderlessStreak;
     private int overloadStreak;
     private int started;
+    private int faults;
     private boolean sawFailover;
 
     /**
@@ -79,11 +77,13 @@ final class TrialRunner {
             return;
         }
         boolean afterElection = true;
-        while (true) {
+        while (!(cluster.faultsAreCheap() && slot.wearsOut(faults)) && spreadLeader()) {
             Allowance time = slot.allowance();
             boolean canMoveLeader = cluster.faultsAreCheap() && !cluster.view().isLeaderless();
             OptionalInt leader = afterElection || !canMoveLeader ? servingLeader() : OptionalInt.empty();
-            Optional<Entry> next = queue.poll(time, leader);
+            Optional<Entry> next = slot.isForLongTrials()
+                    ? queue.pollLong(time)
+                    : queue.poll(time, leader, trials.rotatesLeader() ? servingLeader() : OptionalInt.empty());
             if (next.isEmpty()) {
                 return;
             }
@@ -92,14 +92,35 @@ final class TrialRunner {
                 queue.putBack(entry);
                 log.skip(queue, entry.type()::equals, "the cluster did not serve clients");
             } else if (!run(entry, time)) {
-                // The scheduler opens a new cluster for the remaining trials. An existing cluster has no substitute.
-                if (!cluster.faultsAreCheap()) {
+                // The remaining trials get a new cluster. An existing cluster has no substitute.
+                if (cluster.faultsAreCheap()) {
+                    slot.abandonCluster();
+                } else {
                     log.skip(queue, "the cluster did not recover from the previous fault");
                 }
                 return;
             }
             afterElection = ELECTIONS.contains(entry.type().stage());
+            faults += entry.type().stage() == Stage.FAILOVER ? 1 : 0;
         }
+    }
+
+    /** Moves the leader if its region has had its share of failovers. Returns whether the cluster is still usable. */
+    private boolean spreadLeader() {
+        OptionalInt leader = trials.rotatesLeader() && !slot.isForLongTrials() ? servingLeader() : OptionalInt.empty();
+        Allowance time = slot.allowance();
+        List<Integer> wanted = leader.isPresent() ? queue.wantedLeaders(time, leader.getAsInt()) : List.of();
+        if (wanted.isEmpty()) {
+            return true;
+        }
+        LeaderPlacement.Result result = LeaderPlacement.betweenTrials(cluster, trials, wanted, time.shareEnd());
+        if (result != LeaderPlacement.Result.MOVED) {
+            queue.cannotLead(wanted.get(0));
+        }
+        if (result == LeaderPlacement.Result.DAMAGED) {
+            slot.abandonCluster();
+        }
+        return result != LeaderPlacement.Result.DAMAGED;
     }
 
     private OptionalInt servingLeader() {
@@ -136,7 +157,13 @@ final class TrialRunner {
         result = discardIfStarved(result, starved.getAsLong() - starvedBefore);
         account(entry, name, streams.seed(), result);
         requireAllNodes(result);
-        return result.reusable();
+        return result.reusable() && !mayBeBackingOff(result);
+    }
+
+    /** After a failover that failed, a product may refuse another for minutes, as Valkey's Sentinel does. */
+    private boolean mayBeBackingOff(TrialResult result) {
+        return result.outcome() == Outcome.CENSORED && !cell.yardstick() && cluster.faultsAreCheap()
+                && !trials.traits().isCompose() && queue.plan().fill().isEmpty();
     }
 
     /** Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host. */
@@ -188,15 +215,14 @@ final class TrialRunner {
         // Each trial of a Compose project has another target, so one outage says nothing about the next.
         boolean leaderless = endedWithoutLeader(result) && !NotCounted.isStarved(result.reason())
                 && !trials.traits().isCompose();
-        leaderlessStreak = leaderless ? leaderlessStreak + 1 : 0;
-        leaderlessStreaks.merge(type.kind(), leaderless ? 1 : 0, (streak, one) -> leaderless ? streak + 1 : 0);
+        LeaderlessStreaks.Streak streak = slot.streaks().add(type.kind(), leaderless);
         if (overloadStreak >= MAX_STREAK) {
             log.skip(queue, LeftOut.BUSY);
-        } else if (leaderlessStreak >= MAX_STREAK
-                && (!queue.hasTimedFault() || leaderlessStreak >= queue.failoverTypes())) {
+        } else if (streak.overall() >= MAX_STREAK
+                && (!queue.hasTimedFault() || streak.overall() >= queue.failoverTypes())) {
             // The steady-state trial still runs, because it measures how often such a cluster has no leader.
             log.skip(queue, other -> other.stage() != Stage.STEADY_STATE, NO_LEADER);
-        } else if (leaderlessStreaks.get(type.kind()) >= MAX_STREAK && type.stage() != Stage.STEADY_STATE) {
+        } else if (streak.ofKind() >= MAX_STREAK && type.stage() != Stage.STEADY_STATE) {
             // Losing the region of the only database leaves no leader, but other failovers may still succeed.
             log.skip(queue, type::equals, NO_LEADER);
         }

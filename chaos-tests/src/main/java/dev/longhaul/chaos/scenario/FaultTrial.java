@@ -30,6 +30,8 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
             Trial {
     /** With adaptive timeouts, a new leader needs ten heartbeat replies to measure its links. This is three times that. */
     private static final int MEASURING_HEARTBEATS = 30;
+    /** In a decision run, a lost region stays away this long after the failover, to measure the service without it. */
+    private static final long DEGRADED = 3 * Trials.SECOND;
 
     /** In a leaderless system, each node or region fails in turn, because any of them may be the worst to lose. */
     static Target target(TrialKind kind, Trials trials, int index) {
@@ -166,6 +168,10 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
             }
         }
         course.settle(before);
+        if (kind == TrialKind.REGION_LOSS && trials.clients() == Clients.WORKING && trials.isDecision()
+                && !trials.settings().isIn(Mode.SIMULATED)) {
+            cluster.advanceTo(cluster.now() + DEGRADED);
+        }
     }
 
     /** Some systems are partitioned together with the leader's whole region. */

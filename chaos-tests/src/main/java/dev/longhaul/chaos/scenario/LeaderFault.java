@@ -32,6 +32,8 @@ final class LeaderFault {
     private static final int DEFAULT_TRIALS = 10;
     /** Products take longer to recover, so a run with products plans fewer trials. */
     private static final int TRIALS_WITH_PRODUCTS = 6;
+    /** A decision rests on the products' trials, and the built-in node is only its reference. */
+    private static final int TRIALS_FOR_DECISION = 20;
 
     private LeaderFault() {
     }
@@ -71,6 +73,10 @@ final class LeaderFault {
     static int failovers(Configuration configuration) {
         RunConfig config = configuration.config();
         int usual = config.others().isEmpty() ? DEFAULT_TRIALS : TRIALS_WITH_PRODUCTS;
+        if (config.values().isIn(Mode.DECISION) && !configuration.system().isOwnNode()
+                && config.installation().isEmpty()) {
+            usual = TRIALS_FOR_DECISION;
+        }
         int nodes = configuration.system().traits().leaderless() ? configuration.world().nodes().size() : 0;
         return config.trials().orElse(Math.max(usual, nodes));
     }

@@ -142,7 +142,7 @@ public final class Settings {
             .help("Partition lengths of the [Recovery suite](#suites), 1s to 1h each. Setting this property adds that"
                     + " suite."));
     public static final Setting<Long> BUDGET = add(Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
-            .byDefault("290s").defaultIn(DECISION, "17m").defaultIn(Mode.WITH_PRODUCTS, "10m")
+            .byDefault("290s").defaultIn(DECISION, "18m").defaultIn(Mode.WITH_PRODUCTS, "10m")
             .defaultIn(Mode.COMPOSE, Setting.UNSET)
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("[Time limit](#time-budget) for all trials together. With products, the default is `10m`. Trials"

@@ -203,6 +203,21 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return settings.find(Settings.BUDGET).isPresent();
     }
 
+    /** Whether the run is a decision run, in which the built-in node is only a reference. */
+    @API(status = API.Status.INTERNAL)
+    public boolean isDecision() {
+        return settings.isIn(Mode.DECISION);
+    }
+
+    /** Whether the leader's region matters, and Longhaul may choose it. Some deployments and settings fix it. */
+    @API(status = API.Status.INTERNAL)
+    public boolean rotatesLeader() {
+        // A simulation's seed must reproduce its trials in every release.
+        return !nodesAreNear() && !traits.leaderless() && !traits.isCutByRegion() && !settings.isIn(Mode.SIMULATED)
+                && Stream.of(Settings.INSTALLATION, Settings.NODE_PREFERRED_LEADERS, Settings.NODE_TIMEOUTS)
+                        .noneMatch(settings::has);
+    }
+
     /** Compares identities, because a product can have the same traits as the built-in node. */
     boolean isBuiltIn() {
         return traits == Traits.OWN || traits == Traits.OWN_BY_LAST_CONTACT;

@@ -36,7 +36,18 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
     static final TrialType TYPE = new TrialType(TrialKind.WITHDRAWAL, Stage.OPERATION, Set.of(Suite.REVOCATION),
             Optional.empty(), Set.of(Need.CLIENTS, Need.LEADER, Need.NETWORK_FAULTS), WithdrawalTrial::count,
             trials -> Trials.OVERHEAD + USUAL_LENGTH, request -> new WithdrawalTrial(request.trials(),
-                    request.name(), Meanwhile.values()[request.index()], request.revocation() + MARGIN));
+                    request.name(), variant(request), request.revocation() + MARGIN));
+
+    /** Only the first trial has no fault, because the connected regions of a partition show the same. */
+    private static Meanwhile variant(TrialType.Request request) {
+        if (request.index() == 0) {
+            return Meanwhile.NOTHING;
+        }
+        return request.index() % 2 == 0 && request.trials().traits().isCutByRegion()
+                && request.trials().world().nodes().stream().distinct().count() > 1
+                        ? Meanwhile.REGION_LOST
+                        : Meanwhile.CUT_OFF;
+    }
 
     /** One trial has no fault and one has a partition. A third loses a region, if a replica elsewhere takes over. */
     private static int count(Configuration configuration) {

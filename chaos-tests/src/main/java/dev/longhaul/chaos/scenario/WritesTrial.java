@@ -1,8 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.Cluster;
-import dev.longhaul.chaos.fault.Fault;
-import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.TrialType.Configuration;
 import dev.longhaul.chaos.scenario.TrialType.Need;
@@ -12,6 +10,7 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,8 +21,6 @@ import java.util.Set;
  * @param until when attempts to place it end, ns since the run's origin
  */
 record WritesTrial(Trials trials, String name, int leader, long until) implements Trial {
-    /** Attempts for each node that may win in place of the one that is wanted. */
-    private static final int PLACEMENTS = 3;
     /** The measured time of all windows together. Each voter leads for an equal share. */
     private static final long ALL_WINDOWS = 10 * Trials.SECOND;
     /** How long writes run before they count: a process just started is slow for reasons that are not distance. */
@@ -60,7 +57,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
         if (!course.stillServes()) {
             return course.result();
         }
-        if (place(cluster, course)) {
+        if (new LeaderPlacement(cluster, trials, course, List.of(leader), until).place()) {
             write(cluster, course);
         }
         return course.finish();
@@ -104,48 +101,5 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
 
     private boolean leads(Cluster cluster) {
         return cluster.view().leader() == leader;
-    }
-
-    /**
-     * Has the leadership handed over; where that is not to be had, cuts the present leader off until the one that is wanted leads. Each cut is
-     * healed before the next, and before anything is measured.
-     */
-    private boolean place(Cluster cluster, TrialSteps course) {
-        if (!leads(cluster) && cluster.handOver(leader)) {
-            cluster.await(Math.min(until, cluster.now() + trials.leaderWait()), view -> leads(cluster));
-        }
-        int most = PLACEMENTS * (cluster.world().nodesWith(NodeRole.VOTER).size() - 1);
-        int attempts = 0;
-        while (attempts < most && cluster.now() < until && !leads(cluster)) {
-            attempts++;
-            if (await(cluster, 0) && !leads(cluster) && !replace(cluster, course)) {
-                return false;
-            }
-        }
-        if (!leads(cluster)) {
-            course.reason("not measured: node " + leader + " could not be made leader in " + attempts + " of "
-                    + most + " attempts" + (attempts < most ? " before the time ran out" : ""));
-            return false;
-        }
-        return true;
-    }
-
-    /** False if the present leader could not be cut off, or the cluster not be healed. */
-    private boolean replace(Cluster cluster, TrialSteps course) {
-        int present = cluster.view().leader();
-        long term = cluster.view().recognisedTerm();
-        if (present == RunEvent.NO_LEADER) {
-            return true;
-        }
-        boolean cut = course.tookEffect(course.apply(new Fault.CutOff(Target.node(present)), cluster.now()));
-        if (cut) {
-            await(cluster, term);
-        }
-        return course.heal() && course.awaitRecovery() && cut;
-    }
-
-    private boolean await(Cluster cluster, long term) {
-        return cluster.await(Math.min(until, cluster.now() + trials.leaderWait()),
-                view -> view.recognisedLeader().isPresent() && view.recognisedTerm() > term);
     }
 }

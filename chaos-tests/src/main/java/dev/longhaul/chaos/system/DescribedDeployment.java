@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -209,6 +210,7 @@ final class DescribedDeployment extends DescribedNodes {
                 setUp.ask(transfer.get().target().get(), to, "transfer failed", () -> false);
             }
             setUp.ask(transfer.get().leader(), leader, "transfer failed", () -> false);
+            TimeUnit.NANOSECONDS.sleep(transfer.get().pause());
             return true;
         } catch (SystemFailure refused) {
             return false;

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.engine.ClockOffset;
+import dev.longhaul.results.record.Timeouts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,8 @@ final class DescribedWatch implements Watch {
     private static final long LOOK_MILLIS = 100;
     private static final long DRAIN_SECONDS = 2;
     private static final long ID_TIMEOUT = 5_000_000_000L;
+    private static final long POLLS_PER_TIMEOUT = 50;
+    private static final long MAX_STRETCHED_POLL = 100_000_000;
     private static final long ID_POLL = 10_000_000;
 
     private final DescribedDeployment cluster;
@@ -90,8 +93,15 @@ final class DescribedWatch implements Watch {
     @Override
     public void compareClocks(Told told) {
         clock = wallClock.get();
-        long gap = cluster.system().roles().polls().stream().mapToLong(Poll::every).max().orElse(0);
+        long gap = cluster.system().roles().polls().stream().mapToLong(this::interval).max().orElse(0);
         told.clock(clock.offset(), clock.error() + Math.max(gap, stamps));
+    }
+
+    /** Polls are a large part of a cluster's CPU load, and long timeouts do not need frequent ones. */
+    private long interval(Poll poll) {
+        long timeout = cluster.names.timeouts().or(() -> cluster.system().timing().map(Timing::usual))
+                .map(Timeouts::least).orElse(0L);
+        return Math.max(poll.every(), Math.min(MAX_STRETCHED_POLL, timeout / POLLS_PER_TIMEOUT));
     }
 
     /** Whether its process has ended; if so, waits briefly until its last lines have been read. */
@@ -162,7 +172,7 @@ final class DescribedWatch implements Watch {
                     long begun = System.nanoTime();
                     cluster.ask(node, poll, POLL_WITHIN).flatMap(answer -> poll.leader().map(answer::text))
                             .ifPresent(leader -> story.polled(cluster.named(leader), System.nanoTime()));
-                    Thread.sleep(Math.max(1, (poll.every() - (System.nanoTime() - begun)) / 1_000_000));
+                    Thread.sleep(Math.max(1, (interval(poll) - (System.nanoTime() - begun)) / 1_000_000));
                 }
             }
         } catch (InterruptedException over) {

@@ -18,8 +18,9 @@ public record Procedures(Optional<Transfer> transfer) {
      *
      * @param target is sent to the wanted leader first, to keep its id; empty if the product picks the successor
      * @param leader is sent to the current leader
+     * @param pause the nanoseconds for which the old leader then stays out of elections
      */
-    public record Transfer(Optional<SetUpStep> target, SetUpStep leader) {}
+    public record Transfer(Optional<SetUpStep> target, SetUpStep leader, long pause) {}
 
     /** Returns every request of these procedures. */
     Stream<SetUpStep> steps() {

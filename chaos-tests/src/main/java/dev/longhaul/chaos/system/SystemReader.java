@@ -189,10 +189,10 @@ final class SystemReader {
     }
 
     private Procedures.Transfer transfer(String key) {
-        Fields steps = fields.fields(key, "target", "leader");
+        Fields steps = fields.fields(key, "target", "leader", "pause");
         String[] keys = STEP.toArray(String[]::new);
         return new Procedures.Transfer(Forms.optional(steps, "target", step -> kept(step(steps.fields(step, keys)))),
-                step(steps.fields("leader", keys)));
+                step(steps.fields("leader", keys)), steps.has("pause") ? steps.duration("pause", 0, LONGEST) : 0);
     }
 
     /** What texts of requests can name. */

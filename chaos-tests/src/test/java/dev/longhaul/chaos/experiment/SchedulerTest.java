@@ -58,13 +58,13 @@ class SchedulerTest {
                         new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
             TrialLog log = new TrialLog(writer, new Console(new PrintStream(OutputStream.nullOutputStream())),
                     config.suites(), new RunProgress(queues, limit, Long.MAX_VALUE, false));
-            new Scheduler(queues, new TimeBudget(deadline, Long.MAX_VALUE), limit, () -> 0, log).run(worker);
+            new Passes(queues, new TimeBudget(deadline, Long.MAX_VALUE), limit, () -> 0, log, worker).run();
             return log;
         }
     }
 
     private boolean runOne(Slot slot) {
-        Optional<Entry> next = slot.queue().poll(slot.allowance(), OptionalInt.empty());
+        Optional<Entry> next = slot.queue().poll(slot.allowance(), OptionalInt.empty(), OptionalInt.empty());
         next.ifPresent(entry -> {
             finished.add(entry.type().kind());
             slot.queue().finish(entry, TRIAL, true, true);
@@ -93,6 +93,19 @@ class SchedulerTest {
         assertThat(log.failures()).isEmpty();
         assertThat(working).contains(1, 2, 3);
         assertThat(finished).hasSize(30);
+    }
+
+    @Test
+    void aDecisionRunGivesTheProductsTwentyTrialsBeforeTheReferenceStarts() throws Exception {
+        List<String> order = new CopyOnWriteArrayList<>();
+        run(new RunProperties(Map.of("suites", "TimeToLeader", "faults", "kill")).decision(1), 5, slot -> {
+            while (runOne(slot)) {
+                order.add(slot.queue().plan().cell().system());
+            }
+        });
+
+        assertThat(order).hasSize(46);
+        assertThat(order.subList(40, 46)).containsOnly("longhaul");
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NoClusters;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
@@ -152,9 +153,9 @@ class TrialRunnerTest {
         TrialQueue queue = new TrialQueue(plan.cells().get(0), plan.world());
         Allowance noTime = Allowance.unlimited(0).requiredOnly();
 
-        queue.finish(queue.poll(noTime, OptionalInt.of(0)).orElseThrow(), SECOND, false, false);
+        queue.finish(queue.poll(noTime, OptionalInt.of(0), OptionalInt.empty()).orElseThrow(), SECOND, false, false);
         assertThat(queue.hasTrial(noTime)).isTrue();
-        queue.finish(queue.poll(noTime, OptionalInt.of(1)).orElseThrow(), SECOND, true, true);
+        queue.finish(queue.poll(noTime, OptionalInt.of(1), OptionalInt.empty()).orElseThrow(), SECOND, true, true);
         assertThat(queue.hasTrial(noTime)).isFalse();
     }
 
@@ -258,6 +259,23 @@ class TrialRunnerTest {
     private static ScheduledRun ofProduct(ScheduledRun run) {
         return run.withFaults(new Altered() {
         }).withCells(TrialRunnerTest::asProduct);
+    }
+
+    @Test
+    void aProductGetsANewClusterAfterFifteenFaultsAndAfterEachFailedFailover() throws Exception {
+        Run many = ofProduct(failovers(12)).run(runs);
+        Run failing = ofProduct(new ScheduledRun(Map.of("regions", "single-zone", "suites", "TimeToLeader", "faults",
+                "kill", "trials", "5"))).withFaults(new Altered() {
+                    @Override
+                    public Effect apply(Cluster cluster, Fault fault) {
+                        return cluster.apply(new Fault.RegionLoss(Target.LEADER));
+                    }
+                }).run(runs);
+
+        assertThat(many.trials()).filteredOn(trial -> trial.cluster().equals("c1")).hasSize(15);
+        assertThat(many.trials()).filteredOn(trial -> trial.cluster().equals("c2")).hasSize(9);
+        assertThat(failing.trials()).extracting(TrialRecord::cluster).containsExactly("c1", "c2");
+        assertThat(skipped(failing)).containsExactly(new LeftOut(KILL, 3, NO_LEADER));
     }
 
     @Test

@@ -96,6 +96,10 @@ final class EmulatedLinks implements AutoCloseable {
         checks.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
+    boolean dropsPackets() {
+        return network.supports().contains(Capability.PACKETS);
+    }
+
     /** Fails the cluster if {@link Network#check} fails. The exception also ends the periodic checks. */
     void check() {
         try {

@@ -161,7 +161,8 @@ final class Healer {
         for (int tries = 0; tries < PROBE_TRIES && !silent.isEmpty(); tries++) {
             silent = stillSilent(silent);
         }
-        return effect.healed(begun, silent.isEmpty() ? now() : 0,
+        // On packet links, a connection in TCP backoff stays silent although its link is up.
+        return effect.healed(begun, silent.isEmpty() || links.dropsPackets() ? now() : 0,
                 silent.isEmpty()
                         ? how + ", every node pair answers the probe"
                         : "node pairs " + silent

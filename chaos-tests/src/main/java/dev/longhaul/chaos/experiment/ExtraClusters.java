@@ -1,0 +1,104 @@
+package dev.longhaul.chaos.experiment;
+
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * How many clusters a run may open beyond its safe minimum. A product's cluster mostly waits for timeouts, so its need
+ * for CPU time is measured and not guessed. Only the scheduler's thread calls {@link #update}.
+ */
+final class ExtraClusters {
+    private static final long WINDOW = 10_000_000_000L;
+    /** After an overload, the number stays down for this long, because every new cluster costs time to open. */
+    private static final long PENALTY = 60_000_000_000L;
+    /** Another cluster may open if the CPUs are then expected to be busy for less than this share of the time. */
+    private static final double TARGET = 0.8;
+    /** The host is overloaded above this share, as the mean of two windows. One window may only hold a start. */
+    private static final double SATURATED = 0.85;
+    /** The limit on the median lag. The calibration of links has the same tolerance. */
+    private static final long MAX_USUAL_LAG = 1_000_000;
+    private static final long MAX_P90_LAG = 5_000_000;
+
+    private final int ceiling;
+    private final Supplier<CpuTicks> cpu;
+    private final LongFunction<Lag> lagSince;
+    private final LongSupplier clock;
+    private final Consumer<String> console;
+    private volatile int extra;
+    private CpuTicks ticks;
+    private double busyBefore;
+    private long sampled;
+    private long nextRise;
+
+    /**
+     * Starts with no extra cluster.
+     *
+     * @param ceiling the limit on all open clusters together
+     * @param lagSince how much the host has delayed links since an instant of {@code clock}
+     * @param console receives one line for each change
+     */
+    ExtraClusters(int ceiling, Supplier<CpuTicks> cpu, LongFunction<Lag> lagSince, LongSupplier clock,
+            Consumer<String> console) {
+        this.ceiling = ceiling;
+        this.cpu = cpu;
+        this.lagSince = lagSince;
+        this.clock = clock;
+        this.console = console;
+        this.ticks = cpu.get();
+        this.sampled = clock.getAsLong();
+        this.nextRise = sampled;
+    }
+
+    /** Returns an instance that never allows an extra cluster. */
+    static ExtraClusters none() {
+        return new ExtraClusters(0, () -> CpuTicks.ZERO, since -> Lag.NONE, () -> 0, line -> {});
+    }
+
+    int get() {
+        return extra;
+    }
+
+    int ceiling() {
+        return ceiling;
+    }
+
+    /**
+     * Judges the load once a window has passed.
+     *
+     * @param open how many clusters are open
+     * @param base how many may be open without any extra one
+     */
+    void update(int open, int base) {
+        long now = clock.getAsLong();
+        if (now - sampled < WINDOW) {
+            return;
+        }
+        CpuTicks current = cpu.get();
+        double busy = current.since(ticks).busy();
+        double mean = (busy + busyBefore) / 2;
+        Lag lag = lagSince.apply(sampled);
+        ticks = current;
+        busyBefore = busy;
+        sampled = now;
+        int limit = base + extra;
+        if (mean > SATURATED || lag.usual() > MAX_USUAL_LAG || lag.often() > MAX_P90_LAG) {
+            nextRise = now + PENALTY;
+            // While too many clusters are still open, the previous reduction has not taken effect yet.
+            if (extra > 0 && open <= limit) {
+                change(Math.max(base, open - 1), base, busy, lag);
+            }
+        } else if (open >= limit && limit < ceiling && now - nextRise >= 0
+                && Math.max(busy, mean) * (limit + 1) / open < TARGET) {
+            change(limit + 1, base, busy, lag);
+        }
+    }
+
+    private void change(int limit, int base, double busy, Lag lag) {
+        extra = limit - base;
+        console.accept(String.format(Locale.ROOT, "The CPUs are %.0f%% busy, and link latency is up to %s above target."
+                + " Now testing %s at a time.", 100 * busy, lag.told(), TrialWords.count(limit, "cluster")));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.RunProperties;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The number of clusters follows the measured CPU load and link error. */
+class ExtraClustersTest {
+    private static final long WINDOW = 10_000_000_000L;
+
+    private long now;
+    private CpuTicks ticks = CpuTicks.ZERO;
+    private Lag lag = Lag.NONE;
+    private final ExtraClusters extra = new ExtraClusters(5, () -> ticks, since -> lag, () -> now, line -> {});
+
+    /** Lets windows pass in which every permitted cluster is open. Returns the limit on all clusters. */
+    private int after(int windows, int percentPerCluster) {
+        for (int window = 0; window < windows; window++) {
+            int open = 1 + extra.get();
+            long idle = Math.max(0, 100 - open * percentPerCluster);
+            ticks = new CpuTicks(ticks.total() + 100, ticks.idle() + idle, 0, 0);
+            now += WINDOW;
+            extra.update(open, 1);
+        }
+        return 1 + extra.get();
+    }
+
+    @Test
+    void lightClustersReachTheCeilingOneAtATime() {
+        assertThat(after(2, 10)).isEqualTo(3);
+        assertThat(after(20, 10)).isEqualTo(5);
+    }
+
+    @Test
+    void heavyClustersStopBeforeTheCpusSaturate() {
+        assertThat(after(20, 45)).isEqualTo(1);
+        assertThat(after(20, 25)).isEqualTo(3);
+    }
+
+    @Test
+    void oneBusyWindowIsToleratedButASecondClosesAClusterForAMinute() {
+        after(20, 10);
+
+        assertThat(after(1, 20)).isEqualTo(5);
+        assertThat(after(1, 20)).isEqualTo(4);
+        assertThat(after(5, 10)).isEqualTo(4);
+        assertThat(after(1, 10)).isEqualTo(5);
+    }
+
+    @Test
+    void lateLinksCloseClustersEvenIfTheCpusAreIdle() {
+        after(20, 5);
+        lag = new Lag(200_000, 6_000_000);
+
+        assertThat(after(10, 5)).isEqualTo(1);
+    }
+
+    @Test
+    void lowPriorityWorkDoesNotCountAsLoad() {
+        assertThat(CpuTicks.parse("cpu  10 60 10 15 0 0 0 5 0 0\ncpu0 1").busy()).isEqualTo(0.25);
+    }
+
+    @Test
+    void onlyFiguresThatAreLargeBesideTheErrorShareTheCpus() {
+        assertThat(shares(Map.of("systems", "etcd", "regions", "us-eu-ap"))).isTrue();
+        assertThat(shares(Map.of("systems", "etcd", "regions", "three-az", "suites", "TimeToLeader"))).isTrue();
+        assertThat(shares(Map.of("systems", "etcd", "regions", "three-az"))).isFalse();
+        assertThat(shares(Map.of("systems", "etcd", "regions", "us-eu-ap", "timeouts", "150-300"))).isFalse();
+        assertThat(shares(Map.of("regions", "us-eu-ap", "timeouts", "800-1200"))).isFalse();
+    }
+
+    private static boolean shares(Map<String, String> properties) {
+        return HostMonitor.toleratesSharing(Plan.of(new RunProperties(properties).run(1)));
+    }
+}

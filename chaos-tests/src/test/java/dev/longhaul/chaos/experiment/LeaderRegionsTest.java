@@ -1,0 +1,65 @@
+package dev.longhaul.chaos.experiment;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.cluster.Altered;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Failovers are spread evenly over the leader's regions. The nodes are simulated, but the run is planned as real. */
+class LeaderRegionsTest {
+    @TempDir
+    private Path runs;
+
+    private static ScheduledRun failovers(String cluster, int trials) {
+        return new ScheduledRun(Map.of("cluster", cluster, "regions", "us-eu-ap", "timeouts", "800-1200", "suites",
+                "TimeToLeader", "faults", "kill,cut-off", "trials", Integer.toString(trials), "client.rate", "2"));
+    }
+
+    private static Collection<Long> byLeader(Run run, TrialKind kind) {
+        return run.trials().stream().filter(trial -> trial.kind() == kind)
+                .collect(groupingBy(TrialRecord::leader, counting())).values();
+    }
+
+    private static Altered withoutTransfers() {
+        return new Altered() {
+            @Override
+            public boolean handOver(Cluster cluster, int node) {
+                return false;
+            }
+        };
+    }
+
+    @Test
+    void eachRegionGetsAnEqualShareOfEachFault() throws Exception {
+        Run run = failovers("processes", 20).run(runs);
+
+        assertThat(byLeader(run, TrialKind.KILL)).containsExactlyInAnyOrder(7L, 7L, 6L);
+        assertThat(byLeader(run, TrialKind.CUT_OFF)).containsExactlyInAnyOrder(7L, 7L, 6L);
+    }
+
+    @Test
+    void aSimulatedRunKeepsTheUnevenTrialsOfItsSeed() throws Exception {
+        Run run = failovers("simulated", 20).run(runs);
+
+        assertThat(byLeader(run, TrialKind.KILL).stream().anyMatch(count -> count > 7)
+                || byLeader(run, TrialKind.CUT_OFF).stream().anyMatch(count -> count > 7)).isTrue();
+    }
+
+    @Test
+    void allTrialsRunEvenIfTheLeaderCannotBeMoved() throws Exception {
+        Run run = failovers("processes", 20).withFaults(withoutTransfers()).run(runs);
+
+        assertThat(run.trials()).hasSize(40).allMatch(TrialRecord::valid);
+        assertThat(run.faults()).as("moves are part of no trial").hasSize(40);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.longhaul.chaos.experiment;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Several etcd clusters share the trials of one configuration, and cover every leader region. */
+@Tag("long")
+@Timeout(300)
+class SharedTrialsIT {
+    @Test
+    void longTrialsGetTheirOwnClusterAndEveryRegionLosesItsLeader(@TempDir Path runs) throws IOException {
+        Containers.system("etcd");
+        RunProperties properties = new RunProperties(Map.of("systems", "etcd", "regions", "us-eu-ap", "suites",
+                "TimeToLeader,Recovery", "faults", "kill", "partitions", "3s", "trials", "12", "concurrency", "2",
+                "twin", "off"));
+
+        List<TrialRecord> trials = new Experiment(properties.run(1), System.out).run(runs).analysis().run().trials()
+                .stream().filter(TrialRecord::valid).toList();
+
+        List<TrialRecord> kills = trials.stream().filter(trial -> trial.kind() == TrialKind.KILL).toList();
+        assertThat(kills.stream().collect(groupingBy(TrialRecord::leader, counting()))).containsOnlyKeys(0, 1, 2)
+                .allSatisfy((leader, count) -> assertThat(count).isGreaterThanOrEqualTo(4));
+        assertThat(trials).filteredOn(trial -> trial.kind() == TrialKind.RECOVERY).singleElement()
+                .satisfies(recovery -> assertThat(kills).noneMatch(kill -> kill.cluster().equals(recovery.cluster())));
+    }
+}
