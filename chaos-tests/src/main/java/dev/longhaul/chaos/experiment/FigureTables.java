@@ -114,6 +114,11 @@ final class FigureTables {
                         .map(note -> note + System.lineSeparator()).collect(Collectors.joining());
     }
 
+    /** Catch-ups, node replacements and restores. */
+    String dataSize() {
+        return DataSizeTable.of(facts);
+    }
+
     /** A command stays on one line, so that it can be copied. */
     private Stream<String> kernelAdvice() {
         KernelAdvice advice = new KernelAdvice(facts);

@@ -33,7 +33,7 @@ public final class Summary {
         // Schedules measure no setting, so its verdict would always be "Not enough data".
         String main = ScenarioFigures.onlySchedules(analysis) ? "" : figures.main() + missingLeaders(analysis);
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
-        return Stream.of(main, figures.downtime(), figures.recovery(),
+        return Stream.of(main, figures.downtime(), figures.recovery(), figures.dataSize(),
                 ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
                 schedules(analysis.run().header(), Schedules.of(analysis)),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), table(ServedTable.of(analysis.run())),

@@ -37,6 +37,12 @@ final class CheckTally {
         count(line.cluster(), line.trial()).examined++;
     }
 
+    void examined(RunLine line, long examined, long undecided) {
+        Count count = count(line.cluster(), line.trial());
+        count.examined += examined;
+        count.undecided += undecided;
+    }
+
     void undecided(RunLine line) {
         count(line.cluster(), line.trial()).undecided++;
     }

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /** Election Safety (Raft paper, figure 3): at most one leader can be elected in a given term; here of one cluster, ever. */
 final class ElectionSafetyCheck {
@@ -18,10 +19,11 @@ final class ElectionSafetyCheck {
             : Long.compare(a.t(), b.t());
 
     /** Compared by hand, which Java 17 does many times as fast as for other records; asked at each candidacy of a simulation. */
-    private record Term(String cluster, long term) {
+    private record Term(String cluster, int life, long term) {
         @Override
         public boolean equals(Object other) {
-            return other instanceof Term that && term == that.term && cluster.equals(that.cluster);
+            return other instanceof Term that && term == that.term && life == that.life
+                    && cluster.equals(that.cluster);
         }
 
         @Override
@@ -34,7 +36,7 @@ final class ElectionSafetyCheck {
     }
 
     /** Terms in which somebody stood are examined: one that elected nobody keeps the invariant. */
-    static CheckResult check(List<RunEvent> events) {
+    static CheckResult check(List<RunEvent> events, ToIntFunction<RunEvent> lives) {
         Set<Term> stood = new HashSet<>();
         Map<Term, Integer> leaders = new HashMap<>();
         CheckTally tally = new CheckTally(CheckResult.ONE_LEADER);
@@ -47,7 +49,7 @@ final class ElectionSafetyCheck {
         }
         roles.sort(ORDER);
         for (RoleChanged event : roles) {
-            Term term = new Term(event.cluster(), event.term());
+            Term term = new Term(event.cluster(), lives.applyAsInt(event), event.term());
             if (stood.add(term)) {
                 tally.examined(event);
             }

@@ -26,6 +26,9 @@ public record Safety(List<CheckResult> checks, List<Violation> staleLocalReads, 
     /** The check that finds acknowledged writes that are gone. */
     public static final String NOTHING_LOST = "no acknowledged write is lost";
 
+    /** The check that reads a fill back after its data has moved. */
+    public static final String FILL_KEPT = "no key of the fill is lost";
+
     /** The check that finds stale reads among the linearizable ones. */
     public static final String NOTHING_STALE = "no stale read";
     /** What the search for orders may take: most histories take milliseconds. */
@@ -66,7 +69,8 @@ public record Safety(List<CheckResult> checks, List<Violation> staleLocalReads, 
 
     /** What a run without operations and twins can violate. */
     public static Safety ofEvents(Run run) {
-        return new Safety(List.of(ElectionSafetyCheck.check(run.events()), SimulatorInvariants.check(run)));
+        return new Safety(List.of(ElectionSafetyCheck.check(run.events(), Restores.lives(run)),
+                SimulatorInvariants.check(run)));
     }
 
     /** The violations that {@link #ofEvents} finds, without counting what was examined where there can be none: in most single trials. */

@@ -59,7 +59,7 @@ final class SafetyChecks {
      */
     List<CheckResult> run(Limits limits) {
         List<CheckResult> checks = new ArrayList<>();
-        checks.add(timed(() -> ElectionSafetyCheck.check(withRealTerms())));
+        checks.add(timed(() -> ElectionSafetyCheck.check(withRealTerms(), Restores.lives(run))));
         checks.add(each(freshness::accept, freshness::writes));
         checks.add(timed(freshness::reads));
         if (limits != null) {
@@ -80,6 +80,10 @@ final class SafetyChecks {
         if (keys.stream().anyMatch(LockHolders::isLock)) {
             LockHolders locks = new LockHolders();
             checks.add(each(locks::accept, locks::result));
+        }
+        CheckResult fill = FillCheck.check(run);
+        if (fill.examined() > 0) {
+            checks.add(timed(() -> fill));
         }
         if (!run.twins().isEmpty()) {
             checks.add(timed(() -> TwinSafety.check(run.twins())));

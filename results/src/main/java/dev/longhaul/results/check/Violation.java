@@ -24,6 +24,8 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
         BROKEN_INVARIANT,
         /** An acknowledged write is gone. */
         LOST_WRITE,
+        /** Keys of a fill were missing or wrong after a catch-up, a node replacement or a restore. */
+        LOST_DATA,
         /** A read returned less than a write acknowledged before the read began. */
         STALE_READ,
         /** The same by a read that asked for one node's local state: allowed, and counted. */

@@ -10,7 +10,7 @@ import org.apiguardian.api.API;
 /**
  * The products of one topology, including deployments that place their own nodes.
  *
- * @param products those that pass come first, by rising write downtime
+ * @param products those that pass come first, by rising write downtime; each fill is ranked by itself
  * @param references the built-in node, which is shown for comparison and not ranked
  */
 @API(status = API.Status.INTERNAL)
@@ -34,8 +34,11 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
 
     /** Returns the ranking of one topology. A run that compares only Raft and Paxos ranks those two. */
     private static Ranking of(RunHeader run, Decision decision, String topology) {
+        List<String> fills = decision.in(topology).stream().map(choice -> choice.cell().cell().fillLabel()).toList();
         List<Assessment> all = decision.in(topology).stream()
-                .map(choice -> Assessment.of(run, decision.goals(), choice)).sorted(ORDER).toList();
+                .map(choice -> Assessment.of(run, decision.goals(), choice))
+                .sorted(Comparator.comparing((Assessment one) -> fills.indexOf(fill(one))).thenComparing(ORDER))
+                .toList();
         List<Assessment> builtIn = all.stream().filter(one -> one.choice().cell().cell().yardstick()).toList();
         boolean protocols = builtIn.size() == all.size()
                 && all.stream().anyMatch(one -> !one.choice().cell().cell().own());
@@ -45,15 +48,24 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
                         builtIn);
     }
 
+    private static Assessment fastest(List<Assessment> passing, String fill) {
+        return passing.stream().filter(one -> fill(one).equals(fill)).findFirst().orElseThrow();
+    }
+
+    private static String fill(Assessment product) {
+        return product.choice().cell().cell().fillLabel();
+    }
+
     /** Returns the products that meet the objectives, fastest first. */
     public List<Assessment> passing() {
         return products.stream().filter(Assessment::passes).toList();
     }
 
-    /** Returns the fastest product that passes, and those that the trials cannot tell apart from it. */
+    /** Returns the fastest product that passes with each fill, and those that the trials cannot tell from it. */
     public List<Assessment> best() {
         List<Assessment> passing = passing();
-        return passing.stream().filter(one -> !clearlyShorter(passing.get(0).rankedDowntime(), one.rankedDowntime()))
+        return passing.stream()
+                .filter(one -> !clearlyShorter(fastest(passing, fill(one)).rankedDowntime(), one.rankedDowntime()))
                 .toList();
     }
 

@@ -47,7 +47,8 @@ final class QuietTime {
         if (trial.kind().isUndisturbed()) {
             return span(phases.from(), phases.to());
         }
-        return fault.isEmpty() ? Optional.empty() : span(phases.warm(), fault.get().t());
+        // Backups and bulk writes precede the fault of a trial that moves data, so it has no steady state.
+        return fault.isEmpty() || trial.kind().movesData() ? Optional.empty() : span(phases.warm(), fault.get().t());
     }
 
     private static Optional<Span> span(long from, long to) {

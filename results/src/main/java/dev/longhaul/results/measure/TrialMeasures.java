@@ -96,7 +96,8 @@ final class TrialMeasures {
     static Optional<Span> afterFault(TrialRecord trial, Optional<FaultRecord> fault) {
         long from = fault.map(FaultRecord::inEffect).orElse(trial.phases().from());
         long to = trial.phases().to();
-        boolean watched = trial.kind() != TrialKind.COLD_START && (fault.isPresent() || trial.kind().isUndisturbed());
+        boolean watched = trial.kind() != TrialKind.COLD_START && !trial.kind().movesData()
+                && (fault.isPresent() || trial.kind().isUndisturbed());
         return watched && from > 0 && to > from ? Optional.of(new Span(from, to)) : Optional.empty();
     }
 }

@@ -54,7 +54,14 @@ public record Cell(String world, String system, Timeouts timeouts, String protec
         return OWN.equals(withoutFill(system)) || OWN_PAXOS.equals(withoutFill(system));
     }
 
-    private static String withoutFill(String system) {
+    /** Returns the label of the data that its clusters were loaded with, such as "100MB"; empty if there was none. */
+    public String fillLabel() {
+        int fill = system.indexOf(FillRecord.SEPARATOR);
+        return fill < 0 ? "" : system.substring(fill + FillRecord.SEPARATOR.length());
+    }
+
+    /** Returns the name of a system without its fill. */
+    public static String withoutFill(String system) {
         int fill = system.indexOf(FillRecord.SEPARATOR);
         return fill < 0 ? system : system.substring(0, fill);
     }

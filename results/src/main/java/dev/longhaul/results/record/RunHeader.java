@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * {@code run.json}: what was to be run, on what, and how it ended. Written at the start and again at the end.
@@ -102,6 +103,12 @@ public record RunHeader(int format, String id, String startedAt, String command,
     /** What stood in the place of a cell's nodes, where the run says more of it than the name. */
     public Optional<SystemRecord> system(Cell cell) {
         return systems.stream().filter(one -> one.name().equals(cell.system())).findFirst();
+    }
+
+    /** Returns the data that a configuration's clusters were loaded with. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<FillRecord> fill(Cell cell) {
+        return system(cell).flatMap(SystemRecord::fill);
     }
 
     /** Returns whether two configurations have different sysctls, and are otherwise the same. */

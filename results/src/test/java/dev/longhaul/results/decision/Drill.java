@@ -5,6 +5,7 @@ import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.LateStretch;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
@@ -19,6 +20,7 @@ import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Phases;
@@ -116,6 +118,33 @@ public final class Drill {
                 redundant < 0 ? 0 : heal + redundant * MS, heal + Math.max(Math.abs(served), Math.abs(redundant)) * MS,
                 caughtUp);
         trials.add(trials.remove(trials.size() - 1).withRecovery(seen));
+        return this;
+    }
+
+    /** What follows is done to a system with this many values of 1,000 bytes. */
+    public Drill filled(String name, String label, long keys, Map<String, Long> extras) {
+        FillRecord fill = new FillRecord(name, label, keys, 1000, extras, "snapshot-count=100");
+        system(fill.variant(), name);
+        systems.set(systems.size() - 1,
+                new SystemRecord(name, name, "1.2", "MIT", "", "longhaul-links", SHIPPED).withFill(fill));
+        return this;
+    }
+
+    /** The latest trial moved its data at 100 Mbit/s from 4000 on, in this time. A negative time is a lower bound. */
+    public Drill moved(long time, TransferRecord.Keys keys) {
+        long from = at(4000);
+        long end = from + Math.abs(time) * MS;
+        trials.add(trials.remove(trials.size() - 1).withTransfer(
+                new TransferRecord(1, from, time < 0 ? 0 : end, end, 100_000_000, -1, 1, 0, 0, keys)));
+        return this;
+    }
+
+    /** The latest trial is not valid. */
+    public Drill invalid(String reason) {
+        TrialRecord last = trials.remove(trials.size() - 1);
+        trials.add(new TrialRecord(last.t(), last.cluster(), last.trial(), last.cell(), last.backend(), last.kind(),
+                last.suites(), last.seed(), last.cap(), last.phases(), last.outcome(), false, reason, last.leader(),
+                last.before(), last.after(), last.traffic(), last.recovery(), last.transfer()));
         return this;
     }
 

@@ -85,7 +85,7 @@ class RecoveryReportTest {
         }
         assertHas(files.get("report.md"), PROXY);
         assertHas(files.get("pictures/recovery-service-0.svg"), "Time after the heal, s (" + PROXY + ")");
-        assertHas(files.get("summary.csv"), ",recovery,true,true,30000,3,0,29000,,30000,3,0,29500,\r\n");
+        assertHas(files.get("summary.csv"), ",recovery,true,true,30000,3,0,29000,,30000,3,0,29500,,");
         JsonNode entry = new ObjectMapper().readTree(files.get("metrics.json")).at("/cells/0/recoveryAfterHeal/1");
         assertTrue(entry.get("optimistic").asBoolean());
         assertEquals(30_000 * MS, entry.at("/length/max").asLong());
@@ -99,7 +99,7 @@ class RecoveryReportTest {
         assertHas(firstScreen(files.get(Report.PAGE)), "over 90 s n = 3, 2 timed out");
         assertHas(firstScreen(files.get(Report.DECISION)), "Over 90 s n = 3, 2 timed out");
         assertHas(files.get("pictures/recovery-service-0.svg"), "a lower bound");
-        assertHas(files.get("summary.csv"), ",60000,3,2,,90000\r\n");
+        assertHas(files.get("summary.csv"), ",60000,3,2,,90000,");
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.StaleReads;
+import dev.longhaul.results.measure.TransferTimes;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
@@ -43,6 +44,7 @@ public final class KeyFigures {
     private final CellResult result;
     private final Interruptions interruptions;
     private final List<RecoveryTimes> recoveries;
+    private final List<TransferTimes> transfers;
 
     /**
      * The periods in which two nodes claimed leadership.
@@ -70,6 +72,7 @@ public final class KeyFigures {
         this.interruptions = interruptions;
         // Healthy containers prove no redundancy, so a Compose project has only the recovery of each of its faults.
         recoveries = result.project().isPresent() ? List.of() : RecoveryTimes.of(analysis, result.cell());
+        transfers = TransferTimes.of(analysis.run(), result.cell());
     }
 
     /** Returns the figures of each configuration, in the order of the run. */
@@ -132,6 +135,11 @@ public final class KeyFigures {
     /** Returns the recovery times that stand for the configuration: see {@link RecoveryTimes#headline}. */
     public Optional<RecoveryTimes> recovery(RecoveryTimes.Stage stage) {
         return RecoveryTimes.headline(recoveries, stage);
+    }
+
+    /** Returns the catch-ups, node replacements and restores. */
+    public List<TransferTimes> transfers() {
+        return transfers;
     }
 
     /** Returns the write latency of each pair of client region and leader region, by rising median. */

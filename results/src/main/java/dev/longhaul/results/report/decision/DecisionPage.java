@@ -15,6 +15,7 @@ import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.recovery.RecoverySection;
+import dev.longhaul.results.report.size.DataSizeSection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +69,7 @@ public final class DecisionPage {
     private Document document() {
         Document page = new Document(TestRecord.context(facts.header(), rankings),
                 HarnessNotes.title(facts.header()).orElseGet(() -> DecisionTitle.of(facts)));
+        new DataSizeSection(facts).addAlerts(page.top(), true);
         new FirstScreen(facts, shortlist).write(page.top(), products.size() - shortlist.size(), documented);
         verdicts(page.section("verdicts", "Verdicts"));
         Section downtime = page.section("downtime", "Downtime");
@@ -80,6 +82,7 @@ public final class DecisionPage {
                 + "replaces the median with the shortest and longest downtime. The RTO applies to the longest write or "
                 + "read downtime, not to the median.");
         recovery(page.section("recovery", "Recovery"));
+        new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
         page.section("safety", "Safety").grid(figures("safety")).note("Revocation delay is how long any region still "
                 + "accepted a revoked token or served the old value of a rotated secret. A local read returns one "
                 + "node’s own, possibly stale, data. Clients that choose local reads accept stale data, so the "

@@ -14,6 +14,7 @@ import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.recovery.SlowRecovery;
+import dev.longhaul.results.report.size.DataSizeText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -41,6 +42,10 @@ public final class DecisionTitle {
         if (recovery.isPresent() && facts.analysis.safety().violations().isEmpty()) {
             return recovery.get();
         }
+        return DataSizeText.title(facts).orElseGet(() -> DataSizeText.append(ranked(facts), facts));
+    }
+
+    private static String ranked(Facts facts) {
         DecisionTitle title = new DecisionTitle(facts.header());
         List<Ranking> rankings = Ranking.of(facts.header(), facts.decision());
         return SlowRecovery.append(rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings), facts,

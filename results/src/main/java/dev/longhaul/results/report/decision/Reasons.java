@@ -1,6 +1,7 @@
 package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Goals;
@@ -12,6 +13,7 @@ import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.SlowRecovery;
+import dev.longhaul.results.report.size.DataSizeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,8 @@ final class Reasons {
         Choice choice = product.choice();
         Goals goals = product.assessment().goals();
         List<TrialKind> manual = choice.effort().work().stream().map(ManualWork::fault).toList();
-        List<String> reasons = violations(choice, manual.contains(TrialKind.CUT_OFF));
+        List<String> reasons = violations(product, manual.contains(TrialKind.CUT_OFF));
+        reasons.addAll(0, DataSizeText.losses(product.facts(), product.cell()));
         if (product.status() == Status.FAIL || product.status() == Status.UNSAFE && reasons.isEmpty()) {
             reasons.add(0, Words.sentence(VerdictWords.reason(product.facts(), choice.cell())) + ".");
         }
@@ -40,6 +43,7 @@ final class Reasons {
         if (reasons.isEmpty()) {
             reasons.add(product.assessment().passes() ? "No trial missed an objective." : unknown(product));
         }
+        reasons.addAll(DataSizeText.unfinished(product.facts(), product.cell()));
         SlowRecovery.of(product.facts(), Stream.of(product.cell())).ifPresent(
                 slow -> reasons.add("Recovery took " + slow.text() + ". The RTO does not cover recovery."));
         if (!manual.isEmpty()) {
@@ -48,17 +52,22 @@ final class Reasons {
         return reasons;
     }
 
-    private static List<String> violations(Choice choice, boolean promoted) {
+    private static List<String> violations(Product product, boolean promoted) {
+        Choice choice = product.choice();
+        // Lost keys have a sentence of their own.
+        long contradictions = choice.contradictions() - product.facts().analysis.clients(product.cell()).stream()
+                .flatMap(clients -> clients.safety().violations().stream())
+                .filter(violation -> violation.kind() == Violation.Kind.LOST_DATA).count();
         List<String> reasons = new ArrayList<>();
         long lost = choice.lost().writes();
         if (lost > 0) {
             reasons.add(Words.count(lost, "acknowledged write was", "acknowledged writes were") + " lost.");
         }
-        if (choice.contradictions() > 0) {
-            reasons.add("Longhaul found " + Words.count(choice.contradictions(), "consistency violation",
+        if (contradictions > 0) {
+            reasons.add("Longhaul found " + Words.count(contradictions, "consistency violation",
                     "consistency violations") + ".");
         }
-        if (promoted && lost > 0 && choice.contradictions() > 0) {
+        if (promoted && lost > 0 && contradictions > 0) {
             reasons.add("After a manual failover during a partition, both sides of the partition served clients.");
         }
         return reasons;

@@ -113,6 +113,7 @@ public final class MetricsJson {
         MetricsDecision.downtime(node, facts.figures(cell.cell()).interruptions());
         cell.project().ifPresent(project -> MetricsProject.add(node, project));
         RecoveryExport.addTo(node, facts, cell.cell());
+        DataSizeExport.addTo(node, facts, cell.cell());
         if (facts.products()) {
             facts.decision().choices().stream().filter(choice -> choice.cell().cell().equals(cell.cell()))
                     .forEach(choice -> MetricsDecision.add(node, choice));

@@ -36,7 +36,7 @@ public final class SummaryCsv {
             "same_term_leaders", "stale_reads", "lost_writes", "backend", "clock_error_ms", "clients_cut_off");
     public static final List<String> HEAD = Stream
             .of(REAL.stream(), SummaryTwin.HEAD.stream(), SummaryClients.HEAD.stream(), Stream.of("system"),
-                    SummaryDowntime.HEAD.stream(), RecoveryExport.HEAD.stream())
+                    SummaryDowntime.HEAD.stream(), RecoveryExport.HEAD.stream(), DataSizeExport.HEAD.stream())
             .flatMap(names -> names).toList();
 
     private SummaryCsv() {
@@ -60,6 +60,7 @@ public final class SummaryCsv {
             row.add(cell.cell().system());
             row.addAll(SummaryDowntime.of(facts, cell));
             row.addAll(RecoveryExport.row(facts, cell.cell()));
+            row.addAll(DataSizeExport.row(facts, cell.cell()));
             out.append(Csv.row(row));
         }
         return out.toString();

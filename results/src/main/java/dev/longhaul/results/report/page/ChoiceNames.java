@@ -1,10 +1,12 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -25,6 +27,16 @@ public final class ChoiceNames {
         return system(cell) + (defaults ? "" : " at " + cell.timeouts().text());
     }
 
+    /** Returns the name that a configuration shares with those that differ only in their fill. */
+    public String withoutFill(Cell cell) {
+        return of(cell).replace(fill(cell.system()), "");
+    }
+
+    private static String fill(String system) {
+        String[] parts = system.split(Pattern.quote(FillRecord.SEPARATOR), 2);
+        return parts.length == 1 ? "" : " (fill " + parts[1] + ")";
+    }
+
     /** Returns the name without timeouts. An existing cluster has the title that its file gives it. */
     public String system(Cell cell) {
         if (run.backendDescription().existingCluster()) {
@@ -41,15 +53,16 @@ public final class ChoiceNames {
         if (Cell.isYardstick(system.name()) || run.imitatedProducts().containsKey(system.name())) {
             return builtIn(system.name());
         }
-        String[] parts = system.name().split("\\+(?=\\w+=)", 2);
+        String[] parts = Cell.withoutFill(system.name()).split("\\+(?=\\w+=)", 2);
         return Arrays.stream(parts[0].split("(?<=-)")).map(part -> spelled(part, system.title()))
-                .collect(Collectors.joining()) + (parts.length == 1 ? "" : " with " + parts[1].replace("+", ", "));
+                .collect(Collectors.joining()) + (parts.length == 1 ? "" : " with " + parts[1].replace("+", ", "))
+                + fill(system.name());
     }
 
     private String builtIn(String system) {
         String product = run.imitatedProducts().get(system);
-        return "Built-in " + (Cell.OWN_PAXOS.equals(system) ? "Paxos" : "Raft") + " node"
-                + (product == null ? "" : " with " + product + " timers");
+        return "Built-in " + (Cell.OWN_PAXOS.equals(Cell.withoutFill(system)) ? "Paxos" : "Raft") + " node"
+                + (product == null ? "" : " with " + product + " timers") + fill(system);
     }
 
     private static String spelled(String part, String title) {

@@ -127,6 +127,11 @@ public final class Facts {
         return analysis.cells().stream().anyMatch(result -> !result.cell().own());
     }
 
+    /** Returns whether the configurations differ in their fill. Such configurations are not alternatives. */
+    public boolean severalFills() {
+        return analysis.cells().stream().map(result -> result.cell().fillLabel()).distinct().count() > 1;
+    }
+
     public List<String> protections() {
         return protections;
     }
@@ -181,7 +186,7 @@ public final class Facts {
 
     /** Returns the recommended setting. A run with products has none, because the decision page ranks those. */
     public Optional<CellResult> recommended(String world) {
-        return products()
+        return products() || severalFills()
                 ? Optional.empty()
                 : analysis.recommendations().stream().filter(r -> r.world().equals(world)).findFirst()
                         .flatMap(Recommendation::cell).flatMap(analysis::cell);

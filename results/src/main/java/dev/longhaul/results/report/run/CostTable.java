@@ -15,6 +15,7 @@ import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
+import dev.longhaul.results.report.size.DataSizeSection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -71,6 +72,10 @@ final class CostTable {
             columns.add(new Column(Value.of(RecoveryText.name(stage)).note(RecoveryText.mark(facts.header())),
                     figures -> recovery(figures, stage)));
         }
+        columns.add(new Column(Value.of("Catch-up").note("of a follower"),
+                figures -> figures.transfers().stream().filter(one -> one.kind() == TrialKind.CATCH_UP).findFirst()
+                        .flatMap(one -> median(figures, one.times(), true, "catch-up"))
+                        .map(value -> value.link(DataSizeSection.ID))));
         columns.add(new Column(Value.of("Write latency").note(partial ? "slowest region measured" : "slowest region"),
                 figures -> median(figures, figures.writeLatency(), false, "write-latency")
                         .map(value -> value.link(figures.result().project().isPresent() ? "faults" : "latency"))));

@@ -14,6 +14,7 @@ import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.recovery.SlowRecovery;
+import dev.longhaul.results.report.size.DataSizeText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -55,13 +56,14 @@ public final class Headline {
         if (facts.products()) {
             return DecisionTitle.of(facts);
         }
-        return RecoveryText.title(facts).orElseGet(() -> SlowRecovery.append(settings(facts), facts,
-                facts.analysis.cells().stream().map(CellResult::cell).filter(facts::isRecommended)));
+        return RecoveryText.title(facts).or(() -> DataSizeText.title(facts))
+                .orElseGet(() -> DataSizeText.append(SlowRecovery.append(settings(facts), facts,
+                        facts.analysis.cells().stream().map(CellResult::cell).filter(facts::isRecommended)), facts));
     }
 
     private static String unsafeProducts(Facts facts) {
         List<String> names = facts.analysis.cells().stream()
-                .filter(result -> facts.products() && Status.of(result) == Status.UNSAFE)
+                .filter(result -> (facts.products() || facts.severalFills()) && Status.of(result) == Status.UNSAFE)
                 .map(result -> new ChoiceNames(facts.header()).of(result.cell())).distinct().toList();
         return names.isEmpty() ? "" : " (" + Words.list(names) + ")";
     }
@@ -103,6 +105,9 @@ public final class Headline {
     }
 
     private static String timeouts(Facts facts, Cell cell) {
+        if (!cell.fillLabel().isEmpty()) {
+            return cell.timeouts().text() + " election timeouts (fill " + cell.fillLabel() + ")";
+        }
         return cell.timersOnly()
                 ? cell.timeouts().text() + " election timeouts with simulated " + cell.timersOf() + " timers"
                 : facts.text(cell) + " election timeouts";

@@ -12,6 +12,7 @@ import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.section.ReportSections;
+import dev.longhaul.results.report.size.DataSizeSection;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -71,6 +72,7 @@ public final class RunReport {
         page.top().text(advice ? Headline.reason(facts) : "");
         RunNotes.addWarnings(page.top(), facts);
         SafetySummary.addViolations(page.top(), facts);
+        new DataSizeSection(facts).addAlerts(page.top(), false);
         if (scenario) {
             new ScenarioSummary(facts).addTo(page.top());
         } else {

@@ -30,6 +30,7 @@ final class SafetySummary {
             String property = switch (check.name()) {
                 case CheckResult.ONE_LEADER -> "One leader per term";
                 case Safety.NOTHING_LOST -> "No acknowledged write lost";
+                case Safety.FILL_KEPT -> "No key of the fill lost";
                 case CheckResult.LINEARIZABLE -> "Linearizable";
                 default -> "";
             };

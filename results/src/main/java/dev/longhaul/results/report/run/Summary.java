@@ -43,7 +43,7 @@ final class Summary {
             new ServiceSummary(facts, facts.soleProject().get()).addTo(top);
             return;
         }
-        if (facts.products()) {
+        if (facts.products() || facts.severalFills()) {
             products(top);
         } else {
             costs(top);
@@ -64,20 +64,22 @@ final class Summary {
                 .sorted(Comparator.comparing(result -> result.cell().yardstick()))).toList();
         String only = facts.worlds().size() == 1 ? facts.worlds().get(0) : "";
         Grid grid = new CostTable(facts, rows).grid("System", result -> {
-            Status status = DecisionTitle.status(facts, result.cell());
+            Status status = facts.products() ? DecisionTitle.status(facts, result.cell()) : Status.of(result);
             return Value.of(names.of(result.cell())).status(status)
                     .note((only.isEmpty() ? result.cell().world() + " · " : "") + status.label());
         });
         if (!grid.isEmpty()) {
             String roundTrips = roundTrips(only);
-            top.heading((rows.size() == 1 ? "Results" : "Systems compared")
+            top.heading((rows.size() == 1 || facts.severalFills() ? "Results" : "Systems compared")
                     + (roundTrips.isEmpty() ? "" : " in " + only + " (" + roundTrips + ")"));
             top.grid(grid);
         }
         top.list(facts.projects().stream().map(result -> new Prose().figure(result.cell().world(), "faults")
                 .text(": " + ServiceText.headline(result.project().orElseThrow()) + ".")).toList());
-        top.text(Prose.of("The ").link("decision page", Report.DECISION)
-                .text(" judges each system against the RTO and RPO, for every kind of failure."));
+        if (facts.products()) {
+            top.text(Prose.of("The ").link("decision page", Report.DECISION)
+                    .text(" judges each system against the RTO and RPO, for every kind of failure."));
+        }
     }
 
     private void costs(Section top) {

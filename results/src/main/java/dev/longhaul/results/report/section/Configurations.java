@@ -84,7 +84,9 @@ record Configurations(Facts facts, boolean projects) {
 
     /** Returns the name of a configuration within its topology. */
     String setting(Cell cell) {
-        return (facts.products() ? new ChoiceNames(facts.header()).of(cell) : Setting.of(cell).text())
+        return (facts.products() || !cell.fillLabel().isEmpty()
+                ? new ChoiceNames(facts.header()).of(cell)
+                : Setting.of(cell).text())
                 + ("all".equals(cell.protection()) ? "" : ", protection " + cell.protection());
     }
 

@@ -4,6 +4,7 @@ import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.recovery.RecoverySection;
+import dev.longhaul.results.report.size.DataSizeSection;
 import org.apiguardian.api.API;
 
 /** Adds the sections of a run's report that follow its first screen. A section without data is left out. */
@@ -21,6 +22,7 @@ public final class ReportSections {
         new FailoverSection(run).write(page.section("failover", "Failover"));
         new DowntimeSection(run).write(page.section("downtime", "Write downtime"));
         new RecoverySection(facts).write(page.section("recovery", "Recovery"));
+        new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
         new LatencySection(run).write(page.section("latency", "Write latency"));
         new ElectionsSection(run).write(page.section("elections", "Elections"));
         new SplitBrainSection(run).write(page.section("split-brain", "Split-brain"));

@@ -41,6 +41,7 @@ public final class ViolationText {
             case SAME_TERM_LEADERS -> "Two leaders in one term";
             case BROKEN_INVARIANT -> "Invariant violated in simulation";
             case LOST_WRITE -> "Acknowledged writes lost";
+            case LOST_DATA -> "Stored data lost";
             case STALE_READ -> "Stale read";
             case STALE_LOCAL_READ -> "Stale local read";
             case NOT_LINEARIZABLE -> "History not linearizable";

@@ -1,0 +1,47 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.measure.TransferTimes;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.TerminalText;
+import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.size.Transfer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The console's table of catch-ups, node replacements and restores. It computes no figure. */
+final class DataSizeTable {
+    private static final List<String> HEAD = List.of("Data size", "Median time", "Bandwidth", "Least\ntime",
+            "Longest write\ndowntime", "Failed\nwrites", "Keys intact");
+
+    private DataSizeTable() {
+    }
+
+    /** Returns the table, or nothing if the run moved no data. */
+    static String of(Facts facts) {
+        List<List<String>> rows = new ArrayList<>(List.of(HEAD));
+        StringBuilder notes = new StringBuilder();
+        String configuration = "";
+        for (Transfer transfer : Transfer.all(facts)) {
+            if (!transfer.configuration().equals(configuration)) {
+                configuration = transfer.configuration();
+                rows.add(List.of(configuration, "", "", "", "", "", ""));
+            }
+            rows.add(row(transfer));
+            transfer.problems().forEach(text -> notes.append(TerminalText.paragraph(text + "."))
+                    .append(System.lineSeparator()));
+        }
+        return rows.size() == 1 ? "" : TerminalText.table(rows, TerminalText.WIDTH) + notes;
+    }
+
+    private static List<String> row(Transfer transfer) {
+        TransferTimes figures = transfer.figures();
+        return List.of("  " + figures.kind().label(), FigureTables.median(figures.times()), transfer.bandwidth(),
+                figures.leastTime().stream().mapToObj(Numbers::duration).findFirst().orElse("-"),
+                figures.during().downtime().isEmpty()
+                        ? "-"
+                        : Words.longest(figures.during().downtime()).replace("over ", ">"),
+                figures.during().errors().n() == 0 ? "-" : Numbers.percent(figures.during().errors().share()),
+                transfer.keys());
+    }
+}
