@@ -124,14 +124,15 @@ class TestRecordTest {
         assertEquals(Status.NEW, since(kills(strict(), 500), before, RTO).status());
         Drill tuned = strict().system("store+tcp_retries2=5", "A store", new Timeouts(300 * MS, 600 * MS, 50 * MS))
                 .sysctls(Map.of("tcp_retries2", "5"));
-        assertEquals(Status.FIXED, since(before, kills(tuned, 500, 600), RTO).status());
+        assertEquals(Status.FIXED, since(before, kills(tuned, 500, 600, 700), RTO).status());
     }
 
     @Test
     void aFindingIsNotFixedWithoutAnEqualRetest() {
-        Drill before = kills(strict(), 3000, 500);
+        assertHas(since(kills(strict(), 3000), kills(strict(), 500, 500), RTO).retest(), "a retest needs 3");
+        Drill before = kills(strict(), 3000, 500, 500, 500);
         Map.of("No trial of this run", strict().trial(TrialKind.CUT_OFF).write("eu", 1100, 1500, Outcome.OK),
-                "but the baseline had 2", kills(strict(), 500),
+                "a retest needs 4", kills(strict(), 500, 500, 500),
                 "objective was relaxed", kills(new Drill(), 3000, 500),
                 "other conditions", kills(strict().packets(), 500, 500),
                 "tested it", kills(strict().system("other", "Another"), 500, 500)).forEach((why, now) -> {
@@ -147,7 +148,7 @@ class TestRecordTest {
     void theRunDirectoryKeepsTheAuthorAndTheBaseline(@TempDir Path run) throws IOException {
         RecordInputs.NONE.with(Optional.of("A <b>B</b>"), Optional.of(Baseline.of(facts(kills(strict(), 3000)))))
                 .write(run);
-        Report.write(Analysis.of(kills(strict(), 500).run()), run);
+        Report.write(Analysis.of(kills(strict(), 500, 500, 500).run()), run);
         for (String page : List.of(Report.RECORD, Report.DECISION)) {
             assertHas(Files.readString(run.resolve(page)), "A &lt;b&gt;B&lt;/b&gt;", "[Fixed] RTO missed",
                     "1 new, 1 unchanged, 1 fixed, 0 not retested");

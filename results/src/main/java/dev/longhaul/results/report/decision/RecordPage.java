@@ -152,7 +152,8 @@ public final class RecordPage {
                     + "those regions has had a write acknowledged. “Before the fault” includes the trials without a "
                     + "fault, in which the leader may be in another region. Latency is that of successful "
                     + "requests, including retries. A p99 needs "
-                    + Sample.MIN_FOR_P99 + " requests, so smaller samples show their maximum.");
+                    + Sample.MIN_FOR_P99 + " requests, so smaller samples show their maximum. An error is a refusal "
+                    + "or a timeout, which the test’s own load can also cause.");
         }
         for (Subject subject : measured) {
             RegionAway figures = away.get(subject.cell());
@@ -201,7 +202,8 @@ public final class RecordPage {
                     .filter(status -> status != FindingList.Status.OPEN)
                     .map(status -> findings.count(status) + " " + status.label()).collect(Collectors.joining(", "))
                     + ". A finding is new if the baseline did not have it, even if the baseline did not test for it. "
-                    + "It is fixed only if at least as many trials, under the same conditions, no longer show it.");
+                    + "It is fixed only if at least as many trials, and at least three, no longer show it under the "
+                    + "same conditions.");
         }
         Grid grid = Grid.plain("Finding", "Evidence", "Remedy", "Owner", "Due date").styled("findings");
         for (FindingList.Entry entry : findings.entries()) {

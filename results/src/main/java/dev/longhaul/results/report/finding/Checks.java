@@ -169,14 +169,15 @@ final class Checks {
 
     /** Covers a failed verdict that no earlier check explains. */
     private void verdict() {
+        long valid = trials.values().stream().filter(TrialRecord::valid).count();
         boolean failed = assessment.grade() == Assessment.Grade.FAIL || assessment.grade() == Assessment.Grade.UNSAFE;
         if (failed && all.stream().allMatch(check -> check.problem().isEmpty())) {
-            all.add(Check.of("verdict", choice.outages().size()).found("The cluster does not work in this topology",
+            all.add(Check.of("verdict", Math.max(1, valid)).found("The cluster does not work in this topology",
                     Words.sentence(VerdictWords.reason(subject.facts(), choice.cell())) + ".",
                     "Place the voters so that a quorum survives the loss of any region, and set the election timeout "
                             + "well above the longest RTT. “longhaul advise” recommends a timeout."));
         } else if (!failed && assessment.grade() != Assessment.Grade.UNKNOWN) {
-            all.add(Check.of("verdict", choice.outages().size()));
+            all.add(Check.of("verdict", valid));
         }
     }
 
@@ -311,19 +312,19 @@ final class Checks {
                 .orElse(check));
     }
 
-    /** These checks count as one trial, so that any run that closes the gap fixes the finding. */
+    /** A gap has no trials. A run that closes it counts as one, which is enough to fix the finding. */
     private void gaps() {
         List<Claim> untested = confidence.claims().stream().filter(claim -> claim.trials() == 0).toList();
         List<Claim> open = confidence.claims().stream()
                 .filter(claim -> claim.trials() > 0 && claim.misses() == 0 && claim.status() == Confidence.Status.OPEN)
                 .toList();
-        Check tested = Check.of("untested", 1);
+        Check tested = Check.of("untested", untested.isEmpty() ? 1 : 0);
         all.add(untested.isEmpty()
                 ? tested
                 : tested.found("Objectives not tested", "No trial tested: " + objectives(untested) + ".",
                         "Run the missing trials with -Dadd and a larger -Dbudget. If Longhaul cannot run them for "
                                 + "this system, test the objective by other means."));
-        Check certain = Check.of("uncertain", open.isEmpty() && !untested.isEmpty() ? 0 : 1);
+        Check certain = Check.of("uncertain", open.isEmpty() && untested.isEmpty() ? 1 : 0);
         all.add(open.isEmpty()
                 ? certain
                 : certain.found("Objectives not yet confirmed",
@@ -333,7 +334,7 @@ final class Checks {
                                 + trials(open.stream().mapToInt(Claim::moreTrials).max().orElseThrow())
                                 + " more without a miss."));
         choice.cell().project().ifPresent(project -> {
-            Check covered = Check.of("untested-services", 1);
+            Check covered = Check.of("untested-services", ServiceText.untested(project).isEmpty() ? 1 : 0);
             all.add(ServiceText.untested(project).isEmpty()
                     ? covered
                     : covered.found("Faults not tested",

@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
  *
  * @param id {@code TOPOLOGY/SYSTEM/CHECK}; without timeouts and sysctls, because changing those is a common remedy
  * @param conditions the kind of evidence and the RTTs; a retest must have the same
- * @param trials how many trials could have shown it; a retest needs at least as many
+ * @param trials how many trials could have shown it, and a retest needs; 0 for a gap in the evidence
  * @param limit the objective that was missed, in nanoseconds, or 0; a retest must meet this one
  */
 @API(status = API.Status.INTERNAL)

@@ -23,6 +23,9 @@ import org.apiguardian.api.API;
 /** The findings of a run, each with its status since the baseline, followed by those that only the baseline has. */
 @API(status = API.Status.INTERNAL)
 public record FindingList(List<Entry> entries) {
+    /** One or two clean trials are often chance: the same cluster may recover in 7 s or in 15 s. */
+    private static final int MIN_RETESTS = 3;
+
     /** How a finding relates to the baseline. */
     public enum Status {
         /** There is no baseline. */
@@ -112,7 +115,9 @@ public record FindingList(List<Entry> entries) {
     private static Entry retest(Finding earlier, List<Checked> same) {
         List<Checked> tested = same.stream().filter(one -> one.check.trials() > 0).toList();
         return tested.stream().filter(one -> objection(earlier, one).isEmpty()).findFirst()
-                .map(one -> new Entry(earlier, Status.FIXED, "Not found again in " + one.subject.name() + "."))
+                .map(one -> new Entry(earlier, Status.FIXED, earlier.trials() == 0
+                        ? "This run closes the gap."
+                        : "Not found in " + one.check.trials() + " trials of " + one.subject.name() + "."))
                 .orElseGet(() -> new Entry(earlier, Status.NOT_RETESTED,
                         tested.isEmpty() ? "No trial of this run tested it." : objection(earlier, tested.get(0))));
     }
@@ -126,10 +131,11 @@ public record FindingList(List<Entry> entries) {
             return "The objective was relaxed. This run’s " + Numbers.duration(now.check.worst())
                     + " still misses the baseline’s " + Numbers.duration(earlier.limit()) + ".";
         }
-        return now.check.trials() >= earlier.trials()
+        int needed = Math.max(MIN_RETESTS, earlier.trials());
+        return earlier.trials() == 0 || now.check.trials() >= needed
                 ? ""
-                : "Not found in " + Words.count(now.check.trials(), "trial", "trials") + ", but the baseline had "
-                        + earlier.trials() + ".";
+                : "Not found in " + Words.count(now.check.trials(), "trial", "trials") + ", but a retest needs "
+                        + needed + ".";
     }
 
     public long count(Status status) {

@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Writes HTML. It escapes all text and attribute values; only charts and fixed markup go through {@link #raw}. */
 final class Html {
     private static final Pattern UNIT = Pattern.compile("(\\d) ((?:ms|s|min|h|d|kB|MB|GB|B)\\b|×)");
+    private static final Pattern OPTION = Pattern.compile("(?<= )(-D|--)[a-z][a-z.-]{0,24}");
     private final StringBuilder out = new StringBuilder();
     private final List<Picture> pictures = new ArrayList<>();
     private final Set<String> ids = new HashSet<>();
@@ -63,6 +65,17 @@ final class Html {
     /** Writes text in which no line breaks between a number and its unit. */
     Html text(String text) {
         return raw(Svg.escape(UNIT.matcher(text).replaceAll("$1\u00a0$2").replace("n = ", "n\u00a0=\u00a0")));
+    }
+
+    /** Writes text in which no line breaks inside an option such as {@code -Dadd}. */
+    Html textWithOptions(String text) {
+        Matcher option = OPTION.matcher(text);
+        int done = 0;
+        while (option.find()) {
+            text(text.substring(done, option.start())).add("span", option.group(), "class", "option");
+            done = option.end();
+        }
+        return text(text.substring(done));
     }
 
     /** Writes an element with text in it. */

@@ -109,7 +109,7 @@ public final class Value {
 
     /** Writes the content of the cell. A bar of length {@code full} fills the cell; NaN draws no bar. */
     void html(Html html, double full) {
-        html.link(link, () -> html.add("b", text(), "data-figure", figure));
+        html.link(link, () -> html.open("b", "data-figure", figure).textWithOptions(text()).close("b"));
         notes.stream().limit(1).forEach(note -> html.raw(" ").add("small", note));
         // After the first note, so that the bars of a row line up and a compact cell keeps its note beside the figure.
         if (full > 0 && magnitude >= 0) {
