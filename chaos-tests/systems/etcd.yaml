@@ -123,3 +123,42 @@ clients:
 transfer:
   target: {ask: POST /v3/maintenance/status, body: "{}", keep: {member: /header/member_id}}
   leader: {ask: POST /v3/maintenance/transfer-leadership, body: '{"targetID":"${secret.member}"}'}
+
+fill:
+  # Non-default, only with -Dfill: the default quota is 2 GiB, and etcd recommends 8 GiB at most.
+  arguments: [--quota-backend-bytes=8589934592]
+  # By default, a transaction has at most 128 operations, and a request at most 1.5 MiB.
+  batch:
+    ask: POST /v3/kv/txn
+    body: '{"success":[${entries}]}'
+    each: '{"request_put":{"key":"${key|base64}","value":"${value|base64}"}}'
+    keys: 128
+    bytes: 500000
+
+snapshots:
+  applied: {ask: POST /v3/maintenance/status, body: "{}", value: /raftAppliedIndex}
+  installed: '"msg":"applied snapshot"'
+  # By default, etcd keeps 5,000 entries for slow followers.
+  catchUp: {writes: 5500}
+  replace:
+    target: {ask: POST /v3/maintenance/status, body: "{}", keep: {lost: /header/member_id}}
+    before:
+      - {ask: POST /v3/cluster/member/remove, body: '{"ID":"${secret.lost}"}'}
+      - ask: POST /v3/cluster/member/add
+        body: '{"peerURLs":["http://${at.peer}"],"isLearner":true}'
+        keep: {learner: /member/ID}
+    arguments: ["--initial-cluster=${members}", --initial-cluster-state=existing]
+    after:
+      - {ask: POST /v3/cluster/member/promote, body: '{"ID":"${secret.learner}"}'}
+  restore:
+    backup: {ask: POST /v3/maintenance/snapshot, body: "{}", chunks: /result/blob}
+    prepare:
+      - /usr/local/bin/etcdutl
+      - snapshot
+      - restore
+      - ${backup}
+      - --name=${node}
+      - --data-dir=${data}
+      - --initial-advertise-peer-urls=http://${at.peer}
+      - --initial-cluster=${cluster}
+      - --initial-cluster-token=${run}

@@ -33,6 +33,8 @@ change:
 
 # The last node has a fixed role here, so a topology cannot assign roles.
 nodeRoles: none
+# The inherited procedures assume one cluster of voters.
+snapshots: none
 
 processes:
   openbao:

@@ -23,6 +23,7 @@ processes:
           autopilot_reconcile_interval = "1s"
           autopilot_update_interval = "500ms"
           ${timeouts}
+          ${shortLog}
           ${others}
         }
         listener "tcp" {
@@ -169,3 +170,67 @@ tokens:
     ask: POST /v1/auth/token/revoke
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"token":"${secret.lent}"}'
+
+fill:
+  extras:
+    mounts:
+      ask: POST /v1/sys/mounts/fill-${index}
+      headers: {X-Vault-Token: "${secret.token}"}
+      body: '{"type":"kv"}'
+      exists: already in use
+    # Each token with a TTL has a lease.
+    leases:
+      ask: POST /v1/auth/token/create
+      headers: {X-Vault-Token: "${secret.token}"}
+      body: '{"policies":["default"],"ttl":"72h"}'
+    namespaces:
+      ask: POST /v1/sys/namespaces/tenant-${index}
+      headers: {X-Vault-Token: "${secret.token}"}
+      body: "{}"
+
+snapshots:
+  applied: {ask: GET /v1/sys/leader, value: /raft_applied_index}
+  installed: Installed remote snapshot
+  # Non-default, only with the DataSize suite: by default, OpenBao keeps 10,000 entries, and truncates its log after
+  # 8,192 more, at most every 2 minutes.
+  catchUp:
+    writes: 3200
+    pause: 2 s
+    text: |-
+      trailing_logs = 2048
+      snapshot_threshold = 1024
+      snapshot_interval = "1s"
+  # The empty node joins by itself, and autopilot promotes it.
+  replace:
+    before:
+      - ask: POST /v1/sys/storage/raft/remove-peer
+        headers: {X-Vault-Token: "${secret.token}"}
+        body: '{"server_id":"${node}"}'
+    after:
+      - ask: GET /v1/sys/storage/raft/autopilot/state
+        headers: {X-Vault-Token: "${secret.token}"}
+        where: {/data/healthy: "true"}
+        sizes: {/data/voters: "${voters}"}
+  # The empty cluster has the same seal key. Its own root token works until the backup replaces it.
+  restore:
+    backup:
+      ask: GET /v1/sys/storage/raft/snapshot
+      headers: {X-Vault-Token: "${secret.token}"}
+    before:
+      - ask: PUT /v1/sys/init
+        body: '{"recovery_shares":1,"recovery_threshold":1}'
+        keep: {interim: /root_token}
+      - ask: POST /v1/sys/storage/raft/autopilot/configuration
+        headers: {X-Vault-Token: "${secret.interim}"}
+        body: '{"server_stabilization_time":"1s"}'
+      - ask: GET /v1/sys/storage/raft/autopilot/state
+        headers: {X-Vault-Token: "${secret.interim}"}
+        where: {/data/healthy: "true"}
+        sizes: {/data/voters: "${voters}"}
+    upload:
+      ask: POST /v1/sys/storage/raft/snapshot-force
+      headers: {X-Vault-Token: "${secret.interim}"}
+    after:
+      - at: any
+        ask: GET /v1/kv/data/set-up
+        headers: {X-Vault-Token: "${secret.token}"}

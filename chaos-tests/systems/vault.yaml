@@ -166,3 +166,17 @@ tokens:
     ask: POST /v1/auth/token/revoke
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"token":"${secret.lent}"}'
+
+# Only Vault Enterprise has namespaces.
+fill:
+  extras:
+    mounts:
+      ask: POST /v1/sys/mounts/fill-${index}
+      headers: {X-Vault-Token: "${secret.token}"}
+      body: '{"type":"kv"}'
+      exists: already in use
+    # Each token with a TTL has a lease.
+    leases:
+      ask: POST /v1/auth/token/create
+      headers: {X-Vault-Token: "${secret.token}"}
+      body: '{"policies":["default"],"ttl":"72h"}'

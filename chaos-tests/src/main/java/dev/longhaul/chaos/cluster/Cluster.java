@@ -109,6 +109,12 @@ public interface Cluster extends AutoCloseable {
         return false;
     }
 
+    /** The cluster's fill, and the means to move it; empty if the cluster has none. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<FilledCluster> filled() {
+        return Optional.empty();
+    }
+
     /** Starts open-loop clients, one in each client region of the world. */
     Load start(Workload workload);
 

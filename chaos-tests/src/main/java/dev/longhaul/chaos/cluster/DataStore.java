@@ -60,6 +60,10 @@ public interface DataStore {
     /** Returns how many snapshots a node has installed from a leader since its latest start; empty if unknown. */
     OptionalInt snapshotsInstalled(int node) throws InterruptedException;
 
+    /** Notes what {@link #replace} has to know about a node, while the node still runs. */
+    default void beforeLoss(int node) throws IOException, InterruptedException {
+    }
+
     /** Puts an empty node in the place of one that is down and wiped. Returns when the new node runs. */
     void replace(int node, int leader, Machines machines, Duration timeout) throws IOException, InterruptedException;
 

@@ -49,6 +49,18 @@ final class ContainerCommand extends ResultCallback.Adapter<Frame> {
         }
     }
 
+    /** Starts a container that has been created, and waits until it exits or its time is over. */
+    static Ran runToEnd(DockerClient client, String id, Duration within) throws IOException, InterruptedException {
+        client.startContainerCmd(id).exec();
+        try (ContainerCommand running = client.logContainerCmd(id).withStdOut(true).withStdErr(true)
+                .withFollowStream(true).exec(new ContainerCommand())) {
+            boolean ended = running.awaitCompletion(within.toNanos(), TimeUnit.NANOSECONDS);
+            return new Ran(ended
+                    ? OptionalLong.of(client.waitContainerCmd(id).start().awaitStatusCode(1, TimeUnit.MINUTES))
+                    : OptionalLong.empty(), running.printed.toString());
+        }
+    }
+
     @Override
     public void onNext(Frame frame) {
         if (printed.length() < MOST_PRINTED) {

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.engine;
 
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ public final class Pod {
     private final PodKernel kernel;
     private volatile NodeDefinition container;
     private volatile NodeContainer latest;
+    private volatile Optional<PreparedData> prepared = Optional.empty();
     /** A spare process may be suspended while it warms up, so it must not become the node yet. */
     private volatile boolean spareWarmingUp;
 
@@ -76,6 +79,16 @@ public final class Pod {
         return latest;
     }
 
+    /** Runs a command that writes {@code /data} for the node's next container; see {@link PreparedData#run}. */
+    public Ran prepareData(Launch launch, List<String> command, Path file, String path, Duration timeout) {
+        return EngineException.translating("running " + command.get(0) + " for node " + node, () -> {
+            prepared = Optional.of(PreparedData.create(owner));
+            String user = isSupervised(launch) ? owner.engine().harnessUser().orElse("") : launch.user();
+            return prepared.get().run(new Launch(launch.image(), List.of(), List.of(), launch.environment(), Map.of(),
+                    user, List.of()), command, file, path, timeout);
+        });
+    }
+
     private NodeContainer create(Launch launch) {
         boolean supervised = isSupervised(launch);
         boolean helped = !supervised && helper.isPresent() && !NodeDefinition.needsPid1(owner.client(), launch);
@@ -85,6 +98,8 @@ public final class Pod {
                         launch.capabilities())
                 : launch;
         container = new NodeDefinition(owner, actual, holder.getContainerId(), helped);
+        prepared.ifPresent(data -> container
+                .withCreateContainerCmdModifier(create -> create.getHostConfig().withBinds(data.mount())));
         if (carriesPackets) {
             container.confineToLinks();
         }
@@ -163,7 +178,9 @@ public final class Pod {
                 .toList();
         container = null;
         latest = null;
-        return Sweep.containers(owner.client(), ids);
+        Optional<PreparedData> data = prepared;
+        prepared = Optional.empty();
+        return Sweep.containers(owner.client(), ids) && data.map(PreparedData::remove).orElse(true);
     }
 
     /**

@@ -22,6 +22,7 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.ServiceText;
@@ -177,6 +178,7 @@ final class ClusterRecorder implements RunSink {
                 case QUIET -> quiet(result);
                 case WITHDRAWAL -> withdrawn(result);
                 case RECOVERY -> trial.recovery().map(ClusterRecorder::recovery).orElse("no recovery measured");
+                case CATCH_UP, REPLACE, RESTORE -> trial.transfer().map(ClusterRecorder::transfer).orElse("no result");
                 case BRIDGE -> result.elections().size() + " elections";
                 case SCHEDULE -> faults + " faults, " + result.elections().size() + " elections";
                 default -> trial.kind().takesTheLeader() || trial.kind() == TrialKind.COLD_START
@@ -201,6 +203,13 @@ final class ClusterRecorder implements RunSink {
         return isLeaderless(result.trial())
                 ? served(result, own)
                 : result.takeover().map(ClusterRecorder::takeover).orElse("no failover") + error(result);
+    }
+
+    private static String transfer(TransferRecord transfer) {
+        return transfer.finished() == 0
+                ? "unfinished"
+                : "took " + Console.time(transfer.finished() - transfer.from()) + ", " + transfer.keys().found()
+                        + " of " + transfer.keys().checked() + " checked keys intact";
     }
 
     private static String recovery(RecoveryRecord recovery) {

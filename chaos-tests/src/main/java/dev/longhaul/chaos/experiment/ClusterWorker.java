@@ -44,7 +44,8 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
         if (!cell.own()) {
             recorder.withhold();
         }
-        try (Cluster cluster = systems.open(cell, queue.topology(), random.named("cluster"), recorder)) {
+        try (Cluster cluster = systems.open(cell, queue.topology(), random.named("cluster"), recorder,
+                (fill, loading) -> log.loading(cell, fill, loading))) {
             slot.clusterReady();
             try {
                 new TrialRunner(cluster, slot, random.named("trials"), recorder, log,

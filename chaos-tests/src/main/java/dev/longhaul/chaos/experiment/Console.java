@@ -3,7 +3,9 @@ package dev.longhaul.chaos.experiment;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +24,8 @@ final class Console {
     private Display display = Display.LOG;
     /** The phase under way; null between phases. */
     private Supplier<Progress> phase;
+    /** The steps under way within the phase. The bar shows the first. */
+    private final List<Supplier<Progress>> steps = new CopyOnWriteArrayList<>();
     private int drawn;
     private long lastLine = begun;
     private boolean ended;
@@ -48,6 +52,20 @@ final class Console {
         ticker.start();
     }
 
+    /** Runs a long step of the current phase, and shows the step's progress meanwhile. */
+    void during(Supplier<Progress> progress, Runnable step) {
+        steps.add(progress);
+        try {
+            step.run();
+        } finally {
+            steps.remove(progress);
+        }
+    }
+
+    private Progress progress() {
+        return steps.stream().findFirst().orElse(phase).get();
+    }
+
     synchronized void endPhase() {
         erase();
         phase = null;
@@ -70,14 +88,14 @@ final class Console {
         if (display.terminal().isPresent()) {
             draw();
         } else if (phase != null && now - lastLine > LONGEST_SILENCE) {
-            line("Still running: " + phase.get().text() + ".");
+            line("Still running: " + progress().text() + ".");
         }
     }
 
     private void draw() {
         if (phase != null && !ended) {
             display.terminal().ifPresent(terminal -> {
-                String bar = phase.get().bar();
+                String bar = progress().bar();
                 terminal.print("\r" + bar + " ".repeat(Math.max(0, drawn - bar.length())));
                 terminal.flush();
                 drawn = Math.max(drawn, bar.length());

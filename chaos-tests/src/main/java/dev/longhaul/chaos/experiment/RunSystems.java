@@ -12,8 +12,10 @@ import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images.Image;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.Fill;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.system.DescribedSystem;
@@ -23,6 +25,7 @@ import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.raft.ReadKind;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.SystemRecord;
@@ -34,6 +37,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,6 +52,8 @@ public final class RunSystems {
     private final NodeTuning tuning;
     private final Protections chosenProtections;
     private final boolean setsSysctls;
+    private final boolean shortLog;
+    private final Map<String, FillRecord> fills = new HashMap<>();
     private final Map<String, DescribedSystem> others = new HashMap<>();
     /** The election timer of each system that is the built-in node with a product's timers. */
     private final Map<String, ElectionTimer> imitated = new HashMap<>();
@@ -69,6 +77,7 @@ public final class RunSystems {
         this.backend = backend;
         this.earlier = earlier;
         tuning = config.tuning();
+        shortLog = config.suites().contains(Suite.DATA_SIZE);
         chosenProtections = config.get(Settings.PROTECTION);
         setsSysctls = config.others().stream().anyMatch(system -> !system.descriptor().sysctls().isEmpty());
         if (config.installation().isPresent()) {
@@ -81,12 +90,22 @@ public final class RunSystems {
             } else {
                 system.described().ifPresentOrElse(other -> described(other, system.timeouts()), this::own);
             }
+            system.fill().ifPresent(fill -> filled(system, fill, config.worlds()));
         }
         if (missing.size() == config.systems().size()) {
             missing.forEach((system, why) -> {
                 throw new BadChoice("systems", system, why);
             });
         }
+    }
+
+    /** Gives the latest record its fill. */
+    private void filled(SystemChoice system, FillRecord fill, List<World> worlds) {
+        worlds.forEach(world -> DiskSpace.require(fill, system.place(world).nodes().size(), DiskSpace.free()));
+        fills.put(system.name(), fill);
+        String settings = system.described().map(product -> product.descriptor().procedures().settings(shortLog))
+                .orElseGet(() -> "");
+        records.add(records.remove(records.size() - 1).withFill(fill.in(fill.system(), settings)));
     }
 
     private void own() {
@@ -177,8 +196,25 @@ public final class RunSystems {
         return List.copyOf(records);
     }
 
-    /** Starts the cluster of a cell. */
+    /** Starts the cluster of a cell, and loads its fill. */
     public Cluster open(Cell cell, World world, Streams random, RunSink sink) {
+        return open(cell, world, random, sink, (fill, loading) -> loading.accept(added -> {}));
+    }
+
+    /** @param shown runs the loading of a fill, and passes it a listener for its progress */
+    Cluster open(Cell cell, World world, Streams random, RunSink sink,
+            BiConsumer<FillRecord, Consumer<LongConsumer>> shown) {
+        Cluster cluster = start(cell, world, random, sink);
+        try {
+            cluster.filled().ifPresent(filled -> shown.accept(filled.fill(), new Fill(cluster, filled)::load));
+            return cluster;
+        } catch (RuntimeException | Error failure) {
+            cluster.close();
+            throw failure;
+        }
+    }
+
+    private Cluster start(Cell cell, World world, Streams random, RunSink sink) {
         if (missing.containsKey(cell.system())) {
             throw new ClusterFailure(missing.get(cell.system()));
         }
@@ -193,7 +229,8 @@ public final class RunSystems {
         // Lease reads need stickiness, so the unprotected configuration that a run adds uses the default reads.
         NodeOptions options = new NodeOptions(cell.timeouts(), protections, protections.equals(chosenProtections)
                 ? tuning
-                : tuning.without(new NodeParameter.Reads(ReadKind.LEASE)::equals));
+                : tuning.without(new NodeParameter.Reads(ReadKind.LEASE)::equals),
+                Optional.ofNullable(fills.get(cell.system())), shortLog);
         return imitated.containsKey(cell.system()) ? options.timedBy(imitated.get(cell.system())) : options;
     }
 }

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.scenario.Fill;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.chaos.scenario.TrialResult;
@@ -10,6 +11,7 @@ import dev.longhaul.chaos.schedule.ScheduleWriter;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunWriter;
@@ -26,6 +28,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /** Names trials, and records finished and skipped ones in the run directory and on the console. Thread-safe. */
@@ -90,6 +95,19 @@ final class TrialLog {
             until = Math.max(until, span.to());
         }
         return covered;
+    }
+
+    /** Runs the loading of a fill, and shows its progress in place of the trials'. */
+    void loading(Cell cell, FillRecord fill, Consumer<LongConsumer> loading) {
+        String label = writer.plan().label(cell);
+        long begun = System.nanoTime();
+        AtomicLong done = new AtomicLong();
+        String unit = fill.extras().isEmpty() ? "keys loaded" : "objects loaded";
+        console.line(label + ": loading " + fill.label() + ", without link latency");
+        console.during(
+                () -> Progress.byPace(unit, done.intValue(), (int) Fill.objects(fill), System.nanoTime() - begun),
+                () -> loading.accept(done::addAndGet));
+        console.line(label + ": " + done + " " + unit + " in " + Console.time(System.nanoTime() - begun));
     }
 
     /** Keeps the schedule of the next trial as a file that can be given to another run. */

@@ -176,7 +176,7 @@ final class TrialRunner {
                 + Console.time(length) + (result.reason().isEmpty() ? "" : "; " + result.reason());
         return new TrialResult(result.begun(), result.phases(), result.outcome(), false, reason, result.leader(),
                 result.before(), result.after(), result.traffic(), result.effects(), result.recovery(),
-                result.reusable() && result.outcome() != Outcome.NOT_HEALED);
+                result.reusable() && result.outcome() != Outcome.NOT_HEALED, result.transfer());
     }
 
     /** A product's events count only after its first failover has shown that Longhaul detects the right leader. */

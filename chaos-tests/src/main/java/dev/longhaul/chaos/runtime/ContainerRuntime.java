@@ -17,6 +17,7 @@ import dev.longhaul.chaos.network.packet.PacketNetwork;
 import dev.longhaul.chaos.network.toxiproxy.GatewayNetwork;
 import dev.longhaul.links.LinkException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -149,6 +150,11 @@ public final class ContainerRuntime implements NodeRuntime {
     @Override
     public void wipe(int node) {
         requireRemoved(reusesContainers ? pods.pod(node).vacate(DATA) : pods.pod(node).removeNode());
+    }
+
+    @Override
+    public Ran prepareData(int node, Launch launch, List<String> command, Path file, String path, Duration timeout) {
+        return ClusterFailure.ofEngine(() -> pods.pod(node).prepareData(launch, command, file, path, timeout));
     }
 
     private void requireRemoved(boolean removed) {

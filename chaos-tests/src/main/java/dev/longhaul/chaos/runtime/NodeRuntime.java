@@ -9,6 +9,7 @@ import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.network.Network;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +79,15 @@ public interface NodeRuntime extends AutoCloseable {
 
     /** Deletes the data of a node that is not running. The node keeps its addresses. */
     void wipe(int node);
+
+    /**
+     * Runs a command that writes the data directory of a wiped node, in the image and as the user of its launch.
+     *
+     * @param path where the command finds a copy of the file
+     */
+    default Ran prepareData(int node, Launch launch, List<String> command, Path file, String path, Duration timeout) {
+        throw new ClusterFailure("a command can prepare a node's data only in containers. Use -Dcluster=containers");
+    }
 
     /** The source of pre-started processes for the warm pool; empty if nodes always start cold. */
     default Optional<SpareSource> spares() {

@@ -225,7 +225,7 @@ public record Plan(List<WorldPlan> worlds) {
         Cell cell = new Cell(configuration.world().name(), system.name(), timeouts,
                 system.own() ? config.protection() : "all", system.timersOf());
         return new CellPlan(cell, system, counts, rounds, config.get(Settings.LOAD), config.workload(), never,
-                config.values());
+                system.fill().map(fill -> config.values().with(Settings.FILL, List.of(fill))).orElse(config.values()));
     }
 
     /** Returns the schedules that the system can run, and adds the other schedules to {@code never}. */
@@ -251,7 +251,8 @@ public record Plan(List<WorldPlan> worlds) {
     private static Optional<CellPlan> unprotected(Configuration configuration, CellPlan plan) {
         RunConfig config = configuration.config();
         if (!configuration.system().own() || !configuration.middle() || config.systems().size() > 1
-                || config.protection().equals("none") || !config.suites().contains(Suite.SPLIT_BRAIN)) {
+                || plan.fill().isPresent() || config.protection().equals("none")
+                || !config.suites().contains(Suite.SPLIT_BRAIN)) {
             return Optional.empty();
         }
         Map<TrialKind, Integer> counts = new EnumMap<>(TrialKind.class);

@@ -40,8 +40,10 @@ final class ProxyChoice {
             }
             return images(values, preferred, false);
         }
-        boolean prefersPackets = preferred.equals(Optional.of(LinkServer.LONGHAUL)) || systems.stream()
-                .flatMap(system -> system.running().stream()).anyMatch(system -> system.descriptor().needsPackets());
+        boolean prefersPackets = preferred.equals(Optional.of(LinkServer.LONGHAUL)) || values.has(Settings.FILL)
+                || systems.stream()
+                        .flatMap(system -> system.running().stream())
+                        .anyMatch(system -> system.descriptor().needsPackets());
         if (NodeRuntimes.canRunImages(backend) && (faultsNeedPackets || prefersPackets)) {
             return images(values, Optional.of(LinkServer.PACKETS), !faultsNeedPackets);
         }

@@ -111,6 +111,7 @@ public record RunConfig(SettingValues values, List<World> worlds, List<SystemCho
     public Optional<String> notSimulated() {
         return NodeSettings.all().filter(setting -> !setting.isUsedIn(Mode.SIMULATED) && find(setting).isPresent())
                 .map(setting -> "-D" + setting.name()).findFirst()
+                .or(() -> find(Settings.FILL).map(fills -> "-D" + Settings.FILL.name()))
                 .or(() -> systems.stream().filter(system -> !system.isSimulated()).map(SystemChoice::name).findFirst());
     }
 }

@@ -59,6 +59,10 @@ final class RunConfigReader {
         if (values.get(Settings.UNTIL_CONFIDENT)) {
             values.defaultTo(Settings.BUDGET, "2h");
         }
+        if (values.has(Settings.FILL)) {
+            // Loading alone can take longer than the default budget.
+            values.defaultTo(Settings.BUDGET, Setting.UNSET);
+        }
         values.enter(command);
         if (command == Mode.DECISION && values.has(Settings.OPTIONS)) {
             values.enter(Mode.DEPLOYMENTS);
@@ -75,6 +79,7 @@ final class RunConfigReader {
     }
 
     private void readExistingCluster(InstalledSystem cluster) {
+        FillChoices.imply(values);
         if (values.get(Settings.SUITES).contains(Suite.REGION_LOSS)) {
             throw values.error(Settings.SUITES, "on an existing cluster, Longhaul can only fail the leader's region."
                     + " Use -Dfaults=region instead of the RegionLoss suite.");
@@ -95,6 +100,7 @@ final class RunConfigReader {
             values.enter(Mode.COMPOSE);
             values.defaultTo(Settings.REGIONS, topology);
         });
+        FillChoices.imply(values);
         Set<Suite> suites = EnumSet.copyOf(values.get(Settings.SUITES));
         if (suites.equals(Set.of(Suite.SAFETY))) {
             values.defaultTo(Settings.FAULTS, "each");
@@ -255,7 +261,7 @@ final class RunConfigReader {
         }
         tuning = NodeSettings.tuning(values, worlds, systems);
         // The simulations after a real run support only one node setting, the election timer.
-        boolean supported = needsPackets.isEmpty()
+        boolean supported = needsPackets.isEmpty() && !values.has(Settings.FILL)
                 && tuning.parameters().stream().allMatch(NodeParameter.Timer.class::isInstance);
         if (values.get(Settings.TWIN) > 0 && (backend().equals(Backend.SIMULATED) || !supported)) {
             values.set(Settings.TWIN, "off");

@@ -100,6 +100,17 @@ public final class SettingValues {
         parsed.put(setting.name(), value);
     }
 
+    /** Returns a copy in which a setting has another value. */
+    <T> SettingValues with(Setting<T> setting, T value) {
+        SettingValues copy = new SettingValues(given);
+        copy.defaults.putAll(defaults);
+        copy.modes.addAll(modes);
+        copy.unused.addAll(unused);
+        copy.parsed.putAll(parsed);
+        copy.override(setting, Optional.of(value));
+        return copy;
+    }
+
     /** Marks a setting as without effect in this run, and drops the user's value. */
     void ignore(Setting<?> setting) {
         unused.add(setting.name());

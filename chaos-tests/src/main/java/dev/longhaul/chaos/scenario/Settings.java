@@ -22,6 +22,7 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
+import dev.longhaul.results.record.FillRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -119,6 +120,19 @@ public final class Settings {
             .details(Sysctls::help)
             .help("[Kernel settings](../guides/compare-systems.md#compare-kernel-settings) to compare for each product,"
                     + " such as `default,tcp_retries2=5`. Join the sysctls of one setting with `+`."));
+
+    public static final Setting<List<FillRecord>> FILL = add(Setting.of(SUBJECT, "fill", "SIZES", FillChoices::parse)
+            .refusedIn(EXISTING_CLUSTER, "Longhaul loads data only into clusters that it starts. Remove this property.")
+            .refusedIn(CHAOS, "chaos mode starts with empty clusters. Use 'longhaul run'.")
+            .refusedIn(Mode.SIMULATED, "the simulation holds no real data. Use -Dcluster=containers.")
+            .help("[Data](../guides/data-size.md) to load before the trials, with one configuration for each entry,"
+                    + " such as `100MB,1GB` or `10000x1KB+mounts=100`. Adds the DataSize suite unless you set"
+                    + " `-Dsuites`, and removes the default time budget."));
+
+    public static final Setting<Long> BANDWIDTH = add(Setting.of(SUBJECT, "bandwidth", "RATE", FillChoices::bandwidth)
+            .shownDefault(FillChoices.DEFAULT_BANDWIDTH).refusedIn(CHAOS, "chaos mode does not use this property.")
+            .ignoredIn(SCENARIO)
+            .help("Bandwidth of each link between two nodes in the [DataSize suite](#suites), 1Mbit to 10Gbit."));
 
     public static final Setting<List<String>> FAULTS = add(Setting.of(TRIAL, "faults", "NAMES", Parsers::words)
             .byDefault("cold-start,kill,cut-off,one-way,bridge").defaultIn(DECISION, "kill,region,cut-off")

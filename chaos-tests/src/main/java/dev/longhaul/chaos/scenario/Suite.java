@@ -23,7 +23,9 @@ public enum Suite {
     /** For how long does what was withdrawn in one region still open doors in another? By name, and of the decision page. */
     REVOCATION("Revocation"),
     /** How long does a cluster take to recover from partitions of several lengths? */
-    RECOVERY("Recovery");
+    RECOVERY("Recovery"),
+    /** How long does it take to catch up, to replace a node and to restore a backup, with the data of a fill? */
+    DATA_SIZE("DataSize");
 
     private final String text;
 

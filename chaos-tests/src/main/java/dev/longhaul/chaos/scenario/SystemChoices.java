@@ -46,7 +46,7 @@ final class SystemChoices {
             values.ignore(Settings.SYSTEMS);
             values.ignore(Settings.TIMEOUTS);
         }
-        List<SystemChoice> all = SysctlChoices.apply(values, systems);
+        List<SystemChoice> all = FillChoices.apply(values, SysctlChoices.apply(values, systems));
         Parsers.refuseDuplicates(PROPERTY, all.stream().map(SystemChoice::name).toList());
         return values.get(Settings.CLUSTER).equals(Backend.SIMULATED) ? simulated(all) : all;
     }

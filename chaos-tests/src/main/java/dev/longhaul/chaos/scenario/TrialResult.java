@@ -10,6 +10,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -26,11 +27,20 @@ import java.util.Optional;
  * @param begun start of the trial, ns since the run's origin
  * @param effects the faults, in the order in which they were asked for
  * @param reusable false if the cluster has not recovered, so that it must get no further fault
+ * @param transfer what a trial measured that moved the fill
  */
 public record TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, String reason, int leader,
         List<PairProbe> before,
         List<PairProbe> after, List<Traffic> traffic, List<Effect> effects, Optional<RecoveryRecord> recovery,
-        boolean reusable) {
+        boolean reusable, Optional<TransferRecord> transfer) {
+
+    /** The result of a trial that moved no data. */
+    public TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, String reason, int leader,
+            List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic, List<Effect> effects,
+            Optional<RecoveryRecord> recovery, boolean reusable) {
+        this(begun, phases, outcome, valid, reason, leader, before, after, traffic, effects, recovery, reusable,
+                Optional.empty());
+    }
     /** A result without a measured recovery. */
     public TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, String reason, int leader,
             List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic, List<Effect> effects) {
@@ -48,7 +58,13 @@ public record TrialResult(long begun, Phases phases, Outcome outcome, boolean va
     public TrialRecord record(Cluster cluster, String name, Cell cell, TrialKind kind, List<String> suites, long seed,
             long cap) {
         return new TrialRecord(begun, cluster.id(), name, cell, cluster.backend().name(), kind, suites, seed, cap,
-                phases, outcome, valid, reason, leader, before, after, traffic, recovery);
+                phases, outcome, valid, reason, leader, before, after, traffic, recovery, transfer);
+    }
+
+    /** Returns this result with a transfer, after which the cluster may be unfit for further trials. */
+    TrialResult withTransfer(Optional<TransferRecord> measured, boolean intact) {
+        return new TrialResult(begun, phases, outcome, valid, reason, leader, before, after, traffic, effects, recovery,
+                reusable && intact, measured);
     }
 
     /** The faults as the run directory keeps them: those that took effect. */

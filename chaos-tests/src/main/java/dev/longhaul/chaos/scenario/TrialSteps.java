@@ -385,6 +385,12 @@ final class TrialSteps implements SchedulePlayer.Hands {
         }
     }
 
+    /** An operation has not finished in its time, which is a result. */
+    void unfinished(String why) {
+        outcome = Outcome.NOT_RECOVERED;
+        reason(why);
+    }
+
     void invalid(String why) {
         valid = false;
         reason(why);

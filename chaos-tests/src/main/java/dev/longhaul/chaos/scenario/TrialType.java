@@ -1,7 +1,10 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.chaos.system.Snapshots;
+import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Collections;
 import java.util.Optional;
@@ -55,16 +58,39 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
         /** Longhaul can observe the first election. */
         COLD_START,
         /** A proxy carries the links. {@link DirectLinks} refuses such trials before a plan is made. */
-        NETWORK_FAULTS;
+        NETWORK_FAULTS,
+        /** The cluster keeps its quorum without one voter. */
+        THREE_VOTERS,
+        CATCH_UP_PROCEDURE,
+        REPLACE_PROCEDURE,
+        RESTORE_PROCEDURE;
 
         boolean isMet(Configuration configuration) {
             return switch (this) {
                 case SEVERAL_REGIONS -> configuration.world().nodes().stream().distinct().count() > 1;
                 case CLIENTS -> !configuration.world().clients().isEmpty();
                 case LEADER -> !configuration.system().traits().leaderless();
-                case COLD_START -> configuration.system().running().isEmpty();
+                case COLD_START -> configuration.system().running().isEmpty()
+                        && configuration.system().fill().isEmpty();
                 case NETWORK_FAULTS -> true;
+                case THREE_VOTERS -> configuration.world().votingNodes().size() >= 3
+                        && configuration.world().nodesWith(NodeRole.VOTER).size() >= 2;
+                case CATCH_UP_PROCEDURE -> has(configuration, Snapshots::catchUp);
+                case REPLACE_PROCEDURE -> has(configuration, Snapshots::replace);
+                case RESTORE_PROCEDURE -> has(configuration, Snapshots::restore);
             };
+        }
+
+        /** The built-in node has every procedure. */
+        private static boolean has(Configuration configuration, Function<Snapshots, Optional<?>> procedure) {
+            return configuration.system().running()
+                    .map(system -> system.descriptor().procedures().snapshots().flatMap(procedure).isPresent())
+                    .orElse(true);
+        }
+
+        private static Optional<String> undefined(SystemChoice system, String key) {
+            return Optional.of("the descriptor of " + system.fill().map(FillRecord::system).orElse(system.name())
+                    + " has no procedure under 'snapshots." + key + "'");
         }
 
         /** Returns why trials with this need are skipped; empty if they do not apply and need no mention. */
@@ -74,6 +100,10 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
                 case LEADER -> Optional.of(system.name() + " has no leader");
                 case COLD_START ->
                     Optional.of(system.name() + " elects a leader during setup, so its cold start cannot be timed");
+                case THREE_VOTERS -> Optional.of("the topology has fewer than three voters");
+                case CATCH_UP_PROCEDURE -> undefined(system, "catchUp");
+                case REPLACE_PROCEDURE -> undefined(system, "replace");
+                case RESTORE_PROCEDURE -> undefined(system, "restore");
                 case SEVERAL_REGIONS, NETWORK_FAULTS -> Optional.empty();
             };
         }

@@ -10,7 +10,8 @@ public final class TrialTypes {
     private static final List<TrialType> ALL = List.of(ColdStartTrial.TYPE, LeaderFault.KILL, LeaderFault.CUT_OFF,
             LeaderFault.REGION_LOSS, WritesTrial.TYPE, QuietTrial.TYPE, WithdrawalTrial.TYPE, LeaderFault.DEAF,
             LeaderFault.MUTE, LeaderFault.BRIDGE, LeaderFault.PAUSE, LeaderFault.POWER_CUT, LeaderFault.REFUSE,
-            ScheduleTrial.TYPE, RecoveryTrial.TYPE);
+            ScheduleTrial.TYPE, RecoveryTrial.TYPE, TransferTrial.CATCH_UP, TransferTrial.REPLACE,
+            TransferTrial.RESTORE);
 
     private TrialTypes() {
     }

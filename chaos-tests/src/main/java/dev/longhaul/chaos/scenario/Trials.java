@@ -9,6 +9,7 @@ import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
 import dev.longhaul.results.measure.RaftTheory;
+import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
@@ -183,7 +184,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** What it takes until a new cluster can be used, in nanoseconds; a guess to plan by. */
     public long opening() {
-        return OPENING + (traits.isSetUp() ? 2 * timeouts.max() : 0);
+        return OPENING + (traits.isSetUp() ? 2 * timeouts.max() : 0) + fill().map(Fill::estimate).orElse(0L);
+    }
+
+    /** Returns the configuration's fill. The plan gives each configuration settings with its own fill alone. */
+    Optional<FillRecord> fill() {
+        return settings.find(Settings.FILL).map(fills -> fills.get(0));
     }
 
     /** What a trial of {@code schedule} takes when all goes well, in nanoseconds. */

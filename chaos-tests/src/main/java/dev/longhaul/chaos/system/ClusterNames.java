@@ -35,6 +35,7 @@ final class ClusterNames {
     private final Optional<Timeouts> timeouts;
     private final Map<String, String> secrets = new ConcurrentHashMap<>();
     private final Set<String> everKept = ConcurrentHashMap.newKeySet();
+    private volatile Optional<Boolean> shortLog = Optional.empty();
 
     /**
      * @param run a name that no other cluster has
@@ -52,6 +53,20 @@ final class ClusterNames {
             file.values().forEach(this::keep);
             everKept.addAll(file.stack().project().secrets());
         });
+    }
+
+    /** The cluster gets a fill, and a shorter log if catch-up trials are planned. Call this before a node starts. */
+    void expectFill(boolean withShortLog) {
+        shortLog = Optional.of(withShortLog);
+    }
+
+    boolean isFilled() {
+        return shortLog.isPresent();
+    }
+
+    /** Returns what the fill adds to the command of a node. */
+    List<Template> fillArguments() {
+        return shortLog.map(system.procedures()::arguments).orElse(List.of());
     }
 
     /** How messages call a process: by its Compose service, or as nodes call each other. */
@@ -157,6 +172,7 @@ final class ClusterNames {
         Map<String, String> values = seen(process, process);
         values.putAll(lists(process));
         values.put(ComposeRequests.SERVICE, label(process));
+        values.put(Snapshots.SHORT_LOG, system.procedures().text(shortLog.orElse(false)));
         values.put("timeouts", system.timing().flatMap(timing -> timeouts.map(chosen -> timing.text()
                 .with(timing.values(chosen)))).orElse(""));
         return values;

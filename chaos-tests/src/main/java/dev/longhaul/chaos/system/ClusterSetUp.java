@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 final class ClusterSetUp {
     private static final long PAUSE_MILLIS = 50;
     private static final int MOST_SHOWN = 200;
+    private static final long LONGEST_REQUEST = 600_000_000_000L;
 
     private final SystemDescriptor system;
     private final ClusterNames names;
@@ -55,7 +56,7 @@ final class ClusterSetUp {
         }
     }
 
-    private void ask(SetUpStep step, String trouble, BooleanSupplier goesOn) throws InterruptedException {
+    void ask(SetUpStep step, String trouble, BooleanSupplier goesOn) throws InterruptedException {
         if (step.at() != SetUpStep.At.EACH) {
             ask(step, names.firstVoter(), trouble, goesOn);
             return;
@@ -82,7 +83,16 @@ final class ClusterSetUp {
      * @param goesOn false as soon as waiting is in vain, as the node has ended
      */
     void ready(int node, BooleanSupplier goesOn) throws InterruptedException {
-        ask(names.roleSetup(node).ready().orElse(system.ready()), node, "did not become ready", goesOn);
+        SetUpStep ready = names.roleSetup(node).ready().orElse(system.ready());
+        // A node with a fill may be ready only after a long transfer. Whoever waits for it has a deadline.
+        ask(names.isFilled() ? ready.withinAtLeast(Duration.ofDays(1).toNanos()) : ready, node, "did not become ready",
+                goesOn);
+    }
+
+    /** Sends a request of a replacement, which has the variables of the replaced node. */
+    void about(int replaced, SetUpStep step, int recipient) throws InterruptedException {
+        ask(step, List.of(recipient), asked -> names.of(replaced), "did not replace " + names.label(replaced),
+                () -> true);
     }
 
     /** Waits until a node that has started again is ready, and gives it what it needs before it serves. */
@@ -127,7 +137,8 @@ final class ClusterSetUp {
             Map<String, String> values = variables.apply(node);
             asked = step.ask().with(values);
             try {
-                HttpAnswer answer = connector.ask(nodes.get(node), asked, Duration.ofNanos(left));
+                HttpAnswer answer = connector.ask(nodes.get(node), asked,
+                        Duration.ofNanos(Math.min(left, LONGEST_REQUEST)));
                 if (step.until().holds(answer, values)) {
                     step.keep().forEach((name, place) -> names.keep(name, answer.text(place)));
                     return;

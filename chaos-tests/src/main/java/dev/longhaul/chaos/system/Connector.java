@@ -5,7 +5,9 @@ import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -29,6 +31,18 @@ public interface Connector extends AutoCloseable {
      * @throws IOException if there is no answer in time, or one that is too long
      */
     HttpAnswer ask(InetSocketAddress node, HttpAsked asked, Duration within) throws IOException, InterruptedException;
+
+    /** Opens a response of any length. Reading fails once the time is over. */
+    default InputStream download(InetSocketAddress node, HttpAsked asked, Duration within)
+            throws IOException, InterruptedException {
+        throw new IOException("only HTTP can carry a backup");
+    }
+
+    /** Sends a request whose body is a file. */
+    default HttpAnswer upload(InetSocketAddress node, HttpAsked asked, Path body, Duration within)
+            throws IOException, InterruptedException {
+        throw new IOException("only HTTP can carry a backup");
+    }
 
     /** How clients reach the nodes; called once for each load. */
     Transport.Maker clients(Wires wires, Dialect dialect);

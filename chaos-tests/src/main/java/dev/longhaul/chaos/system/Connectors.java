@@ -5,7 +5,9 @@ import dev.longhaul.chaos.system.Ask.HttpAsked;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,18 @@ final class Connectors implements Connector {
     public HttpAnswer ask(InetSocketAddress node, HttpAsked asked, Duration within)
             throws IOException, InterruptedException {
         return all.get(Protocols.of(asked.method())).ask(node, asked, within);
+    }
+
+    @Override
+    public InputStream download(InetSocketAddress node, HttpAsked asked, Duration within)
+            throws IOException, InterruptedException {
+        return all.get(Protocols.of(asked.method())).download(node, asked, within);
+    }
+
+    @Override
+    public HttpAnswer upload(InetSocketAddress node, HttpAsked asked, Path body, Duration within)
+            throws IOException, InterruptedException {
+        return all.get(Protocols.of(asked.method())).upload(node, asked, body, within);
     }
 
     @Override

@@ -49,7 +49,8 @@ final class DescribedDeployment extends DescribedNodes {
 
     @Override
     public Consumer<String> log(int process) {
-        return logs.map(kept -> kept.nextStart(process)).orElse(line -> {});
+        Consumer<String> keep = logs.map(kept -> kept.nextStart(process)).orElse(line -> {});
+        return names.isFilled() ? keep.andThen(store.log(process)) : keep;
     }
 
     @Override
@@ -85,6 +86,10 @@ final class DescribedDeployment extends DescribedNodes {
         });
         NodeRoleSetup role = names.roleSetup(process);
         role.arguments().forEach(word -> command.add(word.with(values)));
+        if (kind.equals(system.nodes())) {
+            names.fillArguments().forEach(word -> command.add(word.with(values)));
+            store.arguments(process).forEach(word -> command.add(word.with(values)));
+        }
         Map<String, String> environment = filled(kind.environment(), values);
         environment.putAll(filled(role.environment(), values));
         int program = kind.isOwnNode() ? 0 : 1;

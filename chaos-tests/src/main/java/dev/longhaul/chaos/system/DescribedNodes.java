@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.cluster.DataStore;
 import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.RunNotes;
@@ -33,6 +34,7 @@ abstract class DescribedNodes implements Deployment {
     final List<InetSocketAddress> nodes;
     final Connector connector;
     final ClusterSetUp setUp;
+    final DescribedStore store;
     private final Leaderships leaderships = new Leaderships();
     private volatile Optional<RunNotes> notes = Optional.empty();
 
@@ -46,6 +48,7 @@ abstract class DescribedNodes implements Deployment {
         connector = new Connectors(new Contact(system, nodes, names::secrets, trust, () -> names.lists(0),
                 Optional.of(ground)));
         setUp = new ClusterSetUp(system, names, nodes, connector);
+        store = new DescribedStore(this);
     }
 
     /** Returns the watch of a node's latest process, or nothing if Longhaul did not start the node. */
@@ -91,6 +94,11 @@ abstract class DescribedNodes implements Deployment {
     @Override
     public Optional<Answer> status(int node, Duration patience) throws InterruptedException {
         return call(node, new Call.Status(), patience);
+    }
+
+    @Override
+    public Optional<DataStore> store() {
+        return Optional.of(store);
     }
 
     @Override

@@ -145,6 +145,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     @Override
     public Deployment deploy(Ground ground, NodeOptions options, Streams random) {
         ClusterNames names = names(ground, options, random);
+        options.fill().ifPresent(fill -> names.expectFill(options.shortLog()));
         return descriptor.compose().isPresent()
                 ? new ComposeDeployment(names)
                 : new DescribedDeployment(names, images, certify(names));

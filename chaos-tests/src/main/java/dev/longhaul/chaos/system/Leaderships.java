@@ -51,4 +51,11 @@ final class Leaderships {
     OptionalLong term(int node) {
         return terms.containsKey(node) ? OptionalLong.of(terms.get(node)) : OptionalLong.empty();
     }
+
+    /** The cluster was founded again, so its ids and terms start anew. */
+    void forget() {
+        ids.clear();
+        terms.clear();
+        own.clear();
+    }
 }

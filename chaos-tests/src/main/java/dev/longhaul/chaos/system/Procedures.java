@@ -1,6 +1,8 @@
 package dev.longhaul.chaos.system;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -8,10 +10,12 @@ import org.apiguardian.api.API;
  * What an operator can ask of a running cluster, as far as its descriptor defines that.
  *
  * @param transfer how the leader gives up its role
+ * @param filling how a fill is loaded
+ * @param snapshots how data is moved
  */
 @API(status = API.Status.INTERNAL)
-public record Procedures(Optional<Transfer> transfer) {
-    static final Procedures NONE = new Procedures(Optional.empty());
+public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<Snapshots> snapshots) {
+    static final Procedures NONE = new Procedures(Optional.empty(), Filling.NONE, Optional.empty());
 
     /**
      * A leadership transfer.
@@ -25,5 +29,31 @@ public record Procedures(Optional<Transfer> transfer) {
     /** Returns every request of these procedures. */
     Stream<SetUpStep> steps() {
         return transfer.stream().flatMap(steps -> Stream.concat(steps.target().stream(), Stream.of(steps.leader())));
+    }
+
+    /** Returns the requests that load and move a fill. */
+    Stream<Ask> dataRequests() {
+        return Stream.concat(filling.asks(), snapshots.stream().flatMap(Snapshots::asks));
+    }
+
+    /** Returns what a fill adds to the nodes' command, with or without catch-up trials. */
+    List<Template> arguments(boolean shortLog) {
+        return Stream.concat(filling.arguments().stream(),
+                catchUp(shortLog).stream().flatMap(one -> one.arguments().stream())).toList();
+    }
+
+    /** Returns the value of {@code ${shortLog}}. */
+    String text(boolean shortLog) {
+        return catchUp(shortLog).map(Snapshots.CatchUp::text).orElse("");
+    }
+
+    private Optional<Snapshots.CatchUp> catchUp(boolean planned) {
+        return snapshots.flatMap(Snapshots::catchUp).filter(one -> planned);
+    }
+
+    /** Lists the non-default settings of a cluster with a fill. */
+    public String settings(boolean shortLog) {
+        return Stream.concat(arguments(shortLog).stream().map(Template::text), text(shortLog).lines())
+                .map(String::strip).collect(Collectors.joining(", "));
     }
 }

@@ -63,6 +63,7 @@ final class ProcessForms {
         Set<String> known = names(name);
         Set<String> inFiles = new LinkedHashSet<>(known);
         inFiles.add("timeouts");
+        inFiles.add(Snapshots.SHORT_LOG);
         Optional<Integer> count = Forms.optional(kind, "count", key -> (int) kind.whole(key, 1, MOST_NODES));
         List<String> regions = kind.has("regions") ? kind.texts("regions", 1, MOST_NODES) : List.of();
         if (isOfNodes(name)) {

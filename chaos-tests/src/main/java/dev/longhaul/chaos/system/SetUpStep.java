@@ -24,4 +24,9 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
         /** One after the other until one answers as it should, where nobody knows who leads. */
         ANY
     }
+
+    /** Returns this step with at least so many nanoseconds. */
+    SetUpStep withinAtLeast(long nanos) {
+        return new SetUpStep(at, restart, restored, ask, until, Math.max(within, nanos), keep);
+    }
 }

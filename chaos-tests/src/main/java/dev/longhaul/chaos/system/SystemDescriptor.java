@@ -130,7 +130,8 @@ public record SystemDescriptor(String name, String title, String version, String
         return Stream.of(Stream.concat(Stream.of(ready), setUp.stream()).map(SetUpStep::ask),
                 nodeRoles.values().stream().flatMap(role -> Stream.concat(role.join().stream(), role.ready().stream()))
                         .map(SetUpStep::ask),
-                procedures.steps().map(SetUpStep::ask), roles.polls().stream().map(Poll::ask), asks())
+                procedures.steps().map(SetUpStep::ask), procedures.dataRequests(),
+                roles.polls().stream().map(Poll::ask), asks())
                 .flatMap(asks -> asks)
                 .map(ask -> Protocols.of(ask.method())).collect(Collectors.toSet());
     }

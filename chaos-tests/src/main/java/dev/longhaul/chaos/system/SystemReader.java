@@ -24,8 +24,8 @@ final class SystemReader {
     static final List<Statuses> GOOD = List.of(new Statuses(200, 299));
     static final List<String> KEYS = List.of("title", "version", "licence", "tried", "links", "processes", "lists",
             "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps",
-            "transfer");
-    private static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
+            "transfer", Filling.KEY, Snapshots.KEY);
+    static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
             List.of("at", "restart", "restored", "within", "keep")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
             Stream.of("reads", "shipped", "answers", "like")).toList();
@@ -101,7 +101,7 @@ final class SystemReader {
                     return names;
                 }).read(fields),
                 stay(), spots, nodeRoles, Optional.empty(),
-                new Procedures(Forms.optional(fields, "transfer", this::transfer)));
+                procedures(ofNodes, agreed));
         for (Protocol protocol : system.protocols()) {
             protocol.needed().filter(needed -> !fields.fields("clients", CLIENTS).has(needed.key()))
                     .ifPresent(needed -> {
@@ -188,6 +188,13 @@ final class SystemReader {
                 meanings(use, known())), step(tokens.fields("revoke", STEP.toArray(String[]::new))));
     }
 
+    private Procedures procedures(Set<String> ofNodes, Set<String> secretsOfSetUp) {
+        Set<String> known = new LinkedHashSet<>(ofNodes);
+        known.addAll(secretsOfSetUp);
+        return new Procedures(Forms.optional(fields, "transfer", this::transfer), Filling.read(fields, known),
+                SnapshotForms.read(fields, known));
+    }
+
     private Procedures.Transfer transfer(String key) {
         Fields steps = fields.fields(key, "target", "leader", "pause");
         String[] keys = STEP.toArray(String[]::new);
@@ -214,7 +221,7 @@ final class SystemReader {
         return step(step, known);
     }
 
-    private static SetUpStep step(Fields step, Set<String> known) {
+    static SetUpStep step(Fields step, Set<String> known) {
         SetUpStep.At at = step.has("at") ? Forms.constant(step, "at", SetUpStep.At.class) : SetUpStep.At.FIRST;
         long within = Forms.within(step);
         Map<String, com.fasterxml.jackson.core.JsonPointer> keep = new LinkedHashMap<>();

@@ -28,8 +28,7 @@ class TrialTypesTest {
     @Test
     void eachKindHasExactlyOneTypeAndEachSuiteHasTrials() {
         assertThat(TrialTypes.all()).map(TrialType::kind).containsExactlyInAnyOrder(
-                java.util.stream.Stream.of(TrialKind.values()).filter(kind -> !kind.movesData())
-                        .toArray(TrialKind[]::new));
+                TrialKind.values());
         assertThat(TrialTypes.all()).flatMap(TrialType::suites).contains(Suite.values());
     }
 

@@ -62,6 +62,7 @@ final class EmulatedLinks implements AutoCloseable {
     private Overhead overhead;
     private DelayDriver driver;
     private boolean lossSuspended;
+    private boolean latencySuspended;
 
     /** @param seed of the topology's delay schedule */
     EmulatedLinks(Layout layout, String cluster, long origin, Journal journal, long seed) {
@@ -219,6 +220,9 @@ final class EmulatedLinks implements AutoCloseable {
             case HELD -> State.PARTITIONED;
             case REFUSED -> State.REFUSING;
         };
+        if (latencySuspended && link.betweenNodes()) {
+            return new Impairment(state, 0, 0, fault.kilobytes(), 0);
+        }
         // Like the topology's delays, a fault's delay and the topology's jitter are whole milliseconds.
         long delay = delays.getOrDefault(link, 0L) + (fault.delay() + MILLI / 2) / MILLI * MILLI;
         long jitter = topology.model(link).jitterMillis() * MILLI + fault.jitter();
@@ -249,6 +253,23 @@ final class EmulatedLinks implements AutoCloseable {
     private synchronized void suspendLoss(boolean suspended) {
         lossSuspended = suspended;
         attempt("calibrate the links", () -> apply(topology.nodeLinks().stream().filter(this::isConnected).toList()));
+    }
+
+    /** Runs a task, such as loading data, while no link has latency or loses packets. */
+    <T> T withoutLatency(Supplier<T> task) {
+        suspendLatency(true);
+        try {
+            return task.get();
+        } finally {
+            suspendLatency(false);
+        }
+    }
+
+    private synchronized void suspendLatency(boolean suspended) {
+        latencySuspended = suspended;
+        List<LinkId> connected = topology.nodeLinks().stream().filter(this::isConnected).toList();
+        attempt("set the link delays", () -> apply(connected));
+        connected.forEach(link -> record(link, suspended ? "fill" : "base"));
     }
 
     /** See {@link Network#verify}. */

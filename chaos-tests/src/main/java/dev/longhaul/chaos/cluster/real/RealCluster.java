@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Deployment;
+import dev.longhaul.chaos.cluster.FilledCluster;
 import dev.longhaul.chaos.cluster.Journal;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.RunSink;
@@ -256,6 +257,12 @@ public final class RealCluster extends RealTimeCluster {
     @Override
     public Optional<String> addressInRegion(int node) {
         return Optional.of(runtime.address(node, system.clientPort()).advertised());
+    }
+
+    @Override
+    public Optional<FilledCluster> filled() {
+        return options.fill().map(fill -> new RealFilledCluster(this, links, fill, streams().named("fill").seed(),
+                deployment.store().orElseThrow(() -> new ClusterFailure(system.name() + " cannot be filled"))));
     }
 
     @Override

@@ -13,12 +13,16 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -48,11 +52,47 @@ final class HttpConnector implements Connector {
     @Override
     public HttpAnswer ask(InetSocketAddress node, HttpAsked asked, Duration within)
             throws IOException, InterruptedException {
+        return read(send(node, asked, text(asked), within));
+    }
+
+    @Override
+    public HttpAnswer upload(InetSocketAddress node, HttpAsked asked, Path body, Duration within)
+            throws IOException, InterruptedException {
+        return read(send(node, asked, BodyPublishers.ofFile(body), within));
+    }
+
+    @Override
+    public InputStream download(InetSocketAddress node, HttpAsked asked, Duration within)
+            throws IOException, InterruptedException {
+        HttpResponse<InputStream> response = send(node, asked, text(asked), within);
+        if (response.statusCode() / 100 != 2) {
+            response.body().close();
+            throw new IOException("the request for the backup got status " + response.statusCode());
+        }
+        // The timeout of a request ends with the response's headers.
+        CompletableFuture.delayedExecutor(within.toNanos(), TimeUnit.NANOSECONDS).execute(() -> {
+            try {
+                response.body().close();
+            } catch (IOException closed) {
+                // The reader has its own error.
+            }
+        });
+        return response.body();
+    }
+
+    private static BodyPublisher text(HttpAsked asked) {
+        return asked.body().isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(asked.body());
+    }
+
+    private HttpResponse<InputStream> send(InetSocketAddress node, HttpAsked asked, BodyPublisher body, Duration within)
+            throws IOException, InterruptedException {
         URI address = URI.create(scheme + node.getHostString() + ":" + node.getPort() + asked.path());
-        HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(within).method(asked.method(),
-                asked.body().isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(asked.body()));
+        HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(within).method(asked.method(), body);
         asked.headers().forEach(request::header);
-        HttpResponse<InputStream> response = client.send(request.build(), BodyHandlers.ofInputStream());
+        return client.send(request.build(), BodyHandlers.ofInputStream());
+    }
+
+    private static HttpAnswer read(HttpResponse<InputStream> response) throws IOException {
         try (InputStream body = response.body()) {
             byte[] bytes = body.readNBytes(MOST_ANSWER + 1);
             if (bytes.length > MOST_ANSWER) {
