@@ -106,7 +106,7 @@ final class FillChoices {
         }
         if (!values.get(Settings.SUITES).contains(Suite.DATA_SIZE)) {
             values.refuse(Settings.BANDWIDTH, "only the DataSize suite uses this property. Add -Dfill, and list"
-                    + " DataSize if you set -Dsuites. To limit links in other trials, use the fault 'bandwidth'.");
+                    + " DataSize if you set -Dsuites. ");
         } else if (values.has(Settings.FILL)) {
             values.defaultTo(Settings.BANDWIDTH, DEFAULT_BANDWIDTH);
         } else {
