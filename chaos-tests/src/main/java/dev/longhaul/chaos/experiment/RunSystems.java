@@ -8,6 +8,7 @@ import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.cluster.RunSink;
+import dev.longhaul.chaos.cluster.own.OwnSystem;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images.Image;
 import dev.longhaul.chaos.random.Streams;
@@ -104,7 +105,7 @@ public final class RunSystems {
         worlds.forEach(world -> DiskSpace.require(fill, system.place(world).nodes().size(), DiskSpace.free()));
         fills.put(system.name(), fill);
         String settings = system.described().map(product -> product.descriptor().procedures().settings(shortLog))
-                .orElseGet(() -> "");
+                .orElseGet(() -> OwnSystem.settingsFor(fill, shortLog));
         records.add(records.remove(records.size() - 1).withFill(fill.in(fill.system(), settings)));
     }
 
