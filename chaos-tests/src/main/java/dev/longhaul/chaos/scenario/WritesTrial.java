@@ -38,9 +38,15 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
     /** Each voter gets a window, unless Longhaul cannot move the leader or the system has none. */
     private static int count(Configuration configuration) {
         boolean writesWithoutLeader = Need.CLIENTS.isMet(configuration) && !Need.LEADER.isMet(configuration);
-        return configuration.config().installation().isPresent() || writesWithoutLeader
-                ? 1
-                : configuration.world().nodesWith(NodeRole.VOTER).size();
+        if (configuration.config().installation().isPresent() || writesWithoutLeader) {
+            return 1;
+        }
+        // Outside the primary region, a node leads only after an operator has promoted it.
+        List<String> regions = configuration.world().nodesWith(NodeRole.VOTER).stream()
+                .map(configuration.world().nodes()::get).toList();
+        return configuration.system().traits().isCutByRegion()
+                ? (int) regions.stream().takeWhile(regions.get(0)::equals).count()
+                : regions.size();
     }
 
     private static long estimate(Trials trials) {
