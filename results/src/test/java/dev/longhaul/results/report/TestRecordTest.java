@@ -105,6 +105,12 @@ class TestRecordTest {
     }
 
     @Test
+    void anOutageThatOutlastsItsTrialIsAFinding() {
+        assertHas(ids(new Drill().trial(TrialKind.REGION_LOSS).write("eu", 1100, 1500, Outcome.OK)
+                .write("ap", 1100, 3000, Outcome.UNKNOWN)).toString(), "no-failover-region-loss");
+    }
+
+    @Test
     void findingsFollowFromTheData() {
         assertEquals(List.of("untested", "uncertain"), ids(kills(strict(), 500)));
         assertEquals(List.of("rto-kill", "untested"), ids(kills(strict(), 3000)));

@@ -4,6 +4,7 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.check.TrialCheck;
+import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Confidence;
@@ -62,6 +63,7 @@ final class Checks {
         checks.choice.cell().project().ifPresent(checks::singlePoints);
         checks.verdict();
         Assessment.FAULTS.forEach(checks::rto);
+        Assessment.FAULTS.forEach(checks::unresumed);
         checks.revocation();
         checks.choice.cell().splitBrain().forEach(checks::staleLeader);
         checks.noRecovery();
@@ -101,6 +103,7 @@ final class Checks {
                         "Acknowledge a write only after a second region has stored it, by synchronous replication or "
                                 + "a quorum that spans regions. Never promote a replica that is behind."));
         List<CheckResult> others = safety.checks().stream().filter(one -> !one.name().equals(Safety.NOTHING_LOST))
+                .filter(one -> one.violations().stream().noneMatch(found -> found.kind() == Violation.Kind.LOST_DATA))
                 .toList();
         List<TrialCheck> broken = checked(others, kind).filter(one -> one.violations() > 0).toList();
         List<String> failed = others.stream()
@@ -194,6 +197,22 @@ final class Checks {
                                     + " of " + trials(claim.trials()) + ". Longest wait: " + Words.longest(waits) + ".",
                             rtoRemedy(fault, waits)));
         });
+    }
+
+    /** A trial that ends before the RTO is no miss, but an outage that it never saw end must not go unmentioned. */
+    private void unresumed(TrialKind fault) {
+        List<Sample> waits = choice.outages(fault).stream().map(outage -> outage.writes()).toList();
+        List<Sample> open = waits.stream().filter(wait -> wait.censoredCount() > 0).toList();
+        Sample times = open.stream().reduce(Sample.EMPTY, Sample::plus);
+        Check check = Check.of(name("no-failover", fault), waits.size());
+        if (open.isEmpty()) {
+            all.add(check);
+        } else if (times.longest() >= SlowRecovery.SLOW && assessment.missedRto(fault) == 0) {
+            all.add(check.found("Writes did not resume: " + subject.kind(fault),
+                    "Clients still could not write when the observation ended in " + open.size() + " of "
+                            + trials(waits.size()) + ". Longest wait: " + Words.longest(times) + ".",
+                    "Check that a quorum survives this fault, and that clients try the surviving nodes."));
+        }
     }
 
     private String rtoRemedy(TrialKind fault, Sample waits) {
