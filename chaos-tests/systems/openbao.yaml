@@ -144,6 +144,8 @@ clients:
     - {status: 500, text: local node not active but active cluster node not found, is: not_leader}
     - {status: 503, text: sealed, is: not_leader}
     - {status: 4xx, is: refused}
+  # A write blocks other writes to the same key until it commits. With long RTTs, four keys would make writes time out.
+  keys: many
 
 # The active node cannot name its successor. After it steps down, it does not try to become active for 10 s.
 transfer:

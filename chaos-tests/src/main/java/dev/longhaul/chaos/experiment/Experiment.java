@@ -171,6 +171,7 @@ public final class Experiment {
                     console::block);
             Header header = new Header(config, plan, backend, systems.records(), directory.getFileName().toString(),
                     started);
+            header.usesImages(systems.digests());
             host.loadAtStart().ifPresent(header::startsOnBusyHost);
             earlier.ifPresent(header::adding);
             RunWriter writer = new RunWriter(directory, header.running(), files);

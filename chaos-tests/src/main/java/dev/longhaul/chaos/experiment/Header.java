@@ -38,6 +38,7 @@ final class Header {
     private final List<WorldRecord> worlds;
     private final List<SystemRecord> systems;
     private final Map<String, String> machine = new ConcurrentSkipListMap<>(Machine.facts());
+    private final Map<String, String> versions = new ConcurrentSkipListMap<>(Machine.versions());
     private volatile Optional<EarlierTrials> earlier = Optional.empty();
     private volatile long wall;
     private volatile double insideTrials;
@@ -65,6 +66,11 @@ final class Header {
 
     void startsOnBusyHost(String load) {
         machine.putIfAbsent(RunHeader.BUSY_AT_START, load);
+    }
+
+    /** Records the whole ID of each image, by the image's name. */
+    void usesImages(Map<String, String> digests) {
+        digests.forEach((image, id) -> versions.put(RunHeader.IMAGE_PREFIX + image, id));
     }
 
     /**
@@ -115,7 +121,7 @@ final class Header {
                 .map(system -> system.withKernel(backend.kernel(system.name()))).toList();
         RunHeader own = new RunHeader(RunHeader.FORMAT, id, startedAt, config.command(), config.seed(),
                 backend.name(), backend.reason(), backend.facts(), worlds, withKernels, cells, config.objectives(),
-                new TreeMap<>(machine), Machine.versions(), status, exitCode, wall, insideTrials, List.of(), failures,
+                new TreeMap<>(machine), new TreeMap<>(versions), status, exitCode, wall, insideTrials, List.of(), failures,
                 backend.description(), config.settings());
         return earlier.map(before -> before.with(own)).orElse(own);
     }

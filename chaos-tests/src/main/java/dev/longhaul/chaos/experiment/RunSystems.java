@@ -54,6 +54,7 @@ public final class RunSystems {
     private final Protections chosenProtections;
     private final boolean setsSysctls;
     private final boolean shortLog;
+    private final Map<String, String> digests = new TreeMap<>();
     private final Map<String, FillRecord> fills = new HashMap<>();
     private final Map<String, DescribedSystem> others = new HashMap<>();
     /** The election timer of each system that is the built-in node with a product's timers. */
@@ -138,6 +139,7 @@ public final class RunSystems {
         List<Image> images = lacksPackets
                 ? List.of()
                 : of.containers().stream().flatMap(kind -> image(of, kind).stream()).toList();
+        images.forEach(image -> digests.put(image.name(), image.id()));
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         records.add(record(system, images.stream().map(Image::text).distinct().collect(Collectors.joining(", ")),
                 backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls())
@@ -190,6 +192,11 @@ public final class RunSystems {
                         || name.matches("longhaul/\\w+:[0-9a-f]{12}")
                                 && listed.stream().anyMatch(other -> other.startsWith(name.split(":")[0] + ":")));
         return Stream.concat(used, listed.stream()).distinct().toList();
+    }
+
+    /** Returns the whole ID of each product image, by the image's name. */
+    Map<String, String> digests() {
+        return Map.copyOf(digests);
     }
 
     /** As the run directory keeps them, in the order in which they were chosen. */

@@ -199,8 +199,8 @@ public final class Settings {
     /** The value is empty if each region has its own keys. */
     public static final Setting<OptionalInt> CLIENT_KEYS = add(Setting
             .of(CLIENT, "client.keys", "N", ClientChoices::keys).byDefault("4").defaultIn(DEPLOYMENTS, "100")
-            .help("Number of keys that all clients share, 1 to 1000. With Vault, Galera or Cassandra, the default is"
-                    + " 100. With `own`, each region has its own keys."));
+            .help("Number of keys that all clients share, 1 to 1000. With OpenBao on Raft, Vault, Galera or Cassandra,"
+                    + " the default is 100. With `own`, each region has its own keys."));
     public static final Setting<Long> CLIENT_TIMEOUT = add(Setting
             .of(CLIENT, "client.timeout", "TIME", ClientChoices::timeout).byDefault("2s").defaultIn(DEPLOYMENTS, "10s")
             .help("How long a client waits for a response, at most 60s. With a Compose project, the default is `5s`."));

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -28,9 +29,10 @@ class SharedTrialsIT {
                 "TimeToLeader,Recovery", "faults", "kill", "partitions", "3s", "trials", "12", "concurrency", "2",
                 "twin", "off"));
 
-        List<TrialRecord> trials = new Experiment(properties.run(1), System.out).run(runs).analysis().run().trials()
-                .stream().filter(TrialRecord::valid).toList();
+        Finished finished = new Experiment(properties.run(1), System.out).run(runs);
 
+        assertThat(finished.directory().resolve("record.html")).content().containsPattern("sha256:[0-9a-f]{64}");
+        List<TrialRecord> trials = finished.analysis().run().trials().stream().filter(TrialRecord::valid).toList();
         List<TrialRecord> kills = trials.stream().filter(trial -> trial.kind() == TrialKind.KILL).toList();
         assertThat(kills.stream().collect(groupingBy(TrialRecord::leader, counting()))).containsOnlyKeys(0, 1, 2)
                 .allSatisfy((leader, count) -> assertThat(count).isGreaterThanOrEqualTo(4));

@@ -49,6 +49,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
     public static final int FORMAT = 6;
     /** The key in {@link #machine} that describes the load of other programs, if the run started on a busy host. */
     public static final String BUSY_AT_START = "busy_at_start";
+    /** Starts the keys of {@link #versions()} that give the whole ID of an image. The image's name follows. */
+    public static final String IMAGE_PREFIX = "image ";
     /** The oldest format that is read. */
     static final int OLDEST = 5;
 

@@ -101,6 +101,14 @@ record RecordScope(Facts facts, RecordInputs inputs) {
                             .collect(Collectors.joining("; "))
                     + ".");
         }
+        Grid digests = Grid.plain("Image", "Image ID");
+        List<String> keys = run.versions().keySet().stream().filter(key -> key.startsWith(RunHeader.IMAGE_PREFIX))
+                .sorted().toList();
+        keys.forEach(key -> digests.row(
+                List.of(Value.of(key.substring(RunHeader.IMAGE_PREFIX.length())), Value.of(run.versions().get(key)))));
+        if (!keys.isEmpty()) {
+            section.grid(digests);
+        }
         Grid worlds = Grid.plain("Topology", "Nodes", "Clients", "Configured RTTs").styled("topologies");
         run.worlds().forEach(world -> worlds.row(topology(world)));
         section.grid(worlds).text(new Prose().strong("Settings: ")
