@@ -121,7 +121,8 @@ final class Header {
                 .map(system -> system.withKernel(backend.kernel(system.name()))).toList();
         RunHeader own = new RunHeader(RunHeader.FORMAT, id, startedAt, config.command(), config.seed(),
                 backend.name(), backend.reason(), backend.facts(), worlds, withKernels, cells, config.objectives(),
-                new TreeMap<>(machine), new TreeMap<>(versions), status, exitCode, wall, insideTrials, List.of(), failures,
+                new TreeMap<>(machine), new TreeMap<>(versions), status, exitCode, wall, insideTrials, List.of(),
+                failures,
                 backend.description(), config.settings());
         return earlier.map(before -> before.with(own)).orElse(own);
     }
