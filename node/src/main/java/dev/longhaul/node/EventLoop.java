@@ -66,6 +66,7 @@ final class EventLoop implements Runnable {
     EventLoop(RaftServer core, FileStorage storage, Inbox inbox, Peers peers, EventFeed feed, long electionTimeoutMin,
             long sessionTimeout, LoopClock clock, Consumer<String> onFailure) {
         this.core = core;
+        core.assumeStreams();
         this.storage = storage;
         this.inbox = inbox;
         this.peers = peers;

@@ -139,6 +139,14 @@ public final class RaftServer {
     }
 
     /**
+     * An optional hint from the driver: messages are lost only when a connection breaks. A repeated answer to a
+     * snapshot part then means a duplicate, not a gap. Resending would cause more duplicates, and double the transfer.
+     */
+    public void assumeStreams() {
+        snapshots.assumeStreams();
+    }
+
+    /**
      * An optional hint from the driver: a server has connected again. A snapshot transfer that backed off while the
      * server was down resumes within two election timeouts, instead of up to 64.
      */

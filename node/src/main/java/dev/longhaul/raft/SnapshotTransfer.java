@@ -62,6 +62,10 @@ final class SnapshotTransfer {
         losses = 0;
     }
 
+    boolean isRepeated(long offset) {
+        return offset == acknowledged;
+    }
+
     boolean isWhole() {
         return acknowledged == snapshot.size();
     }

@@ -14,6 +14,7 @@ final class Snapshots {
     private Snapshot incoming = Snapshot.NONE;
     private long incomingTerm;
     private long received;
+    private boolean overStreams;
 
     Snapshots(ServerState state, Outbox out, Transitions transitions, Commitment commitment, PendingRequests requests) {
         this.state = state;
@@ -21,6 +22,11 @@ final class Snapshots {
         this.transitions = transitions;
         this.commitment = commitment;
         this.requests = requests;
+    }
+
+    /** See {@link RaftServer#assumeStreams}. */
+    void assumeStreams() {
+        overStreams = true;
     }
 
     /** See {@link Input.SnapshotTaken}. One of the leader's may have overtaken it. */
@@ -67,7 +73,9 @@ final class Snapshots {
         if (transfer == null || transfer.snapshot().lastIncludedIndex() != reply.lastIncludedIndex()) {
             return false;
         }
-        transfer.wanted(reply.nextOffset(), state.now);
+        if (!overStreams || !transfer.isRepeated(reply.nextOffset())) {
+            transfer.wanted(reply.nextOffset(), state.now);
+        }
         if (transfer.isWhole()) {
             progress.transfer(null);
             return true;

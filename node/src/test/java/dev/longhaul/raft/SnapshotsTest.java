@@ -97,6 +97,16 @@ class SnapshotsTest {
     }
 
     @Test
+    void overStreamsOnlySilenceCausesAResend() {
+        Scripted script = compactedLeader();
+        script.server.assumeStreams();
+        script.receive(2, new Message.AppendEntriesReply(3, false, 0, 1, 0, script.now));
+        script.receive(2, new Message.InstallSnapshotReply(3, 4, 4));
+        assertEquals(List.of(), offsets(script.receive(2, new Message.InstallSnapshotReply(3, 4, 4))));
+        assertEquals(List.of(4L, 8L), offsets(script.later(2 * Scripted.T_MAX)));
+    }
+
+    @Test
     void aFollowerThatReconnectsDoesNotWaitForTheBackoff() {
         Scripted script = compactedLeader();
         script.receive(2, new Message.AppendEntriesReply(3, false, 0, 1, 0, script.now));
