@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cluster.own;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.DataStore;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.ShortText;
@@ -17,6 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -110,18 +116,36 @@ record OwnStore(OwnSystem system, Ground ground) implements DataStore {
 
     @Override
     public void restore(Path file, Machines machines, Duration timeout) throws IOException, InterruptedException {
-        for (int node = 0; node < ground.size(); node++) {
-            if (system.start().image().isEmpty()) {
-                Ran ran = ground.run(node, restoreCommand(system.start().program(), node, file.toString()), timeout);
-                if (!ran.good()) {
-                    throw new IOException("the restore failed on node " + node + ": "
-                            + ShortText.beginning(ran.printed()));
-                }
-            } else {
-                machines.prepare(node, restoreCommand(IMAGE_PROGRAM, node, IMAGE_BACKUP), file, IMAGE_BACKUP, timeout);
+        List<Integer> nodes = IntStream.range(0, ground.size()).boxed().toList();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (Future<Void> restored : threads.invokeAll(nodes.stream().<Callable<Void>>map(node -> () -> {
+                restoreNode(node, file, machines, timeout);
+                return null;
+            }).toList())) {
+                restored.get();
             }
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof IOException ofNode) {
+                throw ofNode;
+            }
+            throw new ClusterFailure("cannot restore the backup: " + failed.getCause().getMessage(), failed.getCause());
+        } finally {
+            threads.shutdownNow();
         }
-        machines.start(IntStream.range(0, ground.size()).boxed().toList());
+        machines.start(nodes);
+    }
+
+    private void restoreNode(int node, Path file, Machines machines, Duration timeout)
+            throws IOException, InterruptedException {
+        if (!system.start().image().isEmpty()) {
+            machines.prepare(node, restoreCommand(IMAGE_PROGRAM, node, IMAGE_BACKUP), file, IMAGE_BACKUP, timeout);
+            return;
+        }
+        Ran ran = ground.run(node, restoreCommand(system.start().program(), node, file.toString()), timeout);
+        if (!ran.good()) {
+            throw new IOException("the restore failed on node " + node + ": " + ShortText.beginning(ran.printed()));
+        }
     }
 
     private List<String> restoreCommand(List<String> program, int node, String backup) {
