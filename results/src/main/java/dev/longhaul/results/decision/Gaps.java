@@ -10,6 +10,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -94,21 +95,21 @@ final class Gaps {
         if (to <= from) {
             return List.of();
         }
-        TrialKind kind = trial.trial().kind();
         Set<String> clients = new TreeSet<>();
         for (Operation operation : byTrial.getOrDefault(trial.trial().trial(), List.of())) {
             if (operation.t() >= from && operation.t() < to) {
                 clients.add(operation.client());
             }
         }
-        return clients.stream().map(client -> gap(kind, client, fault.cutsOff(client, world.nodes()),
+        return clients.stream().map(client -> gap(trial.trial(), client, fault.cutsOff(client, world.nodes()),
                 longest(trial, client, from, to, true), longest(trial, client, from, to, false))).toList();
     }
 
-    private static Gap gap(TrialKind kind, String client, boolean apart, Optional<Wait> writes, Optional<Wait> reads) {
+    private Gap gap(TrialRecord trial, String client, boolean apart, Optional<Wait> writes, Optional<Wait> reads) {
         List<Wait> both = Stream.of(writes, reads).flatMap(Optional::stream).toList();
-        return new Gap(kind, client, apart, writes.map(Wait::sample).orElse(Sample.EMPTY),
-                reads.map(Wait::sample).orElse(Sample.EMPTY), both.stream().mapToLong(Wait::late).max().orElse(0),
+        return new Gap(trial.kind(), client, apart, writes.map(Wait::sample).orElse(Sample.EMPTY).from(trial, header),
+                reads.map(Wait::sample).orElse(Sample.EMPTY).from(trial, header),
+                both.stream().mapToLong(Wait::late).max().orElse(0),
                 both.stream().anyMatch(Wait::untold) ? 1 : 0);
     }
 

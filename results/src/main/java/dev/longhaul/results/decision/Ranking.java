@@ -1,5 +1,6 @@
 package dev.longhaul.results.decision;
 
+import dev.longhaul.results.measure.MedianDifference;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.RunHeader;
@@ -15,8 +16,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record Ranking(String topology, List<Assessment> products, List<Assessment> references) {
-    /** Without confidence intervals, a smaller ratio of two medians does not count as a difference. */
-    private static final double CLEAR_LEAD = 1.25;
     private static final Comparator<Assessment> ORDER = Comparator
             .comparing((Assessment one) -> one.passes() ? Assessment.Grade.PASS : one.grade())
             .thenComparingLong(one -> one.rankedDowntime().median().map(Quantile::value).orElse(Long.MAX_VALUE));
@@ -73,11 +72,6 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
         if (first.isEmpty() || second.isEmpty()) {
             return !first.isEmpty();
         }
-        Quantile shorter = first.median().orElseThrow();
-        Quantile longer = second.median().orElseThrow();
-        if (shorter.interval().bounded() && longer.interval().bounded()) {
-            return shorter.interval().high() < longer.interval().low();
-        }
-        return first.longest() < second.min().orElse(0L) && CLEAR_LEAD * shorter.value() < longer.value();
+        return new MedianDifference(first, second).clear();
     }
 }

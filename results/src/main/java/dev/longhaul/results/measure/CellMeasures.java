@@ -114,18 +114,20 @@ final class CellMeasures {
     }
 
     /** @param timed see {@link ExactTrials#ofLeader} */
-    private static Sample timeToLeader(List<TrialResult> timed) {
+    private Sample timeToLeader(List<TrialResult> timed) {
+        boolean simulated = header.backendDescription().simulated();
         List<Takeover> exact = new ArrayList<>();
-        Sample inexact = Sample.EMPTY;
+        Sample others = Sample.EMPTY;
         for (TrialResult trial : timed) {
             long error = trial.error().ofElection();
-            if (error > 0) {
-                inexact = inexact.plus(times(List.of(trial.takeover().orElseThrow())).within(error));
+            if (error > 0 || !simulated) {
+                others = others.plus(
+                        times(List.of(trial.takeover().orElseThrow())).within(error).from(trial.trial(), header));
             } else {
                 exact.add(trial.takeover().orElseThrow());
             }
         }
-        return times(exact).plus(inexact);
+        return times(exact).plus(others);
     }
 
     private static Sample times(List<Takeover> all) {
@@ -205,7 +207,7 @@ final class CellMeasures {
         Sample total = timeToLeader(timed);
         TreeMap<String, Sample> firstWrite = new TreeMap<>();
         ExactTrials.ofFirstWrite(valid).forEach(r -> r.firstWrite().forEach((client, one) -> firstWrite.merge(client,
-                one.within(r.error().ofFirstWrite()), Sample::plus)));
+                one.within(r.error().ofFirstWrite()).from(r.trial(), header), Sample::plus)));
         TreeMap<String, Integer> cutOff = new TreeMap<>();
         valid.forEach(r -> r.cutOffClients().forEach(client -> cutOff.merge(client, 1, Integer::sum)));
         long momentError = timed.stream().mapToLong(r -> r.error().moment()).max().orElse(0);
@@ -225,12 +227,16 @@ final class CellMeasures {
         return Sample.of(found.stream().mapToLong(part));
     }
 
-    private static SplitBrain split(TrialKind kind, List<TrialResult> valid) {
+    private SplitBrain split(TrialKind kind, List<TrialResult> valid) {
         List<TrialResult> dual = valid.stream().filter(r -> !r.dualLeaders().isEmpty()).toList();
         List<DualLeader> all = dual.stream().flatMap(r -> r.dualLeaders().stream()).toList();
         Sample stale = Sample.of(all.stream().filter(d -> !d.sameTerm()).mapToLong(DualLeader::length));
-        long affected = dual.stream().filter(r -> r.dualLeaders().stream().anyMatch(d -> !d.sameTerm())).count();
-        return new SplitBrain(kind, valid.size(), Proportion.of(affected, valid.size()), stale, stale.sum(),
+        List<Draw> affected = valid.stream().map(r -> new Draw(r.trial().cluster(), r.trial().t(),
+                r.dualLeaders().stream().anyMatch(d -> !d.sameTerm()) ? 1 : 0, false)).toList();
+        Proportion share = Proportion.of(header.backendDescription().simulated()
+                ? Sample.of(affected.stream().mapToLong(Draw::value))
+                : Sample.of(affected));
+        return new SplitBrain(kind, valid.size(), share, stale, stale.sum(),
                 (int) all.stream().filter(DualLeader::sameTerm).count(),
                 dual.stream().map(TrialResult::seen).reduce(ClientView.NOTHING, ClientView::plus));
     }

@@ -26,6 +26,7 @@ public record Difference(Figure figure, String about, double before, double afte
      * interval left out 1 in 7-9 % from here on, in 11-13 % at 4 to 6 values.
      */
     public static final int LEAST_FOR_MEAN = 10;
+    private static final double NORMAL_95 = 1.96;
 
     /** What is compared, and how its interval comes about. */
     public enum Figure {
@@ -70,7 +71,30 @@ public record Difference(Figure figure, String about, double before, double afte
     /** The medians of two samples of times; empty where one has no value. */
     static Optional<Difference> medians(Figure figure, String about, Sample before, Sample after, long seed) {
         return times(figure, about, before, after, LEAST_FOR_MEDIAN, sample -> sample.median().orElseThrow().value(),
-                () -> new Bootstrap(seed).ratioOfMedians(after, before), uncensored(before, after));
+                () -> ratioOfMedians(before, after, seed), uncensored(before, after));
+    }
+
+    /** The bootstrap takes values as independent, so for trials the intervals of the two medians widen it. */
+    private static Interval ratioOfMedians(Sample before, Sample after, long seed) {
+        Interval plain = new Bootstrap(seed).ratioOfMedians(after, before);
+        Interval trials = before.hasTrials() || after.hasTrials() ? MedianDifference.ratio(before, after) : plain;
+        return new Interval(Math.min(plain.low(), trials.low()), Math.max(plain.high(), trials.high()));
+    }
+
+    /** For trials, the bootstrap's interval is stretched by the larger design effect and from normal to Student's t. */
+    private static Interval ratioOfMeans(Sample before, Sample after, long seed) {
+        Interval plain = new Bootstrap(seed).ratioOfMeans(after, before);
+        if (!before.hasTrials() && !after.hasTrials()) {
+            return plain;
+        }
+        if (before.dependence().tooStrong() || after.dependence().tooStrong() || !plain.bounded() || plain.low() <= 0) {
+            return Interval.UNKNOWN;
+        }
+        double stretch = Statistics.student(Math.min(before.n(), after.n()) - 1) / NORMAL_95
+                * Math.sqrt(Math.max(before.dependence().designEffect(), after.dependence().designEffect()));
+        double ratio = after.mean() / before.mean();
+        return new Interval(ratio * Math.pow(plain.low() / ratio, stretch),
+                ratio * Math.pow(plain.high() / ratio, stretch));
     }
 
     /**
@@ -99,7 +123,7 @@ public record Difference(Figure figure, String about, double before, double afte
     /** The means of two samples of times-to-leader; empty where one has no value. */
     static Optional<Difference> means(String about, Sample before, Sample after, long seed) {
         return times(Figure.MEAN_TIME_TO_LEADER, about, before, after, LEAST_FOR_MEAN, Sample::mean,
-                () -> new Bootstrap(seed).ratioOfMeans(after, before), uncensored(before, after));
+                () -> ratioOfMeans(before, after, seed), uncensored(before, after));
     }
 
     /**

@@ -40,25 +40,31 @@ public record RecoveryTimes(TrialKind kind, Sample lengths, Sample service, Samp
 
     /** Returns the times of a configuration's valid trials: recovery trials by rising length, then other kinds. */
     public static List<RecoveryTimes> of(Analysis analysis, Cell cell) {
-        Map<Long, List<RecoveryRecord>> byLength = new TreeMap<>();
-        Map<TrialKind, List<RecoveryRecord>> byKind = new TreeMap<>();
+        Map<Long, List<TrialRecord>> byLength = new TreeMap<>();
+        Map<TrialKind, List<TrialRecord>> byKind = new TreeMap<>();
         for (TrialResult result : analysis.trials()) {
             TrialRecord trial = result.trial();
             trial.recovery().filter(any -> trial.valid() && trial.cell().equals(cell))
                     .ifPresent(seen -> (trial.kind() == TrialKind.RECOVERY
                             ? byLength.computeIfAbsent(seen.length(), any -> new ArrayList<>())
-                            : byKind.computeIfAbsent(trial.kind(), any -> new ArrayList<>())).add(seen));
+                            : byKind.computeIfAbsent(trial.kind(), any -> new ArrayList<>())).add(trial));
         }
         List<RecoveryTimes> all = new ArrayList<>();
-        byLength.values().forEach(seen -> all.add(pooled(TrialKind.RECOVERY, seen)));
-        byKind.forEach((kind, seen) -> all.add(pooled(kind, seen)));
+        byLength.values().forEach(seen -> all.add(pooled(TrialKind.RECOVERY, seen, analysis.run().header())));
+        byKind.forEach((kind, seen) -> all.add(pooled(kind, seen, analysis.run().header())));
         return List.copyOf(all);
     }
 
-    private static RecoveryTimes pooled(TrialKind kind, List<RecoveryRecord> seen) {
+    private static RecoveryTimes pooled(TrialKind kind, List<TrialRecord> trials, RunHeader run) {
+        List<RecoveryRecord> seen = trials.stream().flatMap(trial -> trial.recovery().stream()).toList();
         return new RecoveryTimes(kind, Sample.of(seen.stream().mapToLong(RecoveryRecord::length)),
-                sinceHeal(seen, RecoveryRecord::served), sinceHeal(seen, RecoveryRecord::redundant),
+                sinceHeal(trials, run, RecoveryRecord::served), sinceHeal(trials, run, RecoveryRecord::redundant),
                 seen.stream().allMatch(one -> one.caughtUp() || one.redundant() == 0));
+    }
+
+    private static Sample sinceHeal(List<TrialRecord> trials, RunHeader run, ToLongFunction<RecoveryRecord> instant) {
+        return trials.stream().map(trial -> sinceHeal(trial.recovery().stream().toList(), instant).from(trial, run))
+                .reduce(Sample.EMPTY, Sample::plus);
     }
 
     static Sample sinceHeal(List<RecoveryRecord> seen, ToLongFunction<RecoveryRecord> instant) {

@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -29,6 +30,7 @@ public final class Sample {
     private final long[] most;
     /** Where each value came from; empty unless that is known of all of them. */
     private final List<Draw> draws;
+    private Dependence dependence;
 
     private Sample(long[] observed, long[] censored, long[] least, long[] most, List<Draw> draws) {
         this.draws = draws.size() == observed.length + censored.length ? draws : List.of();
@@ -72,7 +74,13 @@ public final class Sample {
         return from(trial.cluster(), trial.t());
     }
 
-    Sample from(String cluster, long start) {
+    /** Returns the same values as those of one trial of a run. Simulated trials count as independent. */
+    @API(status = API.Status.INTERNAL)
+    public Sample from(TrialRecord trial, RunHeader run) {
+        return run.backendDescription().simulated() ? this : from(trial);
+    }
+
+    private Sample from(String cluster, long start) {
         return new Sample(observed, censored, least, most,
                 Stream.concat(observed().mapToObj(value -> new Draw(cluster, start, value, false)),
                         censored().mapToObj(value -> new Draw(cluster, start, value, true))).toList());
@@ -88,6 +96,26 @@ public final class Sample {
         draws.forEach(draw -> longest.merge(List.of(draw.cluster(), draw.start()), draw, (a, b) -> new Draw(a.cluster(),
                 a.start(), Math.max(a.value(), b.value()), a.censored() || b.censored())));
         return of(List.copyOf(longest.values()));
+    }
+
+    /** Returns whether the sample knows the trial of each value. */
+    boolean hasTrials() {
+        return !draws.isEmpty();
+    }
+
+    /** Returns the same values, taken as independent. */
+    Sample independent() {
+        return new Sample(observed, censored, least, most, List.of());
+    }
+
+    Dependence dependence() {
+        // Racing threads compute equal immutable values.
+        Dependence known = dependence;
+        if (known == null) {
+            known = Dependence.of(draws);
+            dependence = known;
+        }
+        return known;
     }
 
     static Sample of(List<Draw> draws) {
@@ -221,6 +249,9 @@ public final class Sample {
                 ? 0
                 : Math.max(value - between(lowest, rank, next), between(with(most), rank, next) - value);
         int[] ranks = Statistics.quantileRanks(q, n);
+        if (q == 0.5 && hasTrials()) {
+            ranks = dependence().widen(ranks, n);
+        }
         double low = ranks[0] < 1 ? 0 : lowest[ranks[0] - 1];
         double high = ranks[1] > observed.length ? Double.POSITIVE_INFINITY : most[ranks[1] - 1];
         return Optional.of(new Quantile(q, n, value, beyond, new Interval(low, high), error));

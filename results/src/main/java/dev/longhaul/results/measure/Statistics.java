@@ -4,6 +4,7 @@ import org.apache.commons.statistics.distribution.BetaDistribution;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 import org.apache.commons.statistics.distribution.GammaDistribution;
 import org.apache.commons.statistics.distribution.NormalDistribution;
+import org.apache.commons.statistics.distribution.TDistribution;
 
 /** Exact intervals. All are at 95 %. */
 final class Statistics {
@@ -49,6 +50,13 @@ final class Statistics {
         if (hits < 0 || hits > n) {
             throw new IllegalArgumentException(hits + " of " + n);
         }
+        return clopperPearson(hits, n, 1);
+    }
+
+    /** The same interval for counts that a design effect has shrunk (Korn &amp; Graubard 1998). */
+    static Interval clopperPearson(long seen, long trials, double designEffect) {
+        double hits = seen / designEffect;
+        double n = trials / designEffect;
         double low = hits == 0 ? 0 : BetaDistribution.of(hits, n - hits + 1.0).inverseCumulativeProbability(TAIL);
         double high = hits == n ? 1 : BetaDistribution.of(hits + 1.0, n - hits).inverseSurvivalProbability(TAIL);
         return new Interval(low, high);
@@ -63,6 +71,11 @@ final class Statistics {
         double scale = otherTime / time;
         return new Interval(scale * share.low() / (1 - share.low()),
                 share.high() == 1 ? Double.POSITIVE_INFINITY : scale * share.high() / (1 - share.high()));
+    }
+
+    /** Returns the factor of a two-sided 95% interval by Student's t. */
+    static double student(int degreesOfFreedom) {
+        return TDistribution.of(degreesOfFreedom).inverseSurvivalProbability(TAIL);
     }
 
     /** How many times as wide as at 95 % a normal interval is that leaves each of {@code figures} its part of the 5 %. */

@@ -48,8 +48,10 @@ final class TwinMeasures {
     private static List<Difference> times(Recovery real, Twin.Loss twin, long seed) {
         String kind = real.kind().name().toLowerCase(Locale.ROOT);
         List<Difference> both = new ArrayList<>();
-        Difference.mediansOfTwin(kind, real.timeToLeader(), twin.timeToLeader(), seed).ifPresent(both::add);
-        Difference.meansOfTwin(kind, real.timeToLeader(), twin.timeToLeader(), seed).ifPresent(both::add);
+        // A wider interval would hide a disagreement, and verdicts would then trust the simulation.
+        Sample times = real.timeToLeader().independent();
+        Difference.mediansOfTwin(kind, times, twin.timeToLeader(), seed).ifPresent(both::add);
+        Difference.meansOfTwin(kind, times, twin.timeToLeader(), seed).ifPresent(both::add);
         return both;
     }
 }

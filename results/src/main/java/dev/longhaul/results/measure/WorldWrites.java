@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.record.RunHeader.WorldRecord;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 
@@ -35,12 +37,26 @@ public record WorldWrites(List<WriteLatency> pairs, long sync) {
      * @param writes of the world
      */
     public static List<String> leadersMissing(WorldRecord world, Collection<WriteLatency> writes) {
-        Set<String> leaders = writes.stream().filter(w -> w.led() && !w.latency().isEmpty()).map(WriteLatency::leader)
-                .collect(Collectors.toSet());
+        Set<String> leaders = leaders(writes);
         return leaders.isEmpty()
                 ? List.of()
                 : IntStream.range(0, world.nodes().size()).filter(world::mayLead).mapToObj(world.nodes()::get)
                         .distinct().filter(region -> !leaders.contains(region)).toList();
+    }
+
+    /** Returns whether configurations of one topology had their writes measured under different leader regions. */
+    @API(status = API.Status.INTERNAL)
+    public static boolean leadersDiffer(List<CellResult> cells) {
+        Map<String, Set<String>> first = new LinkedHashMap<>();
+        return cells.stream().anyMatch(cell -> {
+            Set<String> leaders = leaders(cell.writes());
+            return !leaders.isEmpty() && !first.computeIfAbsent(cell.cell().world(), any -> leaders).equals(leaders);
+        });
+    }
+
+    private static Set<String> leaders(Collection<WriteLatency> writes) {
+        return writes.stream().filter(w -> w.led() && !w.latency().isEmpty()).map(WriteLatency::leader)
+                .collect(Collectors.toSet());
     }
 
     private static WriteLatency plus(WriteLatency a, WriteLatency b) {

@@ -59,6 +59,7 @@ public final class Drill {
     private String trial = "";
     private long version;
     private boolean packets;
+    private boolean oneCluster;
 
     public Drill() {
         this("wide");
@@ -191,7 +192,13 @@ public final class Drill {
     }
 
     private String cluster() {
-        return "c" + trial;
+        return "c" + (oneCluster ? cell.system() : trial);
+    }
+
+    /** All further trials of a system share one cluster. */
+    public Drill oneCluster() {
+        oneCluster = true;
+        return this;
     }
 
     private long at(long ms) {

@@ -101,7 +101,10 @@ class CellAnalysisTest {
             assertEquals(cell.trials(), again.trials());
             assertEquals(cell.recoveries().stream().map(Recovery::timeToLeader).toList(),
                     again.recoveries().stream().map(Recovery::timeToLeader).toList());
-            assertEquals(cell.splitBrain(), again.splitBrain());
+            // A simulated cell keeps no clusters, so its interval is that of independent trials.
+            assertEquals(cell.splitBrain().stream().map(split -> new SplitBrain(split.kind(), split.trials(),
+                    Proportion.of(split.affected().hits(), split.affected().n()), split.windows(), split.total(),
+                    split.sameTerm(), split.seen())).toList(), again.splitBrain());
             assertEquals(cell.writes(), again.writes());
             assertEquals(cell.quiet().elections(), again.quiet().elections());
             TwinRecord twin = SimulatedCells.twin(kept, List.of(), 5, "twin1", 11);

@@ -123,7 +123,7 @@ class DecisionPageTest {
     @Tag("long")
     @Test
     void theFirstScreenHasAtMost300Words() {
-        for (int count : List.of(1, 3, 10)) {
+        for (int count : List.of(1, 3, 6, 10)) {
             String screen = firstScreen(page(products("wide", count).run()));
             long words = Stream.of(screen.split(" ")).filter(word -> word.chars().anyMatch(Character::isLetterOrDigit))
                     .count();

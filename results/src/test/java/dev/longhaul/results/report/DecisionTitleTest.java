@@ -64,7 +64,7 @@ class DecisionTitleTest {
     @Test
     void aSmallLeadInFewTrialsIsATie() {
         assertHas(title(tried(tried(new Drill(), "a", "A", 3200), "b", "B", 3400)), "A and B provisionally met",
-                "similar write downtime", "2.2 s", "2.4 s");
+                "no clear difference in write downtime", "2.2 s", "2.4 s");
     }
 
     @Test

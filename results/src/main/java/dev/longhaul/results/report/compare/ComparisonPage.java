@@ -90,11 +90,13 @@ public final class ComparisonPage {
         Section method = page.section("method", "Method");
         method.details("rules", "When two figures count as different").list(Stream.of(
                 "Each ratio has a 95% confidence interval (CI): a bootstrap CI for times, and an exact CI for rates.",
+                "Real trials that shared a cluster count as fewer independent trials, which widens the CI of a time. "
+                        + "A run with one cluster cannot show how much clusters differ.",
                 "Different: the CI of the ratio excludes 1 and extends outside 0.9 to 1.1.",
                 "Same: the CI of the ratio lies within 0.9 to 1.1, or it includes 1 and lies within 0.8 to 1.2.",
                 "Too few trials: every other case. A median needs " + Difference.LEAST_FOR_MEDIAN
                         + " trials in each run, and a mean needs " + Difference.LEAST_FOR_MEAN + ".",
-                "When means come from only a few trials, about 1 in 12 is marked Different by chance alone.",
+                "When means come from only a few simulated trials, about 1 in 12 is marked Different by chance alone.",
                 "The Kolmogorov-Smirnov distance compares two whole distributions, on a scale from 0 to 1. If both "
                         + "runs have the same distribution, the distance stays within the listed range in 95% of "
                         + "cases.")

@@ -2,11 +2,13 @@ package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.decision.Question;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
+import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
+import java.util.List;
 import java.util.function.Function;
 
 /** The figures by which products are compared, each with the section that explains it. */
@@ -43,10 +45,13 @@ enum Column {
         this.answer = answer;
     }
 
-    /** Returns the heading, with the mark that recovery figures need if the run's links make them optimistic. */
-    Value heading(Facts facts) {
+    /** Returns the heading, with what a reader must know before comparing the figures of these products. */
+    Value heading(Facts facts, List<Product> products) {
+        boolean unlike = this == LATENCY
+                && WorldWrites.leadersDiffer(products.stream().map(product -> product.choice().cell()).toList());
         return Value.of(head(facts))
-                .note(isRecovery() ? RecoveryText.mark(facts.header()) : "");
+                .note(isRecovery() ? RecoveryText.mark(facts.header()) : "")
+                .note(unlike ? Words.LEADERS_DIFFER : "");
     }
 
     /** Only a Compose project has each of its services tested. */

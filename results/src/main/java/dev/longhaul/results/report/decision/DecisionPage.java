@@ -81,6 +81,8 @@ public final class DecisionPage {
                 + "the median of the trials. If the trials form two groups, one fast and one much slower, the table "
                 + "replaces the median with the shortest and longest downtime. The RTO applies to the longest write or "
                 + "read downtime, not to the median.");
+        new Differences(facts, products).write(downtime);
+        LeaderRegions.write(downtime, facts, products, references);
         recovery(page.section("recovery", "Recovery"));
         new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
         page.section("safety", "Safety").grid(figures("safety")).note("Revocation delay is how long any region still "
@@ -131,7 +133,7 @@ public final class DecisionPage {
                 .filter(column -> column.section.equals(section) && column.appliesTo(facts))
                 .toList();
         Grid grid = new Grid(
-                FirstScreen.line(Value.of("Product"), columns, column -> column.heading(facts)));
+                FirstScreen.line(Value.of("Product"), columns, column -> column.heading(facts, products)));
         products.forEach(product -> grid.row(figures(product, columns)));
         documented.forEach(one -> grid.row(FirstScreen.line(label(one), columns,
                 column -> Value.missing(one.figures().getOrDefault(column.key, "Not documented")))));

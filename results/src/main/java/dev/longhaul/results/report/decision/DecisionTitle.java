@@ -82,7 +82,10 @@ public final class DecisionTitle {
         String passed = names(passing) + met(passing);
         Assessment first = best.get(0);
         if (best.size() > 1) {
-            return passed + (passing.size() > best.size() ? "; " + fastest(best) : " with similar write downtime")
+            return passed
+                    + (passing.size() > best.size()
+                            ? "; " + fastest(best)
+                            : " with no clear difference in write downtime")
                     + ": " + downtime(first) + " for " + name(first) + ", " + downtime(best.get(1), first) + " for "
                     + name(best.get(1));
         }

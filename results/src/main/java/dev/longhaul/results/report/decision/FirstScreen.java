@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 final class FirstScreen {
     /** With more products, the table has a row for each and no notes. */
     private static final int MOST_COLUMNS = 3;
+    /** With more products, there is no room for the difference between the two best; its section has it. */
+    private static final int MOST_WITH_DIFFERENCE = 6;
     /** A higher bound on the miss rate tells the reader nothing, so only the Limits section gives it. */
     private static final double INFORMATIVE_BOUND = 0.5;
     private static final String UNEQUAL_TIMEOUTS = "The products ran with different election timeouts, and a longer "
@@ -51,6 +53,8 @@ final class FirstScreen {
     void write(Section top, int more, List<Documented> documented) {
         RunNotes.addWarnings(top, facts);
         top.text(objectives(facts.decision().goals())).warning(confidence());
+        new Differences(facts, products).ofBest().filter(any -> products.size() <= MOST_WITH_DIFFERENCE)
+                .ifPresent(top::text);
         KernelAdvice kernel = new KernelAdvice(facts);
         kernel.findings().forEach(top::text);
         DowntimeChart.of(facts, "write-downtime", products).ifPresent(top::chart);
@@ -170,13 +174,8 @@ final class FirstScreen {
         return Value.of(product.name()).status(product.status()).highlight(product.best()).link("verdicts");
     }
 
-    /** Write latency depends on where the leader is, so a difference in that must be stated before the figures. */
     private Value head(Column column) {
-        boolean unlike = column == Column.LATENCY && products.stream().filter(one -> !one.leaderRegions().isEmpty())
-                .collect(Collectors.groupingBy(one -> one.cell().world(),
-                        Collectors.mapping(Product::leaderRegions, Collectors.toSet())))
-                .values().stream().anyMatch(placements -> placements.size() > 1);
-        return column.heading(facts).note(unlike ? "not comparable: leader regions differ" : "");
+        return column.heading(facts, products);
     }
 
     private static String medians(List<Column> columns) {

@@ -258,12 +258,6 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         return n == 0 ? "" : Words.count(n, noun, noun + "s");
     }
 
-    /** Returns the regions that the leader was in while write latency was measured. */
-    List<String> leaderRegions() {
-        return figures().writeLatencies().stream().filter(WriteLatency::led).map(WriteLatency::leader).distinct()
-                .sorted().toList();
-    }
-
     Answer writeLatency() {
         List<WriteLatency> pairs = figures().writeLatencies();
         if (pairs.isEmpty()) {

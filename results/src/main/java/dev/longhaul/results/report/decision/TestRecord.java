@@ -4,7 +4,7 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Ranking;
-import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
@@ -46,10 +46,10 @@ final class TestRecord {
                 IntStream.of(Assessment.CONCLUSIVE_TRIALS)).distinct().sorted().boxed().toList();
         section.grid(new Grid(FirstScreen.line(Value.of("Trials without a miss"), sizes, n -> Value.of("n = " + n)))
                 .row(FirstScreen.line(Value.of("The true miss rate may be up to"), sizes,
-                        n -> Value.of(Numbers.percent(Proportion.unseen(n))))));
+                        n -> Value.of(Numbers.percent(MissRate.upperBound(0, n))))));
         List<String> limits = new ArrayList<>(List.of(
                 "A product that met an objective in every trial may still miss it sometimes. The table gives an upper "
-                        + "bound on how often that could happen (exact, at 95% confidence). The more trials a product "
+                        + "bound on how often that could happen (at 95% confidence). The more trials a product "
                         + "passes, the lower the bound. A pass stays provisional ("
                         + Status.PROVISIONAL.symbol() + ") until each fault has been tested "
                         + "in " + Assessment.CONCLUSIVE_TRIALS

@@ -23,6 +23,9 @@ public final class Words {
     /** The answer to a question about leaders in a leaderless system. */
     public static final String NO_LEADER = "leaderless";
 
+    /** Precedes write latencies that were measured with leaders in different regions. */
+    public static final String LEADERS_DIFFER = "not comparable: leader regions differ";
+
     /** An error below this share of its figure is not shown. */
     private static final double NEGLIGIBLE = 0.01;
     private static final double MILLISECOND = 1e6;

@@ -76,7 +76,8 @@ final class CostTable {
                 figures -> figures.transfers().stream().filter(one -> one.kind() == TrialKind.CATCH_UP).findFirst()
                         .flatMap(one -> median(figures, one.times(), true, "catch-up"))
                         .map(value -> value.link(DataSizeSection.ID))));
-        columns.add(new Column(Value.of("Write latency").note(partial ? "slowest region measured" : "slowest region"),
+        columns.add(new Column(Value.of("Write latency").note(partial ? "slowest region measured" : "slowest region")
+                .note(WorldWrites.leadersDiffer(rows) ? Words.LEADERS_DIFFER : ""),
                 figures -> median(figures, figures.writeLatency(), false, "write-latency")
                         .map(value -> value.link(figures.result().project().isPresent() ? "faults" : "latency"))));
         if (!facts.products()) {

@@ -1,0 +1,131 @@
+package dev.longhaul.results.report.decision;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.measure.Interval;
+import dev.longhaul.results.measure.MedianDifference;
+import dev.longhaul.results.measure.Quantile;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.page.Words;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Whether the write downtime of two products differs, by how much, and with which confidence interval. */
+final class Differences {
+    /** Of more products, the table compares only the first with each of the others. */
+    private static final int ALL_PAIRS_UP_TO = 4;
+
+    private final Facts facts;
+    private final Collection<List<Product>> rivals;
+
+    /** One product's write downtime after one fault. */
+    private record Side(Product product, TrialKind fault) {
+        Sample downtime() {
+            return product.choice().downtime(fault, true).orElse(Sample.EMPTY);
+        }
+
+        Quantile median() {
+            return downtime().median().orElseThrow();
+        }
+    }
+
+    private record Pair(Side shorter, Side longer) {
+        /** Returns nothing unless both sides were measured and the shorter median is known. */
+        static Optional<Pair> of(Side a, Side b) {
+            if (a.downtime().isEmpty() || b.downtime().isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(a.median().value() <= b.median().value() ? new Pair(a, b) : new Pair(b, a))
+                    .filter(pair -> !pair.shorter.median().beyond());
+        }
+
+        MedianDifference difference() {
+            return new MedianDifference(shorter.downtime(), longer.downtime());
+        }
+
+        String amount() {
+            return (longer.median().beyond() ? "over " : "") + Numbers.duration(difference().value());
+        }
+
+        String interval() {
+            return difference().interval().map(Differences::interval).orElse("too few independent trials for a CI");
+        }
+
+        boolean uneven() {
+            return shorter.fault == longer.fault && LeaderRegions.uneven(shorter.product, longer.product, longer.fault);
+        }
+    }
+
+    /** @param products in the order of their ranking */
+    Differences(Facts facts, List<Product> products) {
+        this.facts = facts;
+        rivals = products.stream().collect(Collectors.groupingBy(
+                product -> List.of(product.cell().world().replaceFirst("/.*", ""),
+                        product.cell().fillLabel()),
+                LinkedHashMap::new, Collectors.toList())).values();
+    }
+
+    /** Returns one statement on the two best products that pass, by the figures that rank them. */
+    Optional<Prose> ofBest() {
+        List<Side> best = rivals.stream().flatMap(List::stream).filter(product -> product.assessment().passes())
+                .map(product -> new Side(product, product.assessment().rankedFault())).toList();
+        return rivals.size() > 1 || best.size() < 2
+                ? Optional.empty()
+                : Pair.of(best.get(0), best.get(1)).map(Differences::statement);
+    }
+
+    private static Prose statement(Pair pair) {
+        Product first = pair.shorter.product;
+        Product second = pair.longer.product;
+        return new Prose().figure(pair.difference().clear() ? "Difference:" : "No clear difference:", "differences")
+                .text(" median write downtime " + first.after(pair.shorter.fault) + " was " + pair.amount()
+                        + " shorter for " + first.name() + " than for " + second.name()
+                        + (pair.shorter.fault == pair.longer.fault ? "" : " " + second.after(pair.longer.fault))
+                        + " (" + pair.interval() + ")."
+                        + (pair.uneven() ? " Their leaders were spread differently over the regions." : ""));
+    }
+
+    /** Adds a table with a row for each pair of products and a column for each fault. */
+    void write(Section section) {
+        Grid grid = new Grid(FirstScreen.line(Value.of("Products"), Assessment.FAULTS,
+                fault -> Value.of(Words.sentence(Words.kind(fault, facts.header())))));
+        for (List<Product> group : rivals) {
+            for (int i = 0; i < (group.size() <= ALL_PAIRS_UP_TO ? group.size() : 1); i++) {
+                Product first = group.get(i);
+                group.subList(i + 1, group.size()).forEach(second -> grid.row(FirstScreen.line(
+                        Value.of(first.name() + " and " + second.name()), Assessment.FAULTS,
+                        fault -> Pair.of(new Side(first, fault), new Side(second, fault)).map(Differences::cell)
+                                .orElse(Value.missing("–")))));
+            }
+        }
+        if (!grid.isEmpty()) {
+            section.heading("differences", "Differences in median write downtime").grid(grid).note("A difference is "
+                    + "clear if its 95% confidence interval (CI) excludes 0. Without a CI, every trial of one product "
+                    + "must be shorter than every trial of the other, and the medians must differ by over 25%. Each "
+                    + "CI holds for its own pair and fault, so up to 1 in 20 may exclude 0 by chance.");
+        }
+    }
+
+    private static Value cell(Pair pair) {
+        String lead = pair.amount() + " shorter for " + pair.shorter.product.name();
+        boolean clear = pair.difference().clear();
+        return Value.of(clear ? Words.sentence(lead) : "No clear difference").note(clear ? "" : lead)
+                .note(pair.interval()).note("n = " + pair.shorter.downtime().n() + " against "
+                        + pair.longer.downtime().n())
+                .note(pair.uneven() ? "leader regions differ" : "");
+    }
+
+    private static String interval(Interval interval) {
+        String low = (interval.low() < 0 ? "−" : "") + Numbers.duration(Math.abs(interval.low()));
+        return "95% CI " + (interval.bounded() ? low + " to " + Numbers.duration(interval.high()) : low + " or more");
+    }
+}
