@@ -219,7 +219,7 @@ final class TrialRunner {
         if (overloadStreak >= MAX_STREAK) {
             log.skip(queue, LeftOut.BUSY);
         } else if (streak.overall() >= MAX_STREAK
-                && (!queue.hasTimedFault() || streak.overall() >= queue.failoverTypes())) {
+                && (!queue.hasTimedFault() || streak.kinds() >= queue.failoverTypes())) {
             // The steady-state trial still runs, because it measures how often such a cluster has no leader.
             log.skip(queue, other -> other.stage() != Stage.STEADY_STATE, NO_LEADER);
         } else if (streak.ofKind() >= MAX_STREAK && type.stage() != Stage.STEADY_STATE) {

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
  * one key for each node, and its requests stay out of the history.
  */
 final class RecoveryProbe {
+    private static final int KEYS = 32;
     private static final long SHORTEST_INTERVAL = 50_000_000;
     /** The interval grows with the wait, up to this length, so that the probe does not overload a struggling system. */
     private static final long LONGEST_INTERVAL = 250_000_000;
@@ -97,7 +98,7 @@ final class RecoveryProbe {
         private Transport transport;
         private List<Integer> entries;
         private int attempts;
-        private String key;
+        private String keyPrefix;
         private long timeout;
         private long interval;
         private long begun;
@@ -114,7 +115,7 @@ final class RecoveryProbe {
         void start(String name, Workload workload, Transport connections) {
             transport = connections;
             entries = cluster.entries(nearestClient(id), id);
-            key = workload.keyPrefix() + name + "-n" + id;
+            keyPrefix = workload.keyPrefix() + name + "-n" + id + "-";
             timeout = workload.opTimeout();
             interval = Math.max(SHORTEST_INTERVAL, Math.round(Trials.SECOND / workload.rate()));
             begun = transport.now();
@@ -136,38 +137,40 @@ final class RecoveryProbe {
                 return;
             }
             if (!isWitness()) {
-                send(entries.get(attempts++ % entries.size()), put(), this::answered);
+                // Slow writes to one key would queue up behind each other, until all of them time out.
+                String key = keyPrefix + attempts % KEYS;
+                send(entries.get(attempts++ % entries.size()), put(key), answer -> answered(key, answer));
             } else if (follows()) {
                 served = transport.now();
                 rejoined = served;
             }
         }
 
-        private Call put() {
+        private Call put(String key) {
             return new Call.Put(key, key, timeout);
         }
 
-        private void answered(Answer answer) {
+        private void answered(String key, Answer answer) {
             ClusterView view = cluster.view();
             boolean leads = view.node(id).role() == Role.Leader;
             if (answer.kind() == Answer.Kind.DONE) {
                 // A stale leader may acknowledge writes that are then lost.
                 if (view.isLeaderless() || view.leader() == id || !leads) {
                     forwards |= !leads;
-                    written();
+                    written(key);
                 }
             } else if (!view.isLeaderless() && !leads && follows()
                     && !(forwards && answer.kind() == Answer.Kind.UNKNOWN)) {
                 // This system's followers send their clients to the leader.
-                send(view.leader(), put(), second -> {
+                send(view.leader(), put(key), second -> {
                     if (second.kind() == Answer.Kind.DONE) {
-                        written();
+                        written(key);
                     }
                 });
             }
         }
 
-        private void written() {
+        private void written(String key) {
             served = served == 0 ? transport.now() : served;
             if (readsLocally) {
                 send(id, new Call.Get(key, true, timeout), this::read);

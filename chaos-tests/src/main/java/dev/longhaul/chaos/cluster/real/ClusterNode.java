@@ -65,17 +65,22 @@ public final class ClusterNode implements Life.Listener {
     }
 
     /** Starts it when the gate lets it; returns at once. Nothing if it runs or is about to. */
-    synchronized void start() {
+    void start() {
+        start(system.startsTogether());
+    }
+
+    /** @param together whether it may start while other nodes of its cluster do */
+    synchronized void start(boolean together) {
         if (closing || starting || life != null) {
             return;
         }
         starting = true;
-        Thread starter = new Thread(this::startNow, "longhaul-start-" + name());
+        Thread starter = new Thread(() -> startNow(together), "longhaul-start-" + name());
         starter.setDaemon(true);
         starter.start();
     }
 
-    private void startNow() {
+    private void startNow(boolean together) {
         try {
             // The first cluster of a run can disturb no other, so its nodes start together without waiting for spares.
             boolean atOnce = system.rest().isPresent() && !wasUp && backend.hasOneCluster();
@@ -83,7 +88,7 @@ public final class ClusterNode implements Life.Listener {
             // Only a cold start loads the host enough to need a permit.
             Optional<StartGate.Permit> permit = warm
                     ? Optional.empty()
-                    : Optional.of(backend.gate().start(cluster, atOnce || system.startsTogether(), false));
+                    : Optional.of(backend.gate().start(cluster, atOnce || together, false));
             try {
                 Life born = born();
                 if (born != null) {

@@ -60,7 +60,7 @@ record RealFilledCluster(RealCluster cluster, EmulatedLinks links, FillRecord fi
         return new DataStore.Machines() {
             @Override
             public void start(List<Integer> nodes) throws IOException {
-                nodes.forEach(node -> cluster.nodes().get(node).start());
+                nodes.forEach(node -> cluster.nodes().get(node).start(true));
                 for (int node : nodes) {
                     awaitAnswer(cluster.nodes().get(node), deadline);
                 }
