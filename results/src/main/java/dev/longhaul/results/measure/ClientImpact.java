@@ -47,7 +47,9 @@ public record ClientImpact(Sample downtime, Map<String, Sample> latencies, Propo
         }
         List<Operation> meant = writes.subList(0, end);
         Operation first = meant.get(0);
-        return Wait.longest(meant, period.from(), meant.stream().mapToLong(Operation::end).max().orElseThrow(),
+        // Clients write only a few times a second. If the first write succeeds, nobody waited before it was due.
+        long from = acknowledged(first) ? first.t() : period.from();
+        return Wait.longest(meant, from, meant.stream().mapToLong(Operation::end).max().orElseThrow(),
                 (since, until) -> lateness.of(first.cluster(), first.client(), since, until)).sample();
     }
 

@@ -88,6 +88,13 @@ class DataSizeReportTest {
     }
 
     @Test
+    void aPauseBetweenTwoWritesIsNoDowntime() {
+        TransferTimes figures = figures(
+                store().trial(TrialKind.REPLACE).write("eu", 5500, 5600, Outcome.OK).moved(3000, INTACT));
+        assertEquals(100 * MS, figures.during().downtime().longest());
+    }
+
+    @Test
     void aRestoreHasNoLeastTimeAndItsDowntimeEndsWithTheFirstWrite() {
         TransferTimes figures = figures(store().trial(TrialKind.RESTORE).write("eu", 600, 640, Outcome.OK)
                 .write("eu", 4100, 4101, Outcome.REFUSED).write("eu", 9200, 9300, Outcome.OK).moved(5000, INTACT));
