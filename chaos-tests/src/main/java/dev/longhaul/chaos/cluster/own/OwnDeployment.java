@@ -88,6 +88,12 @@ record OwnDeployment(OwnSystem system, Ground ground, NodeOptions options, Strea
         }
     }
 
+    /** A node reads its whole snapshot before it answers, so it gets another second for each 10 MB of a fill. */
+    @Override
+    public long startsWithin() {
+        return Deployment.super.startsWithin() + options.fill().map(fill -> 100 * fill.bytes()).orElse(0L);
+    }
+
     @Override
     public boolean answers(int node, Duration patience) {
         return system.nodes().status(rest(node), patience).isPresent();
