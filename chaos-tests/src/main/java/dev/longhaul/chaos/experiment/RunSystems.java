@@ -3,12 +3,12 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.FilledHeap;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.NodeParameter;
 import dev.longhaul.chaos.cluster.NodeTuning;
 import dev.longhaul.chaos.cluster.Protections;
 import dev.longhaul.chaos.cluster.RunSink;
-import dev.longhaul.chaos.cluster.own.OwnSystem;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images.Image;
 import dev.longhaul.chaos.random.Streams;
@@ -106,7 +106,7 @@ public final class RunSystems {
         worlds.forEach(world -> DiskSpace.require(fill, system.place(world).nodes().size(), DiskSpace.free()));
         fills.put(system.name(), fill);
         String settings = system.described().map(product -> product.descriptor().procedures().settings(shortLog))
-                .orElseGet(() -> OwnSystem.settingsFor(fill, shortLog));
+                .orElseGet(() -> "JVM flags " + FilledHeap.flags(fill));
         records.add(records.remove(records.size() - 1).withFill(fill.in(fill.system(), settings)));
     }
 

@@ -99,6 +99,8 @@ final class RecoveryProbe {
         private List<Integer> entries;
         private int attempts;
         private String keyPrefix;
+        /** A follower may never have the latest write yet, so reads ask for the first. */
+        private String firstWritten;
         private long timeout;
         private long interval;
         private long begun;
@@ -171,9 +173,12 @@ final class RecoveryProbe {
         }
 
         private void written(String key) {
-            served = served == 0 ? transport.now() : served;
+            if (served == 0) {
+                served = transport.now();
+                firstWritten = key;
+            }
             if (readsLocally) {
-                send(id, new Call.Get(key, true, timeout), this::read);
+                send(id, new Call.Get(firstWritten, true, timeout), this::read);
             } else if (follows()) {
                 rejoined = transport.now();
             }

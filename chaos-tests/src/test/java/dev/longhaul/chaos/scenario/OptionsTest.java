@@ -47,7 +47,8 @@ class OptionsTest {
     void clientsShareManyKeysWhereASystemOfTheRunNeedsThem() {
         assertEquals(100, keys(Map.of("systems", "etcd,vault")));
         assertEquals(7, keys(Map.of("systems", "etcd,vault", "client.keys", "7")));
-        assertEquals(4, keys(Map.of("systems", "etcd,openbao")));
+        assertEquals(100, keys(Map.of("systems", "etcd,openbao")));
+        assertEquals(4, keys(Map.of("systems", "etcd")));
     }
 
     private static int keys(Map<String, String> given) {

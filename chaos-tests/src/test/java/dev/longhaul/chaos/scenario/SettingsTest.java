@@ -35,7 +35,7 @@ class SettingsTest {
         RunProperties product = new RunProperties(Map.of("systems", "etcd"));
 
         assertThat(product.run(1).get(Settings.BUDGET)).isEqualTo(Duration.ofMinutes(10).toNanos());
-        assertThat(product.decision(1).get(Settings.BUDGET)).isEqualTo(Duration.ofMinutes(17).toNanos());
+        assertThat(product.decision(1).get(Settings.BUDGET)).isEqualTo(Duration.ofMinutes(18).toNanos());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cluster.own;
 
 import dev.longhaul.chaos.cluster.Deployment;
+import dev.longhaul.chaos.cluster.FilledHeap;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.NodeRest;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * Longhaul's own node.
@@ -26,32 +26,15 @@ import org.apiguardian.api.API;
  */
 public record OwnSystem(Launch start, NodeRest nodes, NodeClocks clocks, String peer,
         String client) implements SystemUnderTest {
-    /** The heap that a key takes beside its value: the key's text, and the objects of its entry. */
-    private static final int BYTES_PER_KEY = 200;
-    private static final int BASE_HEAP_MIB = 128;
 
     public OwnSystem(Launch start, NodeRest nodes, NodeClocks clocks) {
         this(start, nodes, clocks, "peer", "rest");
     }
 
-    /** Returns the non-default settings of a filled node. It needs no shorter log, because it compacts on request. */
-    @API(status = API.Status.INTERNAL)
-    public static String settingsFor(FillRecord fill, boolean shortLog) {
-        return "JVM flags " + heapFlags(fill);
-    }
-
-    /**
-     * The heap holds the data and all the log entries that loaded it. Its fixed size and small young generation avoid
-     * collections that outlast an election timeout.
-     */
-    private static String heapFlags(FillRecord fill) {
-        long mib = BASE_HEAP_MIB + (3 * (fill.bytes() + fill.keys() * BYTES_PER_KEY) >> 20);
-        return "-Xms" + mib + "m -Xmx" + mib + "m -Xmn32m";
-    }
-
     /** Unlike JAVA_TOOL_OPTIONS, this variable overrides the command line, which the node's image fixes. */
     Launch startFor(FillRecord fill) {
-        return new Launch(start.image(), start.program(), start.arguments(), Map.of("_JAVA_OPTIONS", heapFlags(fill)),
+        return new Launch(start.image(), start.program(), start.arguments(),
+                Map.of("_JAVA_OPTIONS", FilledHeap.flags(fill)),
                 start.files(), start.user(), start.capabilities());
     }
 
