@@ -16,8 +16,9 @@ final class ExtraClusters {
     private static final long PENALTY = 60_000_000_000L;
     /** Another cluster may open if the CPUs are then expected to be busy for less than this share of the time. */
     private static final double TARGET = 0.8;
-    /** The host is overloaded above this share, as the mean of two windows. One window may only hold a start. */
     private static final double SATURATED = 0.85;
+    /** Opening a cluster overloads the host for a few seconds, and closing one would only lead to another opening. */
+    private static final int LASTING_WINDOWS = 3;
     /** The limit on the median lag. The calibration of links has the same tolerance. */
     private static final long MAX_USUAL_LAG = 1_000_000;
     private static final long MAX_P90_LAG = 5_000_000;
@@ -29,7 +30,7 @@ final class ExtraClusters {
     private final Consumer<String> console;
     private volatile int extra;
     private CpuTicks ticks;
-    private double busyBefore;
+    private int overloadedWindows;
     private long sampled;
     private long nextRise;
 
@@ -78,20 +79,20 @@ final class ExtraClusters {
         }
         CpuTicks current = cpu.get();
         double busy = current.since(ticks).busy();
-        double mean = (busy + busyBefore) / 2;
         Lag lag = lagSince.apply(sampled);
         ticks = current;
-        busyBefore = busy;
         sampled = now;
         int limit = base + extra;
-        if (mean > SATURATED || lag.usual() > MAX_USUAL_LAG || lag.often() > MAX_P90_LAG) {
+        boolean overloaded = busy > SATURATED || lag.usual() > MAX_USUAL_LAG || lag.often() > MAX_P90_LAG;
+        overloadedWindows = overloaded ? overloadedWindows + 1 : 0;
+        if (overloadedWindows >= LASTING_WINDOWS) {
             nextRise = now + PENALTY;
             // While too many clusters are still open, the previous reduction has not taken effect yet.
             if (extra > 0 && open <= limit) {
                 change(Math.max(base, open - 1), base, busy, lag);
             }
-        } else if (open >= limit && limit < ceiling && now - nextRise >= 0
-                && Math.max(busy, mean) * (limit + 1) / open < TARGET) {
+        } else if (!overloaded && open >= limit && limit < ceiling && now - nextRise >= 0
+                && busy * (limit + 1) / open < TARGET) {
             change(limit + 1, base, busy, lag);
         }
     }

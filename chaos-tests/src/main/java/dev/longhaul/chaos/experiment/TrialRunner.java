@@ -30,6 +30,7 @@ final class TrialRunner {
     private static final int MAX_STREAK = 2;
     /** A product's trial is discarded if other programs starved the nodes for more than this share of it. */
     private static final double MAX_STARVED = 0.1;
+    private static final int MAX_MOVES = 2;
     private static final String NO_LEADER = MAX_STREAK + " consecutive trials ended without a leader";
     private static final Set<Stage> ELECTIONS = EnumSet.of(Stage.START, Stage.FAILOVER, Stage.ASYMMETRIC);
 
@@ -107,20 +108,24 @@ final class TrialRunner {
 
     /** Moves the leader if its region has had its share of failovers. Returns whether the cluster is still usable. */
     private boolean spreadLeader() {
-        OptionalInt leader = trials.rotatesLeader() && !slot.isForLongTrials() ? servingLeader() : OptionalInt.empty();
-        Allowance time = slot.allowance();
-        List<Integer> wanted = leader.isPresent() ? queue.wantedLeaders(time, leader.getAsInt()) : List.of();
-        if (wanted.isEmpty()) {
-            return true;
+        // During a move, another cluster may take the last trial of the wanted region.
+        for (int moves = 0; moves < MAX_MOVES && trials.rotatesLeader() && !slot.isForLongTrials(); moves++) {
+            OptionalInt leader = servingLeader();
+            Allowance time = slot.allowance();
+            List<Integer> wanted = leader.isPresent() ? queue.wantedLeaders(time, leader.getAsInt()) : List.of();
+            if (wanted.isEmpty()) {
+                break;
+            }
+            LeaderPlacement.Result result = LeaderPlacement.betweenTrials(cluster, trials, wanted, time.shareEnd());
+            if (result != LeaderPlacement.Result.MOVED) {
+                queue.cannotLead(wanted.get(0));
+            }
+            if (result == LeaderPlacement.Result.DAMAGED) {
+                slot.abandonCluster();
+                return false;
+            }
         }
-        LeaderPlacement.Result result = LeaderPlacement.betweenTrials(cluster, trials, wanted, time.shareEnd());
-        if (result != LeaderPlacement.Result.MOVED) {
-            queue.cannotLead(wanted.get(0));
-        }
-        if (result == LeaderPlacement.Result.DAMAGED) {
-            slot.abandonCluster();
-        }
-        return result != LeaderPlacement.Result.DAMAGED;
+        return true;
     }
 
     private OptionalInt servingLeader() {

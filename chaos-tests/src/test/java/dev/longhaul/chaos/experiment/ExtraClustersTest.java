@@ -41,10 +41,10 @@ class ExtraClustersTest {
     }
 
     @Test
-    void oneBusyWindowIsToleratedButASecondClosesAClusterForAMinute() {
+    void twoBusyWindowsAreToleratedButAThirdClosesAClusterForAMinute() {
         after(20, 10);
 
-        assertThat(after(1, 20)).isEqualTo(5);
+        assertThat(after(2, 20)).isEqualTo(5);
         assertThat(after(1, 20)).isEqualTo(4);
         assertThat(after(5, 10)).isEqualTo(4);
         assertThat(after(1, 10)).isEqualTo(5);

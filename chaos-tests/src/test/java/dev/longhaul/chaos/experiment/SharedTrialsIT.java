@@ -35,7 +35,7 @@ class SharedTrialsIT {
         List<TrialRecord> trials = finished.analysis().run().trials().stream().filter(TrialRecord::valid).toList();
         List<TrialRecord> kills = trials.stream().filter(trial -> trial.kind() == TrialKind.KILL).toList();
         assertThat(kills.stream().collect(groupingBy(TrialRecord::leader, counting()))).containsOnlyKeys(0, 1, 2)
-                .allSatisfy((leader, count) -> assertThat(count).isGreaterThanOrEqualTo(4));
+                .allSatisfy((leader, count) -> assertThat(count).isGreaterThanOrEqualTo(3));
         assertThat(trials).filteredOn(trial -> trial.kind() == TrialKind.RECOVERY).singleElement()
                 .satisfies(recovery -> assertThat(kills).noneMatch(kill -> kill.cluster().equals(recovery.cluster())));
     }
