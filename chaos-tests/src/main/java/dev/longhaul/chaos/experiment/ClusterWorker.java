@@ -17,11 +17,11 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunWriter;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Opens a cluster for a slot, runs trials on it, closes it, and decides who is to blame if it fails. */
 record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunHeader header, TrialLog log,
-        LongSupplier starved)
+        Supplier<CpuStarvation.Totals> cpu)
         implements
             Consumer<Slot> {
     @Override
@@ -49,7 +49,7 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
             slot.clusterReady();
             try {
                 new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
-                        Goals.of(header.objectives()).revocation(), starved).run();
+                        Goals.of(header.objectives()).revocation(), cpu).run();
                 recorder.release();
             } catch (Violation violation) {
                 report(violation, queue, recorder, cluster.id());

@@ -29,6 +29,18 @@ final class CpuStarvation implements AutoCloseable {
     /** Processes are not read at one instant, so reused ids could form a cycle of parents. */
     private static final int MAX_ANCESTORS = 100;
 
+    /**
+     * Nanoseconds since the first sample.
+     *
+     * @param saturated how long the CPUs were saturated, by any program
+     * @param starved how long other programs also took a large share
+     */
+    record Totals(long saturated, long starved) {
+        Totals since(Totals earlier) {
+            return new Totals(saturated - earlier.saturated, starved - earlier.starved);
+        }
+    }
+
     /** One {@code /proc/PID/stat}. Times are clock ticks. */
     private record Task(long pid, String name, long parent, long used, long started, boolean lowPriority) {
         static Task parse(String stat) {
@@ -47,7 +59,7 @@ final class CpuStarvation implements AutoCloseable {
     private CpuTicks ticks = CpuTicks.ZERO;
     /** The processes at the previous sample; empty unless the host was saturated then. */
     private Map<Long, Task> tasks = Map.of();
-    private volatile long starved;
+    private volatile Totals totals = new Totals(0, 0);
     private volatile boolean closed;
 
     CpuStarvation(Path proc) {
@@ -66,9 +78,8 @@ final class CpuStarvation implements AutoCloseable {
         thread.start();
     }
 
-    /** Returns the sum so far in nanoseconds. */
-    long nanos() {
-        return starved;
+    Totals totals() {
+        return totals;
     }
 
     /** Judges the time since the previous sample. Reading every process takes CPU time, so it waits for saturation. */
@@ -77,8 +88,10 @@ final class CpuStarvation implements AutoCloseable {
             CpuTicks current = CpuTicks.parse(read("stat"));
             CpuTicks spent = current.since(ticks);
             Map<Long, Task> running = spent.idle() < IDLE * spent.total() ? readTasks() : Map.of();
-            if (!tasks.isEmpty() && !running.isEmpty() && othersCompete(spent, running)) {
-                starved += now - sampled;
+            if (!running.isEmpty() && !ticks.equals(CpuTicks.ZERO)) {
+                boolean starved = !tasks.isEmpty() && othersCompete(spent, running);
+                totals = new Totals(totals.saturated() + (spent.busy() > 1 - IDLE ? now - sampled : 0),
+                        totals.starved() + (starved ? now - sampled : 0));
             }
             ticks = current;
             tasks = running;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Watches the load of the host from before the first trial to after the last one, and derives the cluster limit. */
 final class HostMonitor implements AutoCloseable {
@@ -123,16 +123,12 @@ final class HostMonitor implements AutoCloseable {
         return loadAtStart;
     }
 
-    /**
-     * Starts to watch the CPUs if the plan has products, whose trials do not probe their links.
-     *
-     * @return see {@link CpuStarvation#nanos}
-     */
-    LongSupplier watchStarvation(Plan plan) {
+    /** Starts to watch the CPUs if the plan has products, whose trials do not probe their links. */
+    Supplier<CpuStarvation.Totals> watchStarvation(Plan plan) {
         if (active && !plan.cells().stream().allMatch(cell -> cell.cell().yardstick())) {
             starvation.start();
         }
-        return starvation::nanos;
+        return starvation::totals;
     }
 
     /** Returns the rest of a budget. Preparing the nodes costs at most half of it, and sampling the load is free. */

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.experiment.Scheduler.Slot;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,6 +15,9 @@ import java.util.function.LongSupplier;
  */
 record Passes(List<TrialQueue> queues, TimeBudget budget, ClusterLimit limit, LongSupplier clock, TrialLog log,
         Consumer<Slot> worker) {
+    /** The products leave a reference this many nanoseconds: enough for its first faults and its write latency. */
+    private static final long REFERENCE_SHARE = 45_000_000_000L;
+
     /** Returns the queues of the systems that the run judges. */
     List<TrialQueue> subjects() {
         List<TrialQueue> products = queues.stream().filter(queue -> !queue.plan().cell().yardstick()).toList();
@@ -26,8 +30,12 @@ record Passes(List<TrialQueue> queues, TimeBudget budget, ClusterLimit limit, Lo
     void run() throws InterruptedException {
         List<TrialQueue> subjects = subjects();
         List<TrialQueue> references = queues.stream().filter(queue -> !subjects.contains(queue)).toList();
-        long reserve = references.stream().mapToLong(queue -> opening(queue) + queue.demand().required()).sum();
+        long reserve = required(references, REFERENCE_SHARE);
         new Scheduler(subjects, budget.without(reserve, clock.getAsLong()), limit, clock, log).run(worker);
+        if (!budget.covers(clock.getAsLong(), required(references, Long.MAX_VALUE))) {
+            references.forEach(queue -> log.skip(queue,
+                    type -> type.stage() == Stage.OPERATION || type.stage() == Stage.RECOVERY, TrialLog.NO_TIME));
+        }
         new Scheduler(references, budget, limit.withoutExtra(), clock, log).run(worker);
     }
 
@@ -48,6 +56,11 @@ record Passes(List<TrialQueue> queues, TimeBudget budget, ClusterLimit limit, Lo
             new Scheduler(open, budget, limit, clock, log).run(worker);
         }
         goal.conclude();
+    }
+
+    /** Returns the nanoseconds to open a cluster for each queue, and to run its required trials up to a limit. */
+    private static long required(List<TrialQueue> queues, long most) {
+        return queues.stream().mapToLong(queue -> opening(queue) + Math.min(most, queue.demand().required())).sum();
     }
 
     private static long opening(TrialQueue queue) {

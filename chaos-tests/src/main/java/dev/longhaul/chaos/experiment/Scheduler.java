@@ -270,6 +270,11 @@ final class Scheduler {
             return forLongTrials;
         }
 
+        /** Returns whether the run has another open cluster. */
+        boolean sharesHost() {
+            return open.size() > 1;
+        }
+
         /** Returns whether a cluster should be replaced after this many faults. If so, {@link #renew} is true next. */
         boolean wearsOut(int faults) {
             if (faults >= FAULTS_PER_CLUSTER && configuration.isCheapProduct()) {

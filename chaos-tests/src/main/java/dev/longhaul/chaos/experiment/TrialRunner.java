@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
+import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
 import dev.longhaul.chaos.experiment.Scheduler.Slot;
 import dev.longhaul.chaos.experiment.TrialQueue.Entry;
 import dev.longhaul.chaos.random.Streams;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Runs trials from a queue on one open cluster, and gives up when further trials could not change the result. */
@@ -30,8 +31,11 @@ final class TrialRunner {
     private static final int MAX_STREAK = 2;
     /** A product's trial is discarded if other programs starved the nodes for more than this share of it. */
     private static final double MAX_STARVED = 0.1;
+    /** Opening a cluster saturates the CPUs for a few seconds, so the next attempt usually finds them free. */
+    private static final int MAX_WRITE_ATTEMPTS = 4;
     private static final int MAX_MOVES = 2;
     private static final String NO_LEADER = MAX_STREAK + " consecutive trials ended without a leader";
+    private static final String CROWDED = "the clusters of this run saturated the CPUs for ";
     private static final Set<Stage> ELECTIONS = EnumSet.of(Stage.START, Stage.FAILOVER, Stage.ASYMMETRIC);
 
     private final Cluster cluster;
@@ -43,7 +47,7 @@ final class TrialRunner {
     private final ClusterRecorder recorder;
     private final TrialLog log;
     private final long revocation;
-    private final LongSupplier starved;
+    private final Supplier<Totals> cpu;
     private int overloadStreak;
     private int started;
     private int faults;
@@ -53,10 +57,9 @@ final class TrialRunner {
      * Creates a runner.
      *
      * @param revocation the revocation objective in nanoseconds
-     * @param starved see {@link CpuStarvation#nanos}
      */
     TrialRunner(Cluster cluster, Slot slot, Streams random, ClusterRecorder recorder, TrialLog log, long revocation,
-            LongSupplier starved) {
+            Supplier<Totals> cpu) {
         this.cluster = cluster;
         this.slot = slot;
         this.queue = slot.queue();
@@ -66,7 +69,7 @@ final class TrialRunner {
         this.recorder = recorder;
         this.log = log;
         this.revocation = revocation;
-        this.starved = starved;
+        this.cpu = cpu;
     }
 
     /** Returns when no trial of the queue fits the slot's allowance, or when the cluster has not recovered. */
@@ -92,7 +95,7 @@ final class TrialRunner {
             if (entry.type().stage() == Stage.WRITE_LATENCY && !canMoveLeader && leader.isEmpty()) {
                 queue.putBack(entry);
                 log.skip(queue, entry.type()::equals, "the cluster did not serve clients");
-            } else if (!run(entry, time)) {
+            } else if (!run(entry, time, 1)) {
                 // The remaining trials get a new cluster. An existing cluster has no substitute.
                 if (cluster.faultsAreCheap()) {
                     slot.abandonCluster();
@@ -136,7 +139,7 @@ final class TrialRunner {
     }
 
     /** Runs one trial, and returns whether the cluster is fit for another. */
-    private boolean run(Entry entry, Allowance time) {
+    private boolean run(Entry entry, Allowance time, int attempt) {
         TrialType type = entry.type();
         String name = log.nextName();
         Streams streams = random.named(type.kind() + "-" + started++);
@@ -145,7 +148,7 @@ final class TrialRunner {
             case RECOVERY -> time.hardEnd();
             default -> Math.max(time.shareEnd(), time.spareEnd());
         };
-        long starvedBefore = starved.getAsLong();
+        Totals before = cpu.get();
         TrialResult result;
         try {
             entry.schedule().ifPresent(log::playing);
@@ -159,7 +162,16 @@ final class TrialRunner {
         } finally {
             cluster.trial("");
         }
-        result = discardIfStarved(result, starved.getAsLong() - starvedBefore);
+        Totals during = cpu.get().since(before);
+        result = discardIfStarved(result, during.starved(), NotCounted.STARVED);
+        // Queueing for the CPUs hardly changes a failover, but it can multiply write latency.
+        if (result.valid() && type.stage() == Stage.WRITE_LATENCY && slot.sharesHost()) {
+            result = discardIfStarved(result, during.saturated(), CROWDED);
+            if (!result.valid() && result.reusable() && attempt < MAX_WRITE_ATTEMPTS) {
+                log.print(log.write(cluster, queue.plan(), type.kind(), name, streams.seed(), recorder, result));
+                return run(entry, time, attempt + 1);
+            }
+        }
         account(entry, name, streams.seed(), result);
         requireAllNodes(result);
         return result.reusable() && !mayBeBackingOff(result);
@@ -171,13 +183,16 @@ final class TrialRunner {
                 && !trials.traits().isCompose() && queue.plan().fill().isEmpty();
     }
 
-    /** Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host. */
-    private TrialResult discardIfStarved(TrialResult result, long nanos) {
+    /**
+     * Discards a trial that lacked CPU time for too many nanoseconds. Built-in nodes report their own stalls, and the
+     * nodes of an existing cluster do not run on this host.
+     */
+    private TrialResult discardIfStarved(TrialResult result, long nanos, String cause) {
         long length = result.phases().end() - result.begun();
         if (cell.yardstick() || !cluster.faultsAreCheap() || nanos <= MAX_STARVED * length) {
             return result;
         }
-        String reason = NotCounted.STARVED + Console.time(Math.min(nanos, length)) + " of the trial's "
+        String reason = cause + Console.time(Math.min(nanos, length)) + " of the trial's "
                 + Console.time(length) + (result.reason().isEmpty() ? "" : "; " + result.reason());
         return new TrialResult(result.begun(), result.phases(), result.outcome(), false, reason, result.leader(),
                 result.before(), result.after(), result.traffic(), result.effects(), result.recovery(),

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class CpuStarvationTest {
             starvation.sample(second);
         }
 
-        assertThat(starvation.nanos()).isEqualTo(starved);
+        assertThat(starvation.totals()).isEqualTo(new Totals(idle == 0 ? 2 : 0, starved));
     }
 
     @Test
@@ -70,6 +71,6 @@ class CpuStarvationTest {
         write("stat", "cpu unknown\n");
         starvation.sample(3);
 
-        assertThat(starvation.nanos()).isZero();
+        assertThat(starvation.totals()).isEqualTo(new Totals(0, 0));
     }
 }

@@ -6,6 +6,8 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.engine.ImageNames;
+import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
+import dev.longhaul.chaos.experiment.Scheduler.Slot;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.CellPlan;
@@ -30,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Runs the real scheduler on simulated clusters, with a budget in simulated time and a host whose lag is given. */
@@ -40,6 +44,8 @@ final class ScheduledRun {
     private TimeBudget budget = new TimeBudget(Long.MAX_VALUE, Long.MAX_VALUE);
     private Lag lag = Lag.NONE;
     private long starvedUntil;
+    private long saturatedUntil;
+    private int clusters = 1;
     private UnaryOperator<Backend> backends = UnaryOperator.identity();
     private UnaryOperator<CellPlan> cells = UnaryOperator.identity();
     private Optional<List<RunEvent>> interruption = Optional.empty();
@@ -65,6 +71,13 @@ final class ScheduledRun {
     /** Other programs saturate the CPUs from the start of the run until this instant. */
     ScheduledRun starvedUntil(long end) {
         starvedUntil = end;
+        return this;
+    }
+
+    /** This many clusters are open at once, and they saturate the CPUs until an instant. */
+    ScheduledRun saturatedBy(int count, long end) {
+        clusters = count;
+        saturatedUntil = end;
         return this;
     }
 
@@ -112,13 +125,14 @@ final class ScheduledRun {
             Header header = new Header(config, plan, backend, List.of(), "run", Instant.EPOCH);
             RunWriter writer = new RunWriter(directory, header.running());
             List<TrialQueue> queues = Scheduler.queues(plan, false);
-            ClusterLimit limit = new ClusterLimit(1, 1, since -> lag, () -> 0, line -> {});
+            ClusterLimit limit = new ClusterLimit(clusters, clusters, since -> lag, () -> 0, line -> {});
             Console console = new Console(new PrintStream(out, true, StandardCharsets.UTF_8)).showing(Display.VERBOSE);
             TrialLog log = new TrialLog(writer, console, config.suites(),
                     new RunProgress(queues, limit, Long.MAX_VALUE, true));
             new Scheduler(queues, budget, limit, backend::now, log)
-                    .run(new ClusterWorker(backend, new RunSystems(config, backend), writer, header.running(), log,
-                            () -> Math.min(backend.now(), starvedUntil)));
+                    .run(inTurn(new ClusterWorker(backend, new RunSystems(config, backend), writer, header.running(),
+                            log, () -> new Totals(Math.min(backend.now(), saturatedUntil),
+                                    Math.min(backend.now(), starvedUntil)))));
             if (interruption.isPresent()) {
                 interruption.get().forEach(writer::accept);
                 Experiment.interrupt(backend, writer, header, 0, log);
@@ -129,6 +143,20 @@ final class ScheduledRun {
             }
         }
         return RunReader.read(directory);
+    }
+
+    /** A simulation runs one cluster at a time, so the workers take turns once all of them hold a slot. */
+    private Consumer<Slot> inTurn(ClusterWorker worker) {
+        CountDownLatch waiting = new CountDownLatch(clusters);
+        return slot -> {
+            waiting.countDown();
+            while (waiting.getCount() > 0) {
+                Thread.yield();
+            }
+            synchronized (worker) {
+                worker.accept(slot);
+            }
+        };
     }
 
     String printed() {

@@ -109,6 +109,22 @@ class SchedulerTest {
     }
 
     @Test
+    void aReferenceWithoutTimeSkipsItsLongTrials() throws Exception {
+        deadline = 40 * TRIAL;
+        Set<TrialKind> ofReference = ConcurrentHashMap.newKeySet();
+        run(new RunProperties(Map.of()).decision(1), 1, slot -> {
+            finished.clear();
+            drain(slot);
+            if (slot.queue().plan().cell().yardstick()) {
+                ofReference.addAll(finished);
+            }
+        });
+
+        assertThat(ofReference).contains(TrialKind.KILL, TrialKind.WRITES)
+                .doesNotContain(TrialKind.RECOVERY, TrialKind.WITHDRAWAL);
+    }
+
+    @Test
     void theOldestClusterClosesWhenTheLimitFallsAndItsTrialsRunLater() throws Exception {
         AtomicInteger open = new AtomicInteger();
         AtomicInteger closed = new AtomicInteger();

@@ -290,6 +290,19 @@ class TrialRunnerTest {
     }
 
     @Test
+    void writeLatencyIsMeasuredAgainIfSeveralClustersSaturatedTheCpus() throws Exception {
+        Map<String, String> writes = Map.of("suites", "WriteLatency", "timeouts", "150-300,800-1200");
+        long firstEnd = ofProduct(new ScheduledRun(writes)).run(runs).trials().get(0).phases().end();
+        ScheduledRun crowded = ofProduct(new ScheduledRun(writes)).saturatedBy(2, firstEnd);
+
+        assertThat(crowded.run(runs).trials()).extracting(TrialRecord::valid).startsWith(false)
+                .filteredOn(valid -> valid).hasSize(6);
+        assertThat(crowded.printed()).contains("discarded: the clusters of this run saturated the CPUs");
+        assertThat(ofProduct(new ScheduledRun(writes)).saturatedBy(1, Long.MAX_VALUE).run(runs).trials()).hasSize(6)
+                .allMatch(TrialRecord::valid);
+    }
+
+    @Test
     void aStarvedNodeThatDoesNotRestartIsBlamedOnTheHost() throws Exception {
         Run run = ofProduct(new ScheduledRun(Map.of("suites", "TimeToLeader", "faults", "kill", "trials", "2")))
                 .withFaults(new Altered() {
