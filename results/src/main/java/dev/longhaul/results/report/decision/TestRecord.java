@@ -16,6 +16,8 @@ import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,10 +30,13 @@ final class TestRecord {
 
     /** Returns the line above the title. */
     static String context(RunHeader run, List<Ranking> rankings) {
+        // Some deployments use only two regions of the topology.
+        RunHeader.WorldRecord widest = Collections.max(run.worlds(),
+                Comparator.comparingLong(world -> world.nodes().stream().distinct().count()));
         String where = rankings.size() == 1
-                ? run.worlds().get(0).nodes().stream().distinct().collect(Collectors.joining(", "))
+                ? widest.nodes().stream().distinct().collect(Collectors.joining(", "))
                 : rankings.size() + " topologies";
-        String rtt = rankings.size() == 1 ? RunNotes.roundTrips(run.worlds().get(0)) : "";
+        String rtt = rankings.size() == 1 ? RunNotes.roundTrips(widest) : "";
         String how = switch (run.backendDescription().kind()) {
             case EMULATED -> "emulated on one host";
             case SIMULATED -> "simulated";
