@@ -11,8 +11,10 @@ import java.util.List;
 
 /** The console's table of catch-ups, node replacements and restores. It computes no figure. */
 final class DataSizeTable {
-    private static final List<String> HEAD = List.of("Data size", "Median time", "Bandwidth", "Least\ntime",
+    private static final List<String> HEAD = List.of("Data size", "Median time", "Bandwidth", "Minimum\ntime",
             "Longest write\ndowntime", "Failed\nwrites", "Keys intact");
+    private static final String MINIMUM = "Minimum time: how long it takes to send the data once at this bandwidth."
+            + System.lineSeparator();
 
     private DataSizeTable() {
     }
@@ -31,7 +33,7 @@ final class DataSizeTable {
             transfer.problems().forEach(text -> notes.append(TerminalText.paragraph(text + "."))
                     .append(System.lineSeparator()));
         }
-        return rows.size() == 1 ? "" : TerminalText.table(rows, TerminalText.WIDTH) + notes;
+        return rows.size() == 1 ? "" : TerminalText.table(rows, TerminalText.WIDTH) + MINIMUM + notes;
     }
 
     private static List<String> row(Transfer transfer) {

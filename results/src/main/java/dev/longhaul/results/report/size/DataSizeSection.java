@@ -60,7 +60,7 @@ public record DataSizeSection(Facts facts) {
         }
         if (!all.isEmpty()) {
             section.note("Times are medians, and “over” marks a lower bound. Each link between two nodes had the "
-                    + "bandwidth shown. The least time is what the fill’s values need on one such link, "
+                    + "bandwidth shown. The minimum time is how long one such link needs for the fill’s values, "
                     + "uncompressed. Write downtime is the longest wait for a successful write in any trial and client "
                     + "region. Write latency is that of the slowest client region. “Before” covers the clients’ last "
                     + Numbers.duration(TransferTimes.BASELINE) + " of writes before the operation. Keys are summed "
@@ -83,7 +83,7 @@ public record DataSizeSection(Facts facts) {
     }
 
     private Grid grid(List<Transfer> rows) {
-        Grid grid = new Grid(List.of(Value.of("Configuration"), Value.of("Time"), Value.of("Least time"),
+        Grid grid = new Grid(List.of(Value.of("Configuration"), Value.of("Time"), Value.of("Minimum time"),
                 Value.of("Write downtime").note("longest"), Value.of("Write latency").note("slowest region"),
                 Value.of("Failed writes"), Value.of("Keys intact")));
         for (Transfer row : rows) {

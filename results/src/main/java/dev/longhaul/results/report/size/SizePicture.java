@@ -81,7 +81,7 @@ final class SizePicture {
     private Optional<SizeChart.Limit> limit() {
         List<SizeChart.Limit> limits = Transfer.all(facts).stream()
                 .filter(one -> one.figures().kind() == TrialKind.CATCH_UP && one.figures().bandwidth() > 0)
-                .map(one -> new SizeChart.Limit("Least time to send the data at " + one.bandwidth(),
+                .map(one -> new SizeChart.Limit("Minimum time to send the data at " + one.bandwidth(),
                         8.0 / one.figures().bandwidth()))
                 .distinct().toList();
         return limits.stream().findFirst().filter(any -> limits.size() == 1 && !byObjects);
