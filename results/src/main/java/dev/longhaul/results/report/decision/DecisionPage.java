@@ -77,19 +77,19 @@ public final class DecisionPage {
             DowntimeChart.of(facts, "write-downtime-all", products).ifPresent(downtime::chart);
         }
         downtime.grid(figures("downtime")).note("Downtime is the longest time that a client waited for an "
-                + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. Each downtime is "
-                + "the median of the trials. If the trials form two groups, one fast and one much slower, the table "
-                + "replaces the median with the shortest and longest downtime. The RTO applies to the longest write or "
-                + "read downtime, not to the median.");
+                + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. The table shows "
+                + "the median downtime over all trials. If the trials split into a fast group and a much slower group, "
+                + "a median would mislead, so the table shows the shortest and longest downtime instead. The RTO "
+                + "applies to the longest write or read downtime, not to the median.");
         new Differences(facts, products).write(downtime);
         LeaderRegions.write(downtime, facts, products, references);
         recovery(page.section("recovery", "Recovery"));
         new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
         page.section("safety", "Safety").grid(figures("safety")).note("Revocation delay is how long any region still "
-                + "accepted a revoked token or served the old value of a rotated secret. A local read returns one "
-                + "node’s own, possibly stale, data. Clients that choose local reads accept stale data, so the "
-                + "revocation objective does not apply to those reads. Split-brain is the longest period in which two "
-                + "nodes both claimed to be leader.");
+                + "accepted a revoked token or served the old value of a rotated secret. A local read is answered by "
+                + "one node from its own copy of the data. The revocation objective does not apply to local reads, "
+                + "because they are allowed to be stale. Split-brain is the longest period in which two nodes both "
+                + "claimed to be leader.");
         page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency depends on the "
                 + "regions of the client and the leader. The table gives the median write latency for the slowest "
                 + "combination of client region and leader region. “Manual steps” is the largest number of recovery "

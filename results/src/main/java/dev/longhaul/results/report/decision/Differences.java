@@ -109,9 +109,10 @@ final class Differences {
         }
         if (!grid.isEmpty()) {
             section.heading("differences", "Differences in median write downtime").grid(grid).note("A difference is "
-                    + "clear if its 95% confidence interval (CI) excludes 0. Without a CI, every trial of one product "
-                    + "must be shorter than every trial of the other, and the medians must differ by over 25%. Each "
-                    + "CI holds for its own pair and fault, so up to 1 in 20 may exclude 0 by chance.");
+                    + "clear if its 95% confidence interval (CI) excludes 0. If there are too few trials for a CI, a "
+                    + "difference is clear only if the two products’ ranges of downtime do not overlap and their "
+                    + "medians differ by over 25%. The CIs are not corrected for multiple comparisons: between equally "
+                    + "fast products, up to 1 in 20 CIs may exclude 0 by chance.");
         }
     }
 

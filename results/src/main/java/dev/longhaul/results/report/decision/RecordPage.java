@@ -96,7 +96,7 @@ public final class RecordPage {
                         : "Lost writes may be at most " + Numbers.duration(goals.loss()) + " old")
                 + " (RPO). A revocation must take effect in every region within "
                 + Numbers.duration(goals.revocation()) + ". An objective is confirmed if the trials show, at 95% "
-                + "confidence, that at least 95% of such failures meet it.");
+                + "confidence, that the system meets the objective at least 95% of the time.");
         for (Subject subject : subjects) {
             Grid grid = Grid.plain(subject.name() + ": " + DecisionTitle.status(subject.assessment()).text(), "Result",
                     "Worst case", "Confidence (95%)").styled("objectives");
@@ -148,12 +148,13 @@ public final class RecordPage {
     private void regionAway(Section section) {
         List<Subject> measured = subjects.stream().filter(subject -> away.get(subject.cell()).trials() > 0).toList();
         if (!measured.isEmpty()) {
-            section.text("The figures cover the clients in the surviving regions. The failover lasts until each of "
-                    + "those regions has had a write acknowledged. “Before the fault” includes the trials without a "
-                    + "fault, in which the leader may be in another region. Latency is that of successful "
-                    + "requests, including retries. A p99 needs "
-                    + Sample.MIN_FOR_P99 + " requests, so smaller samples show their maximum. An error is a refusal "
-                    + "or a timeout, which the test’s own load can also cause.");
+            section.text("The figures cover the clients in the surviving regions. “During the failover” runs from the "
+                    + "fault until a write has succeeded in every surviving region. “Before the fault” also includes "
+                    + "requests from trials without a fault, whose leader may have been in a different region. Latency "
+                    + "covers successful requests only, and includes the time spent on retries. A p99 needs at least "
+                    + Sample.MIN_FOR_P99 + " requests; with fewer, the table shows the maximum latency instead. An "
+                    + "error is a request that was refused or timed out. The test’s own load can cause errors even "
+                    + "without a fault.");
         }
         for (Subject subject : measured) {
             RegionAway figures = away.get(subject.cell());

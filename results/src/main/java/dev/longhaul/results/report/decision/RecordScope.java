@@ -95,8 +95,9 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         run.systems().forEach(system -> systems.row(system(system)));
         section.grid(systems);
         if (run.systems().stream().anyMatch(system -> IMAGE_ID.matcher(system.image()).find())) {
-            section.note("Each image is followed by the first 12 digits of its ID, the SHA-256 digest that “docker "
-                    + "images” shows. Registry digests are not recorded. Links: " + run.systems().stream()
+            section.note("The 12 characters after each image name are the start of its image ID, as shown by “docker "
+                    + "images”. Registry digests are not recorded. The network links between the nodes were provided "
+                    + "by " + run.systems().stream()
                             .map(SystemRecord::links).filter(links -> !links.isEmpty()).distinct()
                             .collect(Collectors.joining("; "))
                     + ".");

@@ -19,7 +19,7 @@ public final class Backends {
         }
         return (analysis.run().header().backendDescription().existingCluster()
                 ? "The time of a leader change is accurate to ± "
-                : "The nodes used another kernel’s clock, so their timestamps are accurate to ± ")
+                : "The nodes’ timestamps are accurate to ± ")
                 + Numbers.duration(error.getAsLong()) + ".";
     }
 

@@ -146,8 +146,8 @@ public final class KernelAdvice {
                         && !sysctls(cell).containsKey(RETRIES) && BackOff.fits(facts.figures(cell).recoveries()))
                 .toList();
         String names = Words.list(slow.stream().map(cell -> RecoveryText.configuration(facts, cell)).toList());
-        Prose text = new Prose().strong("Suggestion, not tested:").text(" the slow recovery of " + names
-                + " fits TCP’s retransmission back-off. To test whether " + SUGGESTED + " shortens it, run:");
+        Prose text = new Prose().strong("Suggestion, not tested:").text(" TCP back-off may explain the slow recovery "
+                + "of " + names + ". To test whether " + SUGGESTED + " shortens it, run:");
         return slow.stream().findFirst().flatMap(cell -> facts.figures(cell).recovery(Stage.REDUNDANCY))
                 .map(worst -> repeat(worst.length()).replaceAll(" -Dsysctls=\\S*", ""))
                 .map(command -> new Hint(text, Optional.of(command + " -Dsysctls=default," + SUGGESTED)));

@@ -38,16 +38,17 @@ public record RecoverySection(Facts facts) {
         section.warning(Prose.of(RecoveryText.whyOptimistic(facts.header())));
         facts.worlds().forEach(topology -> section.charts(
                 Stream.of(Stage.values()).flatMap(stage -> chart(topology, stage)).toList()));
-        section.text(RecoveryText.DEFINITION + " “Over” marks a lower bound: the trial ended first." + catchUp());
+        section.text(RecoveryText.DEFINITION + " “Over” marks a lower bound: the trial ended before recovery."
+                + catchUp());
         Table lengths = table(cells().toList(), RecoveryTimes::fixedLength, Stage.values());
         section.table("Recovery by partition length", lengths);
         Table others = table(cells().toList(), times -> !times.fixedLength(), Stage.values());
         if (!others.rows().isEmpty()) {
             boolean alone = lengths.rows().isEmpty();
             (alone ? section : section.details("recovery-table", "Recovery after the other faults"))
-                    .text("These faults were healed soon after the failover, so their lengths vary. Recovery can be "
-                            + "much slower after a longer partition."
-                            + (alone ? " The Recovery suite tests that: -Dsuites=Recovery." : ""))
+                    .text("Longhaul healed each of these faults soon after the failover, so the faults differ in "
+                            + "duration. Recovery can be much slower after a longer partition."
+                            + (alone ? " To test longer partitions, use -Dsuites=Recovery." : ""))
                     .table("Recovery by fault", others);
         }
     }
@@ -55,8 +56,8 @@ public record RecoverySection(Facts facts) {
     private String catchUp() {
         return cells().flatMap(cell -> facts.figures(cell).recoveries().stream()).allMatch(RecoveryTimes::caughtUp)
                 ? ""
-                : " Where catch-up was not checked, the nodes only showed that they follow the leader, so redundancy "
-                        + "may have recovered later.";
+                : " “Catch-up not checked” means that Longhaul saw the nodes follow the leader, but could not check "
+                        + "that they had the latest data. Redundancy may then have recovered later than shown.";
     }
 
     private Stream<Cell> cells() {
@@ -76,9 +77,10 @@ public record RecoverySection(Facts facts) {
         String id = "recovery-" + RecoveryText.key(stage) + "-" + facts.worlds().indexOf(topology);
         String title = RecoveryText.marked(
                 RecoveryText.name(stage) + (facts.worlds().size() > 1 ? " in " + topology : ""), facts.header());
-        String description = "Each mark is one trial, and a line joins the medians of one configuration. TCP backs off "
-                + "in steps, so recovery after an untested length may lie far from the line. The true median "
-                + "may lie above the line where a trial gave only a lower bound.";
+        String description = "Each mark is one trial, and a line joins the medians of one configuration. Do not use "
+                + "the line to estimate recovery for other partition lengths: TCP doubles its retransmission interval, "
+                + "so recovery time changes in jumps. If a trial ended before the cluster recovered, the true median "
+                + "may be higher than shown.";
         return Stream.of(new Picture(id, title, description, RecoveryChart.draw(id, title, description,
                 RecoveryText.marked("Time after the heal, s", facts.header()), series), false,
                 table(cells, RecoveryTimes::fixedLength, stage)));

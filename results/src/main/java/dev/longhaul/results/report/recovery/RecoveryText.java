@@ -22,8 +22,9 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class RecoveryText {
     /** Defines both figures. */
-    public static final String DEFINITION = "Recovery is timed from the heal. Service has recovered when the returned "
-            + "region is served. Redundancy has recovered when the cluster can survive another failure.";
+    public static final String DEFINITION = "Recovery is timed from the heal, when the fault is removed. Service has "
+            + "recovered when the affected nodes serve clients again. Redundancy has recovered when the cluster can "
+            + "survive another failure.";
 
     private RecoveryText() {
     }

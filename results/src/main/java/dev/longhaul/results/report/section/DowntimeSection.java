@@ -56,8 +56,8 @@ record DowntimeSection(Configurations run) {
                 + "before an outage to the first one after it.", availability());
         Tables.collapsed(section, "healing-table",
                 RecoveryText.marked("First write after the heal", run.facts().header()),
-                "These trials did not measure recovery. They ended as soon as any region could write again, so the "
-                        + "returned region may have been served much later than the table shows.",
+                "These trials did not measure recovery. They ended as soon as any region could write again. Clients in "
+                        + "the region that the fault hit may have waited much longer than the table shows.",
                 healing());
     }
 

@@ -40,8 +40,8 @@ record SplitBrainSection(Configurations run) {
             section.text("No two nodes were leader at the same time in "
                     + Words.count(partitions, "partition trial", "partition trials") + ".");
         }
-        Tables.collapsed(section, "split-brain-table", "Split-brain by fault", "The last six columns count the "
-                + "operations of all clients while two nodes claimed leadership.", byFault());
+        Tables.collapsed(section, "split-brain-table", "Split-brain by fault", "The last six columns count the client "
+                + "operations, on any node, during the periods in which two nodes claimed leadership.", byFault());
         OptionalLong clocks = run.facts().analysis.clockError();
         Tables.collapsed(section, "split-brain-windows", "The longest periods with two leaders",
                 "Each row is one period with two leaders. The last five columns count the requests sent to the stale "
@@ -49,7 +49,7 @@ record SplitBrainSection(Configurations run) {
                         + (clocks.isEmpty()
                                 ? ""
                                 : " The nodes’ timestamps are accurate to ± " + Numbers.duration(clocks.getAsLong())
-                                        + ", so a period shorter than twice that may not be real."),
+                                        + ". A period shorter than twice this error may be a measurement artifact."),
                 periods());
     }
 

@@ -121,8 +121,8 @@ record TestSetup(Facts facts, boolean service) {
                 + "target, whichever is larger."
                 + (overhead.isEmpty()
                         ? ""
-                        : " The links add some delay of their own, which counts toward the target RTT. Measured "
-                                + "overhead: " + overhead + "."),
+                        : " Forwarding traffic takes some time, so Longhaul subtracts this overhead from the delay "
+                                + "that it adds. Measured overhead: " + overhead + "."),
                 table);
     }
 
@@ -159,7 +159,8 @@ record TestSetup(Facts facts, boolean service) {
         }
         all.addAll(facts.backend().limitations());
         if (emulated) {
-            all.add("A seed repeats the order and timing of faults, but real nodes can react differently.");
+            all.add("A run with the same seed repeats the order and timing of faults, but real nodes can react "
+                    + "differently each time.");
         }
         if (!facts.backend().existingCluster()) {
             facts.header().worlds()

@@ -49,8 +49,9 @@ record VerdictsAndTrials(Configurations run) {
                     + "default, the heartbeat interval is half the minimum election timeout.");
         }
         if (run.facts().products()) {
-            section.text("These verdicts judge failover, elections and write latency. The first screen and the "
-                    + "decision page judge each system against the RTO and RPO instead.");
+            section.text("The verdicts in this table use the objectives for failover, elections and write latency. "
+                    + "They can differ from the verdicts at the top of this report and on the decision page, which use "
+                    + "the RTO and RPO.");
         } else {
             section.text("A paused leader keeps its role if the pause is shorter than the minimum election timeout "
                     + "minus the heartbeat interval. "

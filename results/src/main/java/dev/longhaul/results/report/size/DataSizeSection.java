@@ -59,21 +59,23 @@ public record DataSizeSection(Facts facts) {
             }
         }
         if (!all.isEmpty()) {
-            section.note("Times are medians, and “over” marks a lower bound. Each link between two nodes had the "
-                    + "bandwidth shown. The minimum time is how long one such link needs for the fill’s values, "
-                    + "uncompressed. Write downtime is the longest wait for a successful write in any trial and client "
-                    + "region. Write latency is that of the slowest client region. “Before” covers the clients’ last "
-                    + Numbers.duration(TransferTimes.BASELINE) + " of writes before the operation. Keys are summed "
-                    + "over the trials that finished. An unanswered key is no evidence of a loss.");
+            section.note("Times are medians, and “over” marks a lower bound. Each link between two nodes was limited "
+                    + "to the bandwidth shown. “Minimum time” is how long it takes to send the preloaded data (the "
+                    + "fill) at that bandwidth, without compression. Write downtime is the longest wait for a "
+                    + "successful write in any trial and client region. Write latency is the median in the slowest "
+                    + "client region. For comparison, “before” gives the same figure for the last "
+                    + Numbers.duration(TransferTimes.BASELINE) + " of writes before the operation. “Keys intact” "
+                    + "counts the preloaded keys that were read back with the right value, summed over the trials that "
+                    + "finished. A key whose read got no answer does not count as lost.");
         }
         section.list(notMeasured());
-        section.details("fills", "The fills, and the settings that they needed").table("Fills", fills());
+        section.details("fills", "Preloaded data (fills) and the settings changed for it").table("Fills", fills());
     }
 
     private static String definition(TrialKind kind) {
         return switch (kind) {
-            case CATCH_UP -> "A follower returns after it has missed more than the log holds. The time runs from its "
-                    + "start until it has the leader’s data and can vote.";
+            case CATCH_UP -> "A follower restarts so far behind the leader that it needs a snapshot. Catch-up is timed "
+                    + "from the restart until the follower has the leader’s data and can vote.";
             case REPLACE -> "An empty node replaces a lost follower. The time runs from the first step of the "
                     + "procedure until the new node has the leader’s data and can vote.";
             default -> "All nodes are lost, and a backup is restored into an empty cluster. The time runs from the "
