@@ -349,9 +349,9 @@ final class Checks {
                 : certain.found("Objectives not yet confirmed",
                         "No trial missed these objectives, but the trials are too few for 95% confidence: "
                                 + objectives(open) + ".",
-                        "Add trials with -Dadd and --until-confident. Each objective needs up to "
-                                + trials(open.stream().mapToInt(Claim::moreTrials).max().orElseThrow())
-                                + " more without a miss."));
+                        "Add trials with -Dadd and --until-confident. If no trial misses it, an objective is confirmed "
+                                + "after at most another "
+                                + trials(open.stream().mapToInt(Claim::moreTrials).max().orElseThrow()) + "."));
         choice.cell().project().ifPresent(project -> {
             Check covered = Check.of("untested-services", ServiceText.untested(project).isEmpty() ? 1 : 0);
             all.add(ServiceText.untested(project).isEmpty()
