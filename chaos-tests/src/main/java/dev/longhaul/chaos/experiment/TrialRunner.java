@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
+import dev.longhaul.chaos.experiment.Allowance.Priority;
 import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
 import dev.longhaul.chaos.experiment.Scheduler.Slot;
 import dev.longhaul.chaos.experiment.TrialQueue.Entry;
@@ -35,7 +36,7 @@ final class TrialRunner {
     private static final int MAX_WRITE_ATTEMPTS = 4;
     private static final int MAX_MOVES = 2;
     private static final String NO_LEADER = MAX_STREAK + " consecutive trials ended without a leader";
-    private static final String CROWDED = "the clusters of this run saturated the CPUs for ";
+    private static final String CROWDED = "other clusters were running, and the CPUs were saturated for ";
     private static final Set<Stage> ELECTIONS = EnumSet.of(Stage.START, Stage.FAILOVER, Stage.ASYMMETRIC);
 
     private final Cluster cluster;
@@ -167,7 +168,8 @@ final class TrialRunner {
         // Queueing for the CPUs hardly changes a failover, but it can multiply write latency.
         if (result.valid() && type.stage() == Stage.WRITE_LATENCY && slot.sharesHost()) {
             result = discardIfStarved(result, during.saturated(), CROWDED);
-            if (!result.valid() && result.reusable() && attempt < MAX_WRITE_ATTEMPTS) {
+            if (!result.valid() && result.reusable() && attempt < MAX_WRITE_ATTEMPTS
+                    && slot.allowance().fits(Priority.REGULAR, result.phases().end() - result.begun())) {
                 log.print(log.write(cluster, queue.plan(), type.kind(), name, streams.seed(), recorder, result));
                 return run(entry, time, attempt + 1);
             }

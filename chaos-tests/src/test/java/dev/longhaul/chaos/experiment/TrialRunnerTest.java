@@ -297,9 +297,18 @@ class TrialRunnerTest {
 
         assertThat(crowded.run(runs).trials()).extracting(TrialRecord::valid).startsWith(false)
                 .filteredOn(valid -> valid).hasSize(6);
-        assertThat(crowded.printed()).contains("discarded: the clusters of this run saturated the CPUs");
+        assertThat(crowded.printed()).contains("discarded: other clusters were running, and the CPUs were saturated");
         assertThat(ofProduct(new ScheduledRun(writes)).saturatedBy(1, Long.MAX_VALUE).run(runs).trials()).hasSize(6)
                 .allMatch(TrialRecord::valid);
+    }
+
+    @Test
+    void writeLatencyIsNotMeasuredAgainAtOnceWhenTheBudgetHasEnded() throws Exception {
+        Map<String, String> writes = Map.of("suites", "WriteLatency", "timeouts", "150-300,800-1200");
+        Run run = ofProduct(new ScheduledRun(writes)).saturatedBy(2, Long.MAX_VALUE).until(1).run(runs);
+
+        // Two configurations have three leaders each, and each leader's trial gets one replacement.
+        assertThat(run.trials()).filteredOn(trial -> !trial.valid()).hasSizeBetween(1, 12);
     }
 
     @Test
