@@ -160,6 +160,7 @@ roles:
       - {text: '^acquired lock, enabling active operation$', role: Leader, term: next, committed: yes}
       - {text: '^post-unseal setup complete$', after: '^acquired lock, enabling active operation$', active: yes}
       - {text: '^leadership lost, stopping active operation$', role: Follower, active: no}
+      - {text: '^stepping down from active operation to standby$', role: Follower, active: no}
       # The node gives the lock up if its database disappears while it becomes active.
       - {text: '^post-unseal setup failed$', role: Follower, active: no}
   polls:
