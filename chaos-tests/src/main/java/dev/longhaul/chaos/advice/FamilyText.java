@@ -139,8 +139,9 @@ final class FamilyText {
         return timeout >= byDefault
                 ? Optional.empty()
                 : Optional.of("The election timeout is below the default (" + Numbers.duration(timeout)
-                        + " instead of " + Numbers.duration(byDefault) + "), so shorter disk stalls and CPU stalls can "
-                        + "trigger an election. The simulation has no disk stalls: check your slowest fsync first.");
+                        + " instead of " + Numbers.duration(byDefault) + "), so a disk or CPU stall that the default "
+                        + "tolerates can trigger an election. "
+                        + "The simulation has no disk stalls: check your slowest fsync first.");
     }
 
     private static String expectation(Checked figures) {

@@ -81,7 +81,7 @@ final class HashicorpRules implements ProductFamily {
     @Override
     public List<Snippet> snippets(Choice choice) {
         return List.of(
-                new Snippet("OpenBao and Vault: add the key to the storage block that every server already has:",
+                new Snippet("OpenBao and Vault: add this setting to the existing storage block of every server:",
                         "storage \"raft\" {\n  # Keep your existing keys, such as path and node_id.\n  "
                                 + choice.words() + "\n}"),
                 new Snippet("Consul: add this line to the HCL configuration of every server:",

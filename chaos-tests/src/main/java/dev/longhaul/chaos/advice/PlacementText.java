@@ -11,7 +11,7 @@ import java.util.List;
 /** Says where the leader serves writes fastest, and what other sound layouts would change. All nodes are running. */
 record PlacementText(World world) {
     static final String BASIS = "estimated from RTTs plus " + Numbers.duration(FailureSimulation.PROCESSING)
-            + " per write, with all nodes running; ranges span the nearest to the farthest client";
+            + " per write, with all nodes running; each range is from the nearest client to the farthest";
     /** The search for other layouts grows with the square of the sites. */
     private static final int MOST_NODES = 9;
 
@@ -27,7 +27,7 @@ record PlacementText(World world) {
                         : "Two more voters would let the quorum tolerate " + (tolerated + 1) + "."));
         if (layout.criticalSites().isEmpty() && !world.hasRoles() && world.nodes().size() <= MOST_NODES) {
             Places.withTwoMore(world).filter(Placed::survives).ifPresent(placed -> texts.add(other(
-                    "Another layout with two more voters", placed)));
+                    "A layout with two more voters than yours", placed)));
             Places.withOneLess(world).values().stream()
                     .filter(placed -> placed.survives() && placed.best().mean() < leaders.get(0).mean())
                     .min((one, other) -> Long.compare(one.best().mean(), other.best().mean()))

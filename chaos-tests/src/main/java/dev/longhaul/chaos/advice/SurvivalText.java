@@ -166,7 +166,7 @@ record SurvivalText(Survival survival) {
         return links.isEmpty()
                 ? ""
                 : "A quorum survives the loss of any one link"
-                        + (cuts ? ", but clients at one end can lose access to the leader." : ".");
+                        + (cuts ? ", but clients cannot reach a leader at the other end of the lost link." : ".");
     }
 
     String siteLegend() {
@@ -227,8 +227,8 @@ record SurvivalText(Survival survival) {
     List<String> method() {
         List<String> texts = new ArrayList<>(List.of("Write downtime lasts from the failure until every client site "
                 + "can write again. Sites that cannot reach the leader are excluded. \"None\" means that the leader "
-                + "stays. Clients in a lost site do not count. If all clients were in the lost site, the times are for "
-                + "a client in the leader's site.",
+                + "does not change, so no failover is needed. Clients in a lost site do not count. If all clients were "
+                + "in the lost site, the times assume a client in the same site as the leader after the failure.",
                 "The simulation runs the built-in node with each product's timers, and omits the work that a product "
                         + "does after an election. Each write latency includes an assumed "
                         + Numbers.duration(FailureSimulation.PROCESSING)

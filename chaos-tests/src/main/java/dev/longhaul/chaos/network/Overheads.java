@@ -32,7 +32,7 @@ public final class Overheads {
 
     /** Describes one measurement. */
     public static String text(Overhead overhead) {
-        return String.format(Locale.ROOT, "%.2f ms per round trip, or %.2f ms when both directions are delayed",
+        return String.format(Locale.ROOT, "%.2f ms per round trip without added delay, or %.2f ms with it",
                 overhead.bare() / 1e6, overhead.delayed() / 1e6);
     }
 }

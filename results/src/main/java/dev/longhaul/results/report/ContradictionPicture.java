@@ -27,9 +27,10 @@ public final class ContradictionPicture {
         String title = "Not linearizable" + (found.key().isEmpty() ? "" : " on key " + found.key())
                 + ": no valid order of operations explains " + found.stuck().text() + " by process "
                 + found.stuck().process();
-        String alternative = "The longest valid order covers " + found.reached() + " of " + found.operations()
-                + " operations and ends in the state " + String.join(" or ", found.states())
-                + ". The highlighted operation, " + found.stuck().text() + ", cannot come next.";
+        String alternative = "At most " + found.reached() + " of " + found.operations()
+                + " operations can be put in an order that explains their results. That order ends in the state "
+                + String.join(" or ", found.states())
+                + ". The highlighted operation, " + found.stuck().text() + ", cannot come next in that order.";
         Table table = new Table("Process", "Operation", "Line", "Invoked", "Returned");
         for (Op op : found.piece()) {
             table.row(op.process(), op.text(), op.line(), op.invoked(), op.pending() ? "never" : op.returned());

@@ -57,7 +57,7 @@ class DecisionDifferencesTest {
         assertFalse(text(two(9, 2500)).contains("spread differently"));
         Drill drill = kills(kills(new Drill(), "A", 6, 2000, i -> i % 3), "B", 6, 4000, i -> 2);
         assertHas(firstScreen(page(drill.run())), "Their leaders were spread differently over the regions.");
-        assertHas(text(drill), "over the leader regions (leader kill)", "A us 2.15 s n = 2", "B ap 4.25 s n = 6");
+        assertHas(text(drill), "(faults affected: leader kill)", "A us 2.15 s n = 2", "B ap 4.25 s n = 6");
     }
 
     @Test

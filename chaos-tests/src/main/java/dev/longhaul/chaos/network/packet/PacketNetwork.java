@@ -68,7 +68,8 @@ public final class PacketNetwork implements Network {
     public static BackendDescription describe(BackendDescription runtime) {
         return runtime.withPackets().withNetwork(
                 "Longhaul’s packet router added the latency between regions to every IP packet.",
-                List.of("All nodes share one Linux kernel, whose TCP implementation is part of the result.",
+                List.of("All nodes share one Linux kernel. A kernel with different TCP behavior may give "
+                        + "different results.",
                         "The links carry only IPv4 unicast, and have no competing traffic.",
                         "Longhaul checks that the latency between nodes matches its target. The latency between clients"
                                 + " and nodes is not checked."));

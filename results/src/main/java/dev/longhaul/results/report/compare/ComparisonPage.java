@@ -90,16 +90,20 @@ public final class ComparisonPage {
         Section method = page.section("method", "Method");
         method.details("rules", "When two figures count as different").list(Stream.of(
                 "Each ratio has a 95% confidence interval (CI): a bootstrap CI for times, and an exact CI for rates.",
-                "Real trials that shared a cluster count as fewer independent trials, which widens the CI of a time. "
-                        + "A run with one cluster cannot show how much clusters differ.",
-                "Different: the CI of the ratio excludes 1 and extends outside 0.9 to 1.1.",
-                "Same: the CI of the ratio lies within 0.9 to 1.1, or it includes 1 and lies within 0.8 to 1.2.",
-                "Too few trials: every other case. A median needs " + Difference.LEAST_FOR_MEDIAN
+                "Real trials on the same cluster tend to give similar times, so Longhaul widens the CI for them. "
+                        + "If a run used only one cluster, its CI leaves out the variation between clusters.",
+                "Two figures are marked “Different” if the CI of their ratio excludes 1 and reaches below 0.9 or "
+                        + "above 1.1.",
+                "Two figures are marked “Same” if the CI of their ratio lies within 0.9 to 1.1. If the CI includes 1, "
+                        + "it only has to lie within 0.8 to 1.2.",
+                "Figures that are neither “Different” nor “Same” are marked “Too few trials”. "
+                        + "A median needs " + Difference.LEAST_FOR_MEDIAN
                         + " trials in each run, and a mean needs " + Difference.LEAST_FOR_MEAN + ".",
-                "When means come from only a few simulated trials, about 1 in 12 is marked Different by chance alone.",
+                "With only a few simulated trials, about 1 in 12 comparisons of two averages is marked “Different” by "
+                        + "chance alone.",
                 "The Kolmogorov-Smirnov distance compares two whole distributions, on a scale from 0 to 1. If both "
-                        + "runs have the same distribution, the distance stays within the listed range in 95% of "
-                        + "cases.")
+                        + "runs have the same distribution, the distance stays within the range shown with it in 95% "
+                        + "of cases. A larger distance suggests that the distributions differ.")
                 .map(Prose::of).toList());
         method.details("runs", "How each run was set up").table("The two runs", setup());
         return page;

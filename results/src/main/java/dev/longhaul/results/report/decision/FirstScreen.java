@@ -136,8 +136,8 @@ final class FirstScreen {
 
     private static String remainingRisk(double bound) {
         return bound < INFORMATIVE_BOUND
-                ? " At 95% confidence, a product that passed misses the RTO in at most " + Numbers.percent(bound)
-                        + " of failures."
+                ? " A product that passed could still miss the RTO in up to " + Numbers.percent(bound)
+                        + " of failures (95% confidence)."
                 : " A product that passed might still miss the RTO.";
     }
 

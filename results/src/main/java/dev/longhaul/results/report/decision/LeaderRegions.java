@@ -48,9 +48,10 @@ final class LeaderRegions {
                 .filter(fault -> ranked.stream().anyMatch(a -> ranked.stream().anyMatch(b -> uneven(a, b, fault))))
                 .map(fault -> Words.kind(fault, facts.header())).toList();
         if (!uneven.isEmpty()) {
-            section.warning(Prose.of("The products’ trials were spread differently over the leader regions ("
-                    + String.join(", ", uneven) + "). That may explain part of a difference, so compare the rows of "
-                    + "one region."));
+            section.warning(Prose.of("The failed leaders were spread differently over the regions for each "
+                    + "product (faults affected: "
+                    + String.join(", ", uneven) + "). The leader’s region can affect write downtime, so compare "
+                    + "products only in rows with the same leader region."));
         }
         section.grid(grid);
     }

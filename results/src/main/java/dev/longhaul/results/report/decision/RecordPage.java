@@ -172,7 +172,7 @@ public final class RecordPage {
         section.text(others.isEmpty()
                 ? ""
                 : "Not measured for " + Words.list(others)
-                        + ": no valid region-loss trial had clients in another region.");
+                        + ": no valid region-loss trial had clients outside the lost region.");
     }
 
     private static List<Value> period(Value name, RegionAway.Period period) {

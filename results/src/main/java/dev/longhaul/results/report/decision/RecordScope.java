@@ -96,8 +96,8 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         section.grid(systems);
         if (run.systems().stream().anyMatch(system -> IMAGE_ID.matcher(system.image()).find())) {
             section.note("The 12 characters after each image name are the start of its image ID, as shown by “docker "
-                    + "images”. Registry digests are not recorded. The network links between the nodes were provided "
-                    + "by " + run.systems().stream()
+                    + "images”. Registry digests are not recorded. Software that carried the traffic between the "
+                    + "nodes: " + run.systems().stream()
                             .map(SystemRecord::links).filter(links -> !links.isEmpty()).distinct()
                             .collect(Collectors.joining("; "))
                     + ".");

@@ -33,13 +33,13 @@ public record Subject(Facts facts, Assessment assessment, String topology, Strin
                 .toList();
     }
 
-    /** Returns the kind of evidence that a run gives: "emulated network with packet links". */
+    /** Returns the kind of evidence that a run gives: "emulated network with a TCP proxy". */
     public static String evidence(RunHeader run) {
         return switch (run.backendDescription().kind()) {
             case SIMULATED -> "simulation";
             case EXISTING -> "existing cluster";
             case EMULATED -> "emulated network with " + switch (LinkKind.of(run).orElseThrow()) {
-                case PACKETS -> "packet links";
+                case PACKETS -> "latency added to each IP packet";
                 case NONE -> "direct connections between nodes";
                 default -> "a TCP proxy";
             };

@@ -47,17 +47,18 @@ record DowntimeSection(Configurations run) {
         String victim = run.facts().nobodyLeads() ? "the failed node" : "the leader";
         Tables.collapsed(section, "first-writes", "Time to first write", "Time to first write runs from the fault "
                 + "until a write sent after the fault is acknowledged. A partition can isolate both a client and "
-                + victim + " from the quorum. No cluster can accept writes from a client that cannot reach a quorum. "
-                + "The table and the verdicts leave out isolated clients.", firstWrites());
+                + victim + " from the quorum. No cluster could accept that client’s writes, so the table and the "
+                + "verdicts leave out isolated clients.", firstWrites());
         Tables.collapsed(section, "availability-table", "Availability", "Longhaul splits the time from the fault to "
                 + "the end of the measurement into 100 ms windows. A window is unavailable if no write was "
-                + "acknowledged in it and a client was kept waiting by a failed or unusually slow write. Availability "
-                + "is the percentage of windows that were available. A write gap runs from the last acknowledged write "
-                + "before an outage to the first one after it.", availability());
+                + "acknowledged in it and a client was waiting for a write that failed or was unusually slow. "
+                + "Availability is the percentage of windows that were available. A write gap runs from the last "
+                + "acknowledged write before an outage to the first one after it.", availability());
         Tables.collapsed(section, "healing-table",
                 RecoveryText.marked("First write after the heal", run.facts().header()),
-                "These trials did not measure recovery. They ended as soon as any region could write again. Clients in "
-                        + "the region that the fault hit may have waited much longer than the table shows.",
+                "The table does not show full recovery, because its trials ended as soon as any region could write "
+                        + "again. Clients in the region that the fault hit may have waited much longer than the table "
+                        + "shows.",
                 healing());
     }
 

@@ -45,7 +45,8 @@ record FailoverSection(Configurations run) {
         Tables.collapsed(section, "failover-table", "Time to leader by fault", "Times are medians unless the column "
                 + "says otherwise. In a cold start of the whole cluster, time to leader is measured from the moment "
                 + "the last node starts. The “Predicted mean” column estimates the mean time to leader with the "
-                + "formula in section 9.2 of Ongaro’s Raft thesis. The column shows two estimates. The first assumes "
+                + "formula in section 9.2 of Ongaro’s Raft thesis. The column shows two estimates of that mean. "
+                + "The first assumes "
                 + "that a vote message is delayed only by network latency. The second uses the measured delay of vote "
                 + "messages, which includes disk syncs. Ongaro’s formula assumes that all links have the same latency; "
                 + "where they do not, ~ marks the prediction as approximate.", table);

@@ -74,7 +74,8 @@ record SafetySection(Configurations run, boolean service) {
                 .text(" lists these operations. " + switch (history.sequential()) {
                     case OK -> "The history does meet the weaker guarantee of sequential consistency.";
                     case ILLEGAL -> "The history is not sequentially consistent either.";
-                    case UNKNOWN -> "The check for sequential consistency reached its limit without a result.";
+                    case UNKNOWN -> "The history may or may not meet the weaker guarantee of sequential "
+                            + "consistency: that check reached its time or memory limit.";
                 }));
     }
 
@@ -188,7 +189,7 @@ record SafetySection(Configurations run, boolean service) {
 
     private String leaders(Cell cell, Example example) {
         Optional<DualLeader.NodeTerm> current = example.leader();
-        return "At the start of the last operation listed above, " + current
+        return "When the operation in the table’s last row started, " + current
                 .map(leader -> run.node(cell, leader.node()) + " was leader in term " + leader.term() + ".")
                 .orElse("the cluster had no leader.")
                 + example.window().stream().flatMap(split -> split.leaders().stream())

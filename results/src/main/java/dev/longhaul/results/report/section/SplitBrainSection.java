@@ -40,8 +40,9 @@ record SplitBrainSection(Configurations run) {
             section.text("No two nodes were leader at the same time in "
                     + Words.count(partitions, "partition trial", "partition trials") + ".");
         }
-        Tables.collapsed(section, "split-brain-table", "Split-brain by fault", "The last six columns count the client "
-                + "operations, on any node, during the periods in which two nodes claimed leadership.", byFault());
+        Tables.collapsed(section, "split-brain-table", "Split-brain by fault", "The last six columns count client "
+                + "operations by outcome. They cover requests to all nodes while two nodes claimed leadership.",
+                byFault());
         OptionalLong clocks = run.facts().analysis.clockError();
         Tables.collapsed(section, "split-brain-windows", "The longest periods with two leaders",
                 "Each row is one period with two leaders. The last five columns count the requests sent to the stale "

@@ -49,9 +49,9 @@ record VerdictsAndTrials(Configurations run) {
                     + "default, the heartbeat interval is half the minimum election timeout.");
         }
         if (run.facts().products()) {
-            section.text("The verdicts in this table use the objectives for failover, elections and write latency. "
-                    + "They can differ from the verdicts at the top of this report and on the decision page, which use "
-                    + "the RTO and RPO.");
+            section.text("This table judges each configuration by its failover, elections and write latency. "
+                    + "The verdicts at the top of this report and on the decision page judge it by the RTO and RPO "
+                    + "instead, so they can differ. Use those verdicts to choose a product.");
         } else {
             section.text("A paused leader keeps its role if the pause is shorter than the minimum election timeout "
                     + "minus the heartbeat interval. "
@@ -119,8 +119,7 @@ record VerdictsAndTrials(Configurations run) {
                     + "the length of any host stall, and three times the error in the emulated RTT. Longhaul excludes "
                     + "a trial from a metric if the trial’s measurement error "
                     + "exceeds " + Numbers.percent(TrialError.SMALL) + " of that metric’s median. A steady-state "
-                    + "measurement is discarded if the emulated RTT was too far from its target. The RTT is allowed "
-                    + "to miss its target by up to "
+                    + "measurement is discarded if the emulated RTT differed from its target by more than "
                     + Numbers.percent(TrialError.SMALL) + " of the minimum election timeout.")
                     .table("Excluded trials", table);
         }

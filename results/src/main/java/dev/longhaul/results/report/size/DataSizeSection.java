@@ -61,10 +61,11 @@ public record DataSizeSection(Facts facts) {
         if (!all.isEmpty()) {
             section.note("Times are medians, and “over” marks a lower bound. Each link between two nodes was limited "
                     + "to the bandwidth shown. “Minimum time” is how long it takes to send the preloaded data (the "
-                    + "fill) at that bandwidth, without compression. Write downtime is the longest wait for a "
-                    + "successful write in any trial and client region. Write latency is the median in the slowest "
-                    + "client region. For comparison, “before” gives the same figure for the last "
-                    + Numbers.duration(TransferTimes.BASELINE) + " of writes before the operation. “Keys intact” "
+                    + "fill) at that bandwidth, without compression. Write downtime is a maximum: the longest that any "
+                    + "client region waited for a successful write in any trial. Write latency is the median in the "
+                    + "slowest client region. For comparison, “before” gives the write latency for the last "
+                    + Numbers.duration(TransferTimes.BASELINE) + " of writes before the catch-up, replacement or "
+                    + "restore. “Keys intact” "
                     + "counts the preloaded keys that were read back with the right value, summed over the trials that "
                     + "finished. A key whose read got no answer does not count as lost.");
         }
@@ -74,10 +75,10 @@ public record DataSizeSection(Facts facts) {
 
     private static String definition(TrialKind kind) {
         return switch (kind) {
-            case CATCH_UP -> "A follower restarts so far behind the leader that it needs a snapshot. Catch-up is timed "
-                    + "from the restart until the follower has the leader’s data and can vote.";
-            case REPLACE -> "An empty node replaces a lost follower. The time runs from the first step of the "
-                    + "procedure until the new node has the leader’s data and can vote.";
+            case CATCH_UP -> "This test restarts a follower that has missed enough writes to need a snapshot. Catch-up "
+                    + "is timed from the restart until the follower has the leader’s data and can vote.";
+            case REPLACE -> "This test replaces a lost follower with a new node that has no data. The time runs from "
+                    + "the first step of the procedure until the new node has the leader’s data and can vote.";
             default -> "All nodes are lost, and a backup is restored into an empty cluster. The time runs from the "
                     + "first step of the procedure until every node has the data and can vote. It does not include "
                     + "taking the backup or fetching it from remote storage.";

@@ -20,9 +20,10 @@ import java.util.stream.Collectors;
 final class SizePicture {
     private static final String ID = "data-size-chart";
     private static final String TITLE = "Failover and catch-up by data size";
-    private static final String DESCRIPTION = "Each mark is the median of one system with one fill. The left panel "
+    private static final String DESCRIPTION = "Each mark is the median time for one system at one size of preloaded "
+            + "data. The left panel "
             + "shows write downtime after a leader kill, and the right panel the time that a follower needs to catch "
-            + "up. Both axes are logarithmic. Marks of the same size are moved sideways so that all are visible.";
+            + "up. Both axes are logarithmic. Marks for the same data size are moved sideways so that all are visible.";
 
     private final Facts facts;
     private final List<Cell> cells;
