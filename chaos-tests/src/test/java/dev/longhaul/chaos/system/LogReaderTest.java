@@ -66,6 +66,16 @@ class LogReaderTest {
     }
 
     @Test
+    void aVoluntaryStepDownEndsLeadershipOnPostgresql() {
+        String line = OPENBAO.formatted("stepping down from active operation to standby", "");
+
+        for (String system : List.of("openbao-postgres", "openbao-patroni", "openbao-replica")) {
+            assertEquals(List.of(Optional.of(Role.Follower)),
+                    reader(system, 0).read(line).stream().map(Sign::role).toList(), system);
+        }
+    }
+
+    @Test
     void anElectedNodeIsActiveOnlyWhenItsSetUpIsComplete() {
         LogReader reader = reader("openbao", 1);
         String complete = OPENBAO.formatted("post-unseal setup complete", "");
