@@ -379,9 +379,9 @@ final class TrialQueue {
         return finished + sum(lane -> true, lane -> lane.running) + TrialWords.total(pending());
     }
 
-    /** Returns whether any fault has a usable timing. */
-    synchronized boolean hasTimedFault() {
-        return sum(Lane::isFault, lane -> lane.precise) > 0;
+    /** Returns whether any fault of these kinds has a usable timing. */
+    synchronized boolean hasTimedFault(Predicate<TrialKind> kinds) {
+        return sum(lane -> lane.isFault() && kinds.test(lane.type.kind()), lane -> lane.precise) > 0;
     }
 
     private int sum(Predicate<Lane> which, ToIntFunction<Lane> counter) {

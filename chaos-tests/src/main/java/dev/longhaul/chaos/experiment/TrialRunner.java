@@ -16,6 +16,7 @@ import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.util.EnumSet;
 import java.util.List;
@@ -174,8 +175,12 @@ final class TrialRunner {
                 return run(entry, time, attempt + 1);
             }
         }
+        boolean restartedBefore = queue.hasTimedFault(kind -> kind == TrialKind.KILL || kind == TrialKind.REGION_LOSS);
         account(entry, name, streams.seed(), result);
-        requireAllNodes(result);
+        if (lostNode(result)) {
+            requireHang(restartedBefore);
+            return false;
+        }
         return result.reusable() && !mayBeBackingOff(result);
     }
 
@@ -241,7 +246,7 @@ final class TrialRunner {
         if (overloadStreak >= MAX_STREAK) {
             log.skip(queue, LeftOut.BUSY);
         } else if (streak.overall() >= MAX_STREAK
-                && (!queue.hasTimedFault() || streak.kinds() >= queue.failoverTypes())) {
+                && (!queue.hasTimedFault(any -> true) || streak.kinds() >= queue.failoverTypes())) {
             // The steady-state trial still runs, because it measures how often such a cluster has no leader.
             log.skip(queue, other -> other.stage() != Stage.STEADY_STATE, NO_LEADER);
         } else if (streak.ofKind() >= MAX_STREAK && type.stage() != Stage.STEADY_STATE) {
@@ -254,10 +259,18 @@ final class TrialRunner {
         return result.outcome() == Outcome.CENSORED || result.outcome() == Outcome.FAILED_TO_START;
     }
 
-    /** A product's node that stays down is a finding, and later trials on the damaged cluster would mislead. */
-    private void requireAllNodes(TrialResult result) {
-        if (!cell.own() && result.outcome() == Outcome.NOT_HEALED && !cluster.view().allUp()
-                && !NotCounted.isStarved(result.reason())) {
+    private boolean lostNode(TrialResult result) {
+        return !cell.own() && result.outcome() == Outcome.NOT_HEALED && !cluster.view().allUp()
+                && !NotCounted.isStarved(result.reason());
+    }
+
+    /**
+     * Ends the configuration if a product's node exited or could never restart, because the descriptor may be wrong.
+     * A node that merely hangs after earlier restarts worked is a finding, and later trials get a new cluster.
+     */
+    private void requireHang(boolean restartedBefore) {
+        if (!restartedBefore || cluster.view().nodes().stream()
+                .anyMatch(node -> !node.up() && !cluster.lastWords(node.id()).isEmpty())) {
             throw new ClusterFailure("a node of " + cell.system() + " exited unexpectedly or did not restart: "
                     + cluster.view().nodes().stream().filter(node -> !node.up()).map(node -> {
                         String output = cluster.lastWords(node.id());

@@ -10,6 +10,7 @@ import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.PairProbe;
 import dev.longhaul.results.record.TrialRecord.Phases;
@@ -338,7 +339,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         }
         outcome = Outcome.NOT_HEALED;
         boolean node = left.stream().anyMatch(effect -> !effect.fault().kind().nature().onLinks());
-        reason(up ? node ? "a node did not recover in time" : "a link was not restored" : "a node did not restart");
+        reason(up ? node ? "a node did not recover in time" : "a link was not restored" : TrialRecord.NO_RESTART);
         return false;
     }
 

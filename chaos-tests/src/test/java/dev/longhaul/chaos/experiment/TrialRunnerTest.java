@@ -251,7 +251,7 @@ class TrialRunnerTest {
                 .containsExactly(new LeftOut(REGION_LOSS, 5 - counts(run, REGION_LOSS).get(0).intValue(), NO_LEADER));
     }
 
-    private static CellPlan asProduct(CellPlan plan) {
+    static CellPlan asProduct(CellPlan plan) {
         return new CellPlan(new Cell(plan.cell().world(), "another", plan.cell().timeouts(), plan.cell().protection()),
                 plan.system(), plan.trials(), plan.rounds(), plan.underLoad(), plan.workload(), plan.never());
     }
@@ -333,25 +333,6 @@ class TrialRunnerTest {
 
         assertThat(run.trials()).hasSize(4).noneMatch(trial -> trial.valid() || trial.outcome() == Outcome.OK);
         assertThat(skipped(run)).isEmpty();
-    }
-
-    @Test
-    void aProductNodeThatDoesNotRestartIsReportedWithItsOutput() throws Exception {
-        ScheduledRun scheduled = failovers(2).withFaults(new Altered() {
-            @Override
-            public Effect heal(Cluster cluster, Effect effect) {
-                return effect;
-            }
-
-            @Override
-            public String lastWords(int node) {
-                return "status 1; it printed: no database";
-            }
-        }).withCells(TrialRunnerTest::asProduct);
-        scheduled.run(runs);
-
-        assertThat(scheduled.printed()).containsPattern("NOT MEASURED: a node of another exited unexpectedly or did "
-                + "not restart: n\\d with status 1; it printed: no database");
     }
 
     @Test

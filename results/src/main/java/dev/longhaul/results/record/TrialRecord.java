@@ -30,6 +30,8 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
         Optional<TransferRecord> transfer) implements RunLine {
     /** Begins the reason of a trial that is invalid because other programs starved its nodes of CPU time. */
     public static final String STARVED = "the host was busy: other programs saturated its CPUs for ";
+    /** Part of the reason of a trial whose node was not ready in time after its restart. */
+    public static final String NO_RESTART = "a node did not restart";
 
     /** A trial that moved no data. */
     public TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,

@@ -142,9 +142,14 @@ public final class Drill {
 
     /** The latest trial is not valid. */
     public Drill invalid(String reason) {
+        return ended(trials.get(trials.size() - 1).outcome(), false, reason);
+    }
+
+    /** Replaces how the latest trial ended. */
+    public Drill ended(TrialRecord.Outcome outcome, boolean valid, String reason) {
         TrialRecord last = trials.remove(trials.size() - 1);
         trials.add(new TrialRecord(last.t(), last.cluster(), last.trial(), last.cell(), last.backend(), last.kind(),
-                last.suites(), last.seed(), last.cap(), last.phases(), last.outcome(), false, reason, last.leader(),
+                last.suites(), last.seed(), last.cap(), last.phases(), outcome, valid, reason, last.leader(),
                 last.before(), last.after(), last.traffic(), last.recovery(), last.transfer()));
         return this;
     }

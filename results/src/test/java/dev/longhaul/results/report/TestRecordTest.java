@@ -6,6 +6,7 @@ import static dev.longhaul.results.report.DecisionPageTest.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.decision.Goals;
@@ -16,6 +17,7 @@ import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.finding.FindingList;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
 import dev.longhaul.results.report.finding.FindingList.Entry;
@@ -108,6 +110,14 @@ class TestRecordTest {
     void anOutageThatOutlastsItsTrialIsAFinding() {
         assertHas(ids(new Drill().trial(TrialKind.REGION_LOSS).write("eu", 1100, 1500, Outcome.OK)
                 .write("ap", 1100, 3000, Outcome.UNKNOWN)).toString(), "no-failover-region-loss");
+    }
+
+    @Test
+    void aNodeThatDoesNotRestartIsAFindingButAFailedLinkIsNot() {
+        assertTrue(ids(kills(strict(), 500).ended(TrialRecord.Outcome.NOT_HEALED, true, TrialRecord.NO_RESTART))
+                .contains("no-recovery-kill"));
+        assertFalse(ids(kills(strict(), 500).ended(TrialRecord.Outcome.NOT_HEALED, true, "a link was not restored"))
+                .contains("no-recovery-kill"));
     }
 
     @Test

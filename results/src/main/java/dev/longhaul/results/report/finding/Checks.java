@@ -281,7 +281,9 @@ final class Checks {
                 .collect(Collectors.groupingBy(TrialRecord::kind, TreeMap::new, Collectors.toList()))
                 .forEach((kind, ran) -> {
                     List<TrialRecord> stuck = ran.stream()
-                            .filter(trial -> trial.outcome() == TrialRecord.Outcome.NOT_RECOVERED).toList();
+                            .filter(trial -> trial.outcome() == TrialRecord.Outcome.NOT_RECOVERED
+                                    || trial.reason().contains(TrialRecord.NO_RESTART))
+                            .toList();
                     Check check = Check.of(name("no-recovery", kind), stuck.size()
                             + ran.stream().filter(trial -> trial.outcome() == TrialRecord.Outcome.OK).count());
                     all.add(stuck.isEmpty()
