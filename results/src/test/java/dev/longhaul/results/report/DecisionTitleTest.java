@@ -50,8 +50,8 @@ class DecisionTitleTest {
 
     @Test
     void theFastestProductThatPassesIsRecommended() {
-        assertEquals("etcd and OpenBao provisionally met the objectives; etcd had the least write downtime: 2.2 s"
-                + " after a leader kill (OpenBao: 8 s)", title(three()));
+        assertEquals("etcd is recommended, with the least write downtime: 2.2 s after a leader kill (OpenBao: 8 s)."
+                + " Both provisionally met the objectives", title(three()));
     }
 
     @Test
@@ -71,7 +71,7 @@ class DecisionTitleTest {
     void aProductThatIsFastOnlyAfterAKillIsRankedByItsSlowestFault() {
         Drill drill = tried(new Drill(), "zookeeper", "ZooKeeper, a coordination service", 2000)
                 .trial(TrialKind.CUT_OFF).write("eu", 1100, 9000, Outcome.OK);
-        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "etcd had the least write downtime",
+        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "etcd is recommended",
                 "ZooKeeper: 8 s after a leader partition");
     }
 

@@ -117,7 +117,7 @@ class RecoveryReportTest {
         Map<String, String> files = DecisionPageTest.files(partitions(passing(), 30, 1000, 2000, 31_000));
         for (String page : List.of(Report.PAGE, Report.DECISION)) {
             assertHas(firstScreen(files.get(page)), "provisionally met",
-                    ". Slow recovery: store took up to 31.5 s after a 30 s partition");
+                    ". Slow recovery: store took up to 31.5 s from the end of a 30 s partition");
         }
         assertHas(new ReportParts(files.get(Report.DECISION)).part("verdicts").text(),
                 "No trial missed an objective. Recovery took up to 31.5 s");

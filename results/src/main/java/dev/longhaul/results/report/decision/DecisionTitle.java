@@ -90,9 +90,9 @@ public final class DecisionTitle {
                     + name(best.get(1));
         }
         if (passing.size() > 1) {
-            return passed + "; " + fastest(best) + ": " + downtime(first) + " ("
+            return name(first) + " is recommended, with the least write downtime: " + downtime(first) + " ("
                     + (passing.size() > 2 ? "next is " : "") + name(passing.get(1)) + ": "
-                    + downtime(passing.get(1), first) + ")";
+                    + downtime(passing.get(1), first) + "). " + (passing.size() > 2 ? passed : "Both" + met(passing));
         }
         boolean only = ranking.products().size() > 1 && unknown(ranking.products()) == 0;
         return (only ? "Only " : "") + passed + ": write downtime is " + downtime(first);

@@ -171,7 +171,7 @@ public final class RecordPage {
         List<String> others = subjects.stream().filter(one -> !measured.contains(one)).map(Subject::name).toList();
         section.text(others.isEmpty()
                 ? ""
-                : "Not measured for " + Words.list(others)
+                : "Not measured for " + (measured.isEmpty() && others.size() > 1 ? "any system" : Words.list(others))
                         + ": no valid region-loss trial had clients outside the lost region.");
     }
 

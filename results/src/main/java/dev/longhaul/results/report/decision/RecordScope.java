@@ -95,9 +95,8 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         run.systems().forEach(system -> systems.row(system(system)));
         section.grid(systems);
         if (run.systems().stream().anyMatch(system -> IMAGE_ID.matcher(system.image()).find())) {
-            section.note("The 12 characters after each image name are the start of its image ID, as shown by “docker "
-                    + "images”. Registry digests are not recorded. Software that carried the traffic between the "
-                    + "nodes: " + run.systems().stream()
+            section.note("Each image’s ID is in parentheses, shortened as in “docker images”. Longhaul does not record "
+                    + "registry digests. The following software emulated the network: " + run.systems().stream()
                             .map(SystemRecord::links).filter(links -> !links.isEmpty()).distinct()
                             .collect(Collectors.joining("; "))
                     + ".");

@@ -34,9 +34,9 @@ public record SlowRecovery(Facts facts, Cell cell, RecoveryTimes fault, Sample t
                 + RecoveryText.configuration(facts, slow.cell) + " took " + slow.text()).orElse("");
     }
 
-    /** Returns "up to 31 s after a 30 s partition", or "over 90 s after ..." if a trial ended first. */
+    /** Returns "up to 31 s from the end of a 30 s partition", or "over 90 s ..." if a trial ended first. */
     public String text() {
         return RecoveryText.marked((times.n() > 1 && times.censoredCount() == 0 ? "up to " : "") + Words.longest(times)
-                + " after a " + RecoveryText.fault(fault, facts.header().leaderless(cell)), facts.header());
+                + " from the end of a " + RecoveryText.fault(fault, facts.header().leaderless(cell)), facts.header());
     }
 }

@@ -22,6 +22,7 @@ import dev.longhaul.results.report.recovery.KernelAdvice;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.section.ServiceSummary;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -46,6 +47,7 @@ final class Summary {
         if (facts.products() || facts.severalFills()) {
             products(top);
         } else {
+            confidence(top);
             costs(top);
             verdicts(top);
         }
@@ -82,8 +84,33 @@ final class Summary {
         }
     }
 
+    /** Says how much evidence supports a recommendation that passes in every topology. */
+    private void confidence(Section top) {
+        IntSummaryStatistics n = described().stream()
+                .mapToInt(result -> facts.figures(result.cell()).timeToLeader().n()).summaryStatistics();
+        if (!allPass() || n.getMax() == 0) {
+            return;
+        }
+        boolean simulated = facts.backend().simulated();
+        boolean confirmed = described().stream().map(Status::of).allMatch(Status.PASS::equals);
+        top.text(new Prose().strong("Confidence:").text((confirmed
+                ? " all objectives are confirmed, with "
+                : " some objectives are unconfirmed after ") + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
+                + Words.count(n.getMax(), simulated ? "simulated failover" : "real failover",
+                        simulated ? "simulated failovers" : "real failovers")
+                + (n.getCount() > 1 ? " per topology." : ".")));
+    }
+
+    private boolean allPass() {
+        return described().stream().map(Status::of).allMatch(Status::passes);
+    }
+
+    private List<CellResult> described() {
+        return facts.worlds().stream().flatMap(topology -> described(topology).stream()).toList();
+    }
+
     private void costs(Section top) {
-        List<CellResult> rows = facts.worlds().stream().flatMap(topology -> described(topology).stream()).toList();
+        List<CellResult> rows = described();
         List<String> settings = rows.stream().map(result -> facts.text(result.cell())).distinct().toList();
         Grid grid = new CostTable(facts, rows).grid("Topology",
                 result -> Value.of(result.cell().world()).note(roundTrips(result.cell().world()))
@@ -131,7 +158,7 @@ final class Summary {
             case SPURIOUS_PER_DAY -> VerdictWords.limit(objective.metric(), limit).replace("fewer than", "under");
             case TIME_TO_FIRST_WRITE -> "writes resume within " + Numbers.duration(limit);
             case WRITE_FACTOR ->
-                "write latency within " + Numbers.significant(limit) + "× its network and disk minimum";
+                "writes take at most " + Numbers.significant(limit) + "× the unavoidable network and disk time";
             default -> VerdictWords.limit(objective.metric(), limit);
         };
     }
@@ -149,10 +176,8 @@ final class Summary {
     private Prose legend() {
         Prose legend = Prose.of(("Times are medians. CI is the 95% confidence interval. " + RecoveryText.caveat(facts))
                 .strip());
-        List<CellResult> shown = facts.products()
-                ? List.of()
-                : facts.worlds().stream().flatMap(topology -> described(topology).stream()).toList();
-        if (shown.stream().map(Status::of).anyMatch(Status.PROVISIONAL::equals)) {
+        List<CellResult> shown = facts.products() ? List.of() : described();
+        if (!allPass() && shown.stream().map(Status::of).anyMatch(Status.PROVISIONAL::equals)) {
             legend.text(" A pass is provisional if the run was too short to confirm every objective.");
         }
         if (shown.stream().anyMatch(result -> result.twin().filter(Twin::disagrees).isPresent())) {

@@ -51,7 +51,8 @@ record DowntimeSection(Configurations run) {
                 + "verdicts leave out isolated clients.", firstWrites());
         Tables.collapsed(section, "availability-table", "Availability", "Longhaul splits the time from the fault to "
                 + "the end of the measurement into 100 ms windows. A window is unavailable if no write was "
-                + "acknowledged in it and a client was waiting for a write that failed or was unusually slow. "
+                + "acknowledged in it while a client waited for a slow or failed write. A write is slow if it takes "
+                + "over 100 ms longer than the client’s median write. "
                 + "Availability is the percentage of windows that were available. A write gap runs from the last "
                 + "acknowledged write before an outage to the first one after it.", availability());
         Tables.collapsed(section, "healing-table",
