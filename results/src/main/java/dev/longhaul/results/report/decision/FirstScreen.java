@@ -154,8 +154,8 @@ final class FirstScreen {
                 product -> name(product).note(
                         (product.best() && products.size() > 1 ? "Recommended · " : "") + product.status().label())))
                 .compact();
-        columns.forEach(column -> grid.row(line(head(column).note(column.isRecovery() ? "after the fault ends" : ""),
-                products,
+        columns.forEach(column -> grid.row(line(
+                head(column).note(column == Column.RECOVERY ? "after the fault ends" : ""), products,
                 product -> column.answer.apply(product).brief(product.cell()).link(column.section))));
         if (!facts.nobodyLeads() && !facts.backend().existingCluster()) {
             grid.row(line(Product.timeoutsHead(), products,

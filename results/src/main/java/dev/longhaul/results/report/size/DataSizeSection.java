@@ -63,8 +63,8 @@ public record DataSizeSection(Facts facts) {
                     + "to the bandwidth shown. “Minimum time” is how long it takes to send the preloaded data (the "
                     + "fill) at that bandwidth, without compression. Write downtime is a maximum: the longest that any "
                     + "client region waited for a successful write in any trial. Write latency is the median in the "
-                    + "slowest client region. For comparison, “before” gives the write latency for the last "
-                    + Numbers.duration(TransferTimes.BASELINE) + " of writes before the catch-up, replacement or "
+                    + "slowest client region. The figure labeled “before” is a baseline, measured for "
+                    + Numbers.duration(TransferTimes.BASELINE) + " ahead of the catch-up, replacement or "
                     + "restore. “Keys intact” "
                     + "counts the preloaded keys that were read back with the right value, summed over the trials that "
                     + "finished. A key whose read got no answer does not count as lost.");
