@@ -178,7 +178,7 @@ final class TrialRunner {
         boolean restartedBefore = queue.hasTimedFault(kind -> kind == TrialKind.KILL || kind == TrialKind.REGION_LOSS);
         account(entry, name, streams.seed(), result);
         if (lostNode(result)) {
-            requireHang(restartedBefore);
+            giveUpIfRestartIsBroken(restartedBefore);
             return false;
         }
         return result.reusable() && !mayBeBackingOff(result);
@@ -268,7 +268,7 @@ final class TrialRunner {
      * Ends the configuration if a product's node exited or could never restart, because the descriptor may be wrong.
      * A node that merely hangs after earlier restarts worked is a finding, and later trials get a new cluster.
      */
-    private void requireHang(boolean restartedBefore) {
+    private void giveUpIfRestartIsBroken(boolean restartedBefore) {
         if (!restartedBefore || cluster.view().nodes().stream()
                 .anyMatch(node -> !node.up() && !cluster.lastWords(node.id()).isEmpty())) {
             throw new ClusterFailure("a node of " + cell.system() + " exited unexpectedly or did not restart: "

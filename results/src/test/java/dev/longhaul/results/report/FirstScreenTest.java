@@ -47,6 +47,7 @@ class FirstScreenTest {
         assertEquals(3, screen.split("Recommended", -1).length - 1, screen);
         assertTrue(screen.contains("△ Fragile A 75 ms pause"), screen);
         assertTrue(screen.contains("simulated p99"), screen);
+        assertTrue(screen.contains("Confidence: some objectives are unconfirmed after 11 to 12 real"), screen);
     }
 
     @Test
@@ -55,6 +56,7 @@ class FirstScreenTest {
         assertTrue(screen.contains("800-1200 ms election timeouts are best but miss an objective in single-zone"),
                 screen);
         assertTrue(screen.contains("(limit 1 ms)"), screen);
+        assertFalse(screen.contains("Confidence:"), screen);
         assertFalse(screen.contains("Recommended") || screen.contains("simulated"), screen);
     }
 

@@ -86,23 +86,28 @@ final class Summary {
 
     /** Says how much evidence supports a recommendation that passes in every topology. */
     private void confidence(Section top) {
-        IntSummaryStatistics n = described().stream()
-                .mapToInt(result -> facts.figures(result.cell()).timeToLeader().n()).summaryStatistics();
-        if (!allPass() || n.getMax() == 0) {
+        if (!statesConfidence()) {
             return;
         }
+        IntSummaryStatistics n = failovers();
         boolean simulated = facts.backend().simulated();
         boolean confirmed = described().stream().map(Status::of).allMatch(Status.PASS::equals);
         top.text(new Prose().strong("Confidence:").text((confirmed
-                ? " all objectives are confirmed, with "
+                ? " all objectives are confirmed. The evidence includes "
                 : " some objectives are unconfirmed after ") + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
                 + Words.count(n.getMax(), simulated ? "simulated failover" : "real failover",
                         simulated ? "simulated failovers" : "real failovers")
                 + (n.getCount() > 1 ? " per topology." : ".")));
     }
 
-    private boolean allPass() {
-        return described().stream().map(Status::of).allMatch(Status::passes);
+    private boolean statesConfidence() {
+        return !facts.severalFills() && failovers().getMax() > 0
+                && described().stream().map(Status::of).allMatch(Status::passes);
+    }
+
+    private IntSummaryStatistics failovers() {
+        return described().stream().mapToInt(result -> facts.figures(result.cell()).timeToLeader().n())
+                .summaryStatistics();
     }
 
     private List<CellResult> described() {
@@ -177,7 +182,7 @@ final class Summary {
         Prose legend = Prose.of(("Times are medians. CI is the 95% confidence interval. " + RecoveryText.caveat(facts))
                 .strip());
         List<CellResult> shown = facts.products() ? List.of() : described();
-        if (!allPass() && shown.stream().map(Status::of).anyMatch(Status.PROVISIONAL::equals)) {
+        if (shown.stream().map(Status::of).anyMatch(Status.PROVISIONAL::equals) && !statesConfidence()) {
             legend.text(" A pass is provisional if the run was too short to confirm every objective.");
         }
         if (shown.stream().anyMatch(result -> result.twin().filter(Twin::disagrees).isPresent())) {
