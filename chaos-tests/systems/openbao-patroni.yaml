@@ -98,6 +98,22 @@ processes:
             rewind: {username: rewinder, password: "${secret.database}"}
           parameters: {unix_socket_directories: /tmp}
     ready: ready to accept
+    # The old primary may need pg_rewind first, and Patroni appoints a synchronous standby up to 10 s later.
+    healthy:
+      - python3
+      - -c
+      - |
+        import json, sys, urllib.request
+        def get(path):
+            return json.load(urllib.request.urlopen("http://${listen.rest}/" + path))
+        status = get("patroni")
+        if status["role"] not in ("primary", "master"):
+            sys.exit(0 if status.get("replication_state") == "streaming" else "the standby is not streaming")
+        modes = [standby["sync_state"] for standby in status.get("replication", []) if standby["state"] == "streaming"]
+        if len(modes) < len(get("cluster")["members"]) - 1:
+            sys.exit("a standby has not caught up")
+        if get("config").get("synchronous_mode") and set(modes) == {"async"}:
+            sys.exit("no standby is synchronous")
 
   haproxy:
     images: ["haproxy:2.6.12", "longhaul/haproxy:2.6.12"]

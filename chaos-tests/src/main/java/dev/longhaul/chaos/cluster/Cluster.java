@@ -104,6 +104,12 @@ public interface Cluster extends AutoCloseable {
         return false;
     }
 
+    /** Waits until the supporting processes pass their health checks. At the deadline, describes one that fails. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<String> awaitHealthy(long deadline) {
+        return Optional.empty();
+    }
+
     /** Asks whoever leads to hand its leadership to a node; whether anybody was asked. Await what comes of it. */
     default boolean handOver(int node) {
         return false;

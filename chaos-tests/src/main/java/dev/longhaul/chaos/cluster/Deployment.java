@@ -154,6 +154,12 @@ public interface Deployment {
         return Optional.empty();
     }
 
+    /** Runs the health checks of the supporting processes once, and describes the first failure. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<String> unhealthy() throws InterruptedException {
+        return Optional.empty();
+    }
+
     /** What a node has printed, as people may see it: without what was agreed at the set-up. */
     default String shown(String printed) {
         return printed;

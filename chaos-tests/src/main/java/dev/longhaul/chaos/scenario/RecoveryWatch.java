@@ -118,6 +118,7 @@ final class RecoveryWatch {
             return Optional.empty();
         }
         long deadline = mayWait ? Math.min(latestEnd, Math.max(healed, restored) + limit()) : 0;
+        Optional<String> unhealthy = awaitHealthy(deadline);
         Optional<String> missing = probe.isPresent()
                 ? measure(probe.get(), healed, deadline)
                 : awaitFollowers(deadline);
@@ -127,7 +128,19 @@ final class RecoveryWatch {
         }
         long waited = cluster.now() - from;
         reset();
-        return missing.map(what -> what + " within " + TrialSteps.seconds(waited) + " of the heal");
+        return unhealthy.or(() -> missing)
+                .map(what -> what + " within " + TrialSteps.seconds(waited) + " of the heal");
+    }
+
+    /** Redundancy is restored only when the supporting processes, such as database standbys, are healthy too. */
+    private Optional<String> awaitHealthy(long deadline) {
+        if (cluster.awaitHealthy(0).isEmpty()) {
+            return Optional.empty();
+        }
+        long begun = cluster.now();
+        Optional<String> failure = cluster.awaitHealthy(deadline);
+        restoreEnded(begun, failure.isEmpty());
+        return failure;
     }
 
     private Optional<String> awaitFollowers(long deadline) {

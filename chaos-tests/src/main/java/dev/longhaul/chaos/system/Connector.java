@@ -32,6 +32,12 @@ public interface Connector extends AutoCloseable {
      */
     HttpAnswer ask(InetSocketAddress node, HttpAsked asked, Duration within) throws IOException, InterruptedException;
 
+    /** Like {@link #ask}, for a frequent request with a short timeout. The call may ignore an interrupt. */
+    default HttpAnswer poll(InetSocketAddress node, HttpAsked asked, Duration within)
+            throws IOException, InterruptedException {
+        return ask(node, asked, within);
+    }
+
     /** Opens a response of any length. Reading fails once the time is over. */
     default InputStream download(InetSocketAddress node, HttpAsked asked, Duration within)
             throws IOException, InterruptedException {

@@ -36,6 +36,12 @@ final class Connectors implements Connector {
     }
 
     @Override
+    public HttpAnswer poll(InetSocketAddress node, HttpAsked asked, Duration within)
+            throws IOException, InterruptedException {
+        return all.get(Protocols.of(asked.method())).poll(node, asked, within);
+    }
+
+    @Override
     public InputStream download(InetSocketAddress node, HttpAsked asked, Duration within)
             throws IOException, InterruptedException {
         return all.get(Protocols.of(asked.method())).download(node, asked, within);

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,8 @@ final class DescribedDeployment extends DescribedNodes {
     private final List<String> images;
     private final Set<Watch.Running> running = ConcurrentHashMap.newKeySet();
     private final Map<Integer, DescribedWatch> lives = new ConcurrentHashMap<>();
+    /** Each node's variables. Of those that a poll can use, only the secrets ever change. */
+    private final Map<Integer, Map<String, String>> pollValues = new ConcurrentHashMap<>();
     private volatile Optional<ClusterLogs> logs = Optional.empty();
     private volatile boolean usable;
 
@@ -137,9 +140,10 @@ final class DescribedDeployment extends DescribedNodes {
 
     /** What the node answers to a poll. */
     Optional<HttpAnswer> ask(int node, Poll poll, Duration within) throws InterruptedException {
-        Map<String, String> values = names.of(node);
+        Map<String, String> values = new HashMap<>(pollValues.computeIfAbsent(node, names::of));
+        values.putAll(names.secrets());
         try {
-            return Optional.of(send(node, poll.ask().with(values), within))
+            return Optional.of(connector.poll(nodes.get(node), poll.ask().with(values), within))
                     .filter(answer -> poll.when().holds(answer, values));
         } catch (IOException silent) {
             return Optional.empty();
@@ -202,6 +206,11 @@ final class DescribedDeployment extends DescribedNodes {
             Thread.currentThread().interrupt();
             throw new SystemFailure("interrupted while waiting for " + system.name() + " to recover", interrupted);
         }
+    }
+
+    @Override
+    public Optional<String> unhealthy() throws InterruptedException {
+        return new HealthChecks(names, ground).firstFailure();
     }
 
     @Override

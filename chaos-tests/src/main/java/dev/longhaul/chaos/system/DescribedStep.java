@@ -53,7 +53,7 @@ record DescribedStep(ManualTask task, ClusterNames names, Ground ground, Set<Int
             boolean done = ran.good() && task.prints().map(said -> said.matcher(ran.printed().strip()).find())
                     .orElse(true);
             if (!done) {
-                return Optional.of(ClusterNames.node(process) + " " + told(ran));
+                return Optional.of(ClusterNames.node(process) + " " + told(ran, names));
             }
         }
         return Optional.empty();
@@ -83,7 +83,7 @@ record DescribedStep(ManualTask task, ClusterNames names, Ground ground, Set<Int
         return best;
     }
 
-    private String told(Ran ran) {
+    static String told(Ran ran, ClusterNames names) {
         String printed = names.withoutSecrets(ran.printed().strip().replaceAll("\\s+", " "));
         return (ran.status().isPresent() ? "exited with status " + ran.status().getAsLong() : "timed out")
                 + (printed.isEmpty() ? "" : ": " + printed.substring(Math.max(0, printed.length() - MOST_SHOWN)));

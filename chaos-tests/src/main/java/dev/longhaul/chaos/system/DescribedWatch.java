@@ -24,7 +24,7 @@ final class DescribedWatch implements Watch {
     private static final long MOST_PRINTED = 256L << 20;
 
     private static final long STEADY_WITHIN = 60_000_000_000L;
-    private static final long LOOK_MILLIS = 100;
+    private static final long LOOK_MILLIS = 500;
     private static final long DRAIN_SECONDS = 2;
     private static final long ID_TIMEOUT = 5_000_000_000L;
     private static final long POLLS_PER_TIMEOUT = 50;
@@ -167,10 +167,14 @@ final class DescribedWatch implements Watch {
         try {
             cluster.started(node, process);
             told.answered(System.nanoTime());
-            while (process.alive() && !cluster.system().roles().polls().isEmpty()) {
+            // A response shows that the node is alive, which saves a round trip through the container engine.
+            boolean responded = false;
+            while (!cluster.system().roles().polls().isEmpty() && (responded && !process.ending() || process.alive())) {
                 for (Poll poll : cluster.system().roles().polls()) {
                     long begun = System.nanoTime();
-                    cluster.ask(node, poll, POLL_WITHIN).flatMap(answer -> poll.leader().map(answer::text))
+                    Optional<HttpAnswer> response = cluster.ask(node, poll, POLL_WITHIN);
+                    responded = response.isPresent();
+                    response.flatMap(answer -> poll.leader().map(answer::text))
                             .ifPresent(leader -> story.polled(cluster.named(leader), System.nanoTime()));
                     Thread.sleep(Math.max(1, (interval(poll) - (System.nanoTime() - begun)) / 1_000_000));
                 }

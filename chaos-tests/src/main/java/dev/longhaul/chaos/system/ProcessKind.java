@@ -22,11 +22,12 @@ import java.util.regex.Pattern;
  * @param user who runs it in its container; empty: the image's user
  * @param capabilities Linux capabilities to add to the engine's defaults, without the prefix {@code CAP_}
  * @param sysctls the settings of its network namespace, by short name
+ * @param healthy a command that succeeds while the process is fit for the next fault; empty if there is none
  */
 public record ProcessKind(String name, List<String> images, Optional<String> build, Optional<Integer> count,
         List<String> regions, List<Port> ports, List<Template> command, Map<String, Template> files,
         Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user, List<String> capabilities,
-        Map<String, String> sysctls) {
+        Map<String, String> sysctls, List<Template> healthy) {
     public ProcessKind {
         sysctls = Map.copyOf(sysctls);
     }
@@ -37,7 +38,7 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
             Map<String, Template> environment, Optional<Pattern> ready, Optional<String> user,
             List<String> capabilities) {
         this(name, images, build, count, regions, ports, command, files, environment, ready, user, capabilities,
-                Map.of());
+                Map.of(), List.of());
     }
 
     /** Runs as the image's user, with the engine's default capabilities. */
@@ -53,7 +54,7 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
         Map<String, String> all = new HashMap<>(sysctls);
         all.putAll(more);
         return new ProcessKind(name, images, build, count, regions, ports, command, files, environment, ready, user,
-                capabilities, all);
+                capabilities, all, healthy);
     }
 
     /** Whether it is Longhaul's own node: its command has arguments alone, and it needs no container. */

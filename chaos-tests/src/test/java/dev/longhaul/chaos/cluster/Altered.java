@@ -5,6 +5,7 @@ import dev.longhaul.chaos.fault.Fault;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
 
 /** A cluster on which faults come about otherwise than they do in virtual time, where each is punctual and certain. */
 public interface Altered {
@@ -33,6 +34,11 @@ public interface Altered {
         return "";
     }
 
+    /** Instead of {@link Cluster#awaitHealthy}. */
+    default Optional<String> awaitHealthy(Cluster cluster, long deadline) {
+        return cluster.awaitHealthy(deadline);
+    }
+
     /** In effect at a moment that is known to within {@code smear} ns only. */
     static Effect late(Cluster cluster, Fault fault, long smear) {
         Effect effect = cluster.apply(fault);
@@ -52,6 +58,7 @@ public interface Altered {
                             case "handOver" -> handOver(cluster, (int) arguments[0]);
                             case "notVotingYet" -> notVotingYet(cluster);
                             case "lastWords" -> lastWords((int) arguments[0]);
+                            case "awaitHealthy" -> awaitHealthy(cluster, (long) arguments[0]);
                             default -> method.invoke(cluster, arguments);
                         };
                     } catch (InvocationTargetException failed) {

@@ -19,6 +19,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +76,36 @@ class RecoveryTrialTest {
         assertThat(result.outcome()).isEqualTo(Outcome.OK);
         assertThat(result.reason()).isEqualTo("n" + result.leader()
                 + " did not rejoin within 38.0 s of the heal, so further trials get a new cluster");
+        assertThat(result.reusable()).isFalse();
+    }
+
+    /** A supporting process fails its health check until this instant. */
+    private static Altered healthyAt(long instant) {
+        return new Altered() {
+            @Override
+            public Optional<String> awaitHealthy(Cluster cluster, long deadline) {
+                cluster.advanceTo(Math.min(deadline, instant));
+                return Optional.of("the standby did not become healthy").filter(failure -> cluster.now() < instant);
+            }
+        };
+    }
+
+    @Test
+    void redundancyAndTheNextTrialWaitForTheHealthChecks() {
+        TrialResult result = run(healthyAt(10 * SECOND), 0, Long.MAX_VALUE);
+
+        RecoveryRecord recovery = result.recovery().orElseThrow();
+        assertThat(recovery.served() - recovery.from()).isBetween(0L, SECOND);
+        assertThat(recovery.redundant()).isEqualTo(10 * SECOND).isLessThanOrEqualTo(result.phases().end());
+        assertThat(result.reusable()).isTrue();
+    }
+
+    @Test
+    void aClusterThatStaysUnhealthyGetsNoFurtherTrial() {
+        TrialResult result = run(healthyAt(Long.MAX_VALUE), 0, Long.MAX_VALUE);
+
+        assertThat(result.recovery().orElseThrow().redundant()).isZero();
+        assertThat(result.reason()).startsWith("the standby did not become healthy within 18.0 s of the heal");
         assertThat(result.reusable()).isFalse();
     }
 

@@ -108,6 +108,29 @@ class ManualStepsTest {
         return came;
     }
 
+    private Optional<String> unhealthy(BiFunction<Integer, String, Ran> answers) throws InterruptedException {
+        DescribedSystem system = DescribedSystem.load("openbao-patroni-strict");
+        Ground ground = new Machines(system.beside(World.load("us-eu-ap")), answers);
+        ClusterNames names = new ClusterNames(system.descriptor(), ground, "run", Optional.empty());
+        names.keep("token", "the-root-token");
+        return new DescribedDeployment(names, system.images(), Optional.empty()).unhealthy();
+    }
+
+    @Test
+    void theHealthCheckRunsInEveryProcessThatHasOne() throws InterruptedException {
+        assertEquals(Optional.empty(), unhealthy((process, command) -> said("")));
+        assertEquals(List.of("n6", "n7", "n8"), commands.stream().map(command -> command.split(" ")[0]).toList());
+    }
+
+    @Test
+    void aFailedHealthCheckNamesTheProcessAndHidesSecrets() throws InterruptedException {
+        String failure = unhealthy((process, command) -> new Ran(OptionalLong.of(process == 7 ? 1 : 0),
+                "not streaming: the-root-token")).orElseThrow();
+
+        assertTrue(failure.matches("patroni n7 did not become healthy .*status 1: not streaming.*"), failure);
+        assertFalse(failure.contains("the-root-token"), failure);
+    }
+
     @Test
     void theStandbyThatHasMostIsPromotedAndTheOthersLookForIt() throws Exception {
         List<Optional<String>> came = taken("postgres-standby", new Fault.Kill(Target.LEADER), Purpose.RECOVERY,

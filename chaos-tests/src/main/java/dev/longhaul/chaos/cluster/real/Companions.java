@@ -10,6 +10,7 @@ import dev.longhaul.chaos.runtime.NodeRuntime;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -21,6 +22,8 @@ import java.util.stream.IntStream;
 /** What the system of one cluster has beside its nodes: it runs before them, and is lost with its region until that comes back. */
 final class Companions {
     private static final long READY_WITHIN = 120_000_000_000L;
+    /** Each check starts a process in a container, which loads the host. */
+    private static final long HEALTH_POLL_MILLIS = 2000;
 
     private final String cluster;
     private final Layout layout;
@@ -122,6 +125,27 @@ final class Companions {
                         + " within " + READY_WITHIN / 1_000_000_000 + " s" + output(process.number));
             }
         }
+    }
+
+    /** Fails unless the processes of a new cluster pass their health checks in time. */
+    void requireHealthy() {
+        awaitHealthy(READY_WITHIN).ifPresent(failure -> {
+            throw new ClusterFailure(failure + " within " + READY_WITHIN / 1_000_000_000 + " s of the setup");
+        });
+    }
+
+    /** Repeats the health checks for up to {@code nanos}, and returns the last failure unless they have passed. */
+    Optional<String> awaitHealthy(long nanos) {
+        long start = System.nanoTime();
+        return ClusterFailure.whileDoing("checking the health of cluster " + cluster, () -> {
+            Optional<String> failure = deployment.unhealthy();
+            while (failure.isPresent() && System.nanoTime() - start < nanos) {
+                Thread.sleep(HEALTH_POLL_MILLIS);
+                journal.check();
+                failure = deployment.unhealthy();
+            }
+            return failure;
+        });
     }
 
     /** Kills these, which are cut off already. */

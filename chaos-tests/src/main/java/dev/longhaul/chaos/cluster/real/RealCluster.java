@@ -149,6 +149,7 @@ public final class RealCluster extends RealTimeCluster {
                     + down.stream().map(node -> "node " + node).collect(Collectors.joining(", "))
                     + down.stream().findFirst().flatMap(deployment::explain).orElse(""));
         }
+        companions.requireHealthy();
     }
 
     /** Starts those of the nodes that do not run yet, and returns whether all of them answer in time. */
@@ -268,6 +269,11 @@ public final class RealCluster extends RealTimeCluster {
     @Override
     public boolean retransmits() {
         return runtime.network().retransmits();
+    }
+
+    @Override
+    public Optional<String> awaitHealthy(long deadline) {
+        return companions.awaitHealthy(deadline - now());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -20,6 +21,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +57,25 @@ final class HttpConnector implements Connector {
         return read(send(node, asked, text(asked), within));
     }
 
+    /** {@link HttpClient} passes each request between three threads, which takes several times as much CPU time. */
+    @Override
+    public HttpAnswer poll(InetSocketAddress node, HttpAsked asked, Duration within)
+            throws IOException, InterruptedException {
+        if (trust.isPresent() || !asked.method().equals("GET") || !asked.body().isEmpty()) {
+            return ask(node, asked, within);
+        }
+        HttpURLConnection connection = (HttpURLConnection) address(node, asked).toURL().openConnection();
+        connection.setInstanceFollowRedirects(false);
+        connection.setConnectTimeout((int) within.toMillis());
+        connection.setReadTimeout((int) within.toMillis());
+        connection.setRequestProperty("Accept", "*/*");
+        asked.headers().forEach(connection::setRequestProperty);
+        int status = connection.getResponseCode();
+        return read(status, status < HttpURLConnection.HTTP_BAD_REQUEST
+                ? connection.getInputStream()
+                : Objects.requireNonNullElseGet(connection.getErrorStream(), InputStream::nullInputStream));
+    }
+
     @Override
     public HttpAnswer upload(InetSocketAddress node, HttpAsked asked, Path body, Duration within)
             throws IOException, InterruptedException {
@@ -86,19 +107,27 @@ final class HttpConnector implements Connector {
 
     private HttpResponse<InputStream> send(InetSocketAddress node, HttpAsked asked, BodyPublisher body, Duration within)
             throws IOException, InterruptedException {
-        URI address = URI.create(scheme + node.getHostString() + ":" + node.getPort() + asked.path());
-        HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(within).method(asked.method(), body);
+        HttpRequest.Builder request = HttpRequest.newBuilder(address(node, asked)).timeout(within)
+                .method(asked.method(), body);
         asked.headers().forEach(request::header);
         return client.send(request.build(), BodyHandlers.ofInputStream());
     }
 
+    private URI address(InetSocketAddress node, HttpAsked asked) {
+        return URI.create(scheme + node.getHostString() + ":" + node.getPort() + asked.path());
+    }
+
     private static HttpAnswer read(HttpResponse<InputStream> response) throws IOException {
-        try (InputStream body = response.body()) {
+        return read(response.statusCode(), response.body());
+    }
+
+    private static HttpAnswer read(int status, InputStream body) throws IOException {
+        try (body) {
             byte[] bytes = body.readNBytes(MOST_ANSWER + 1);
             if (bytes.length > MOST_ANSWER) {
                 throw new IOException("the response is longer than " + MOST_ANSWER + " bytes");
             }
-            return HttpAnswer.of(response.statusCode(), new String(bytes, StandardCharsets.UTF_8));
+            return HttpAnswer.of(status, new String(bytes, StandardCharsets.UTF_8));
         }
     }
 
