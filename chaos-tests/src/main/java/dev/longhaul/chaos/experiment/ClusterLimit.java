@@ -55,6 +55,11 @@ final class ClusterLimit {
         return limit + extra.get();
     }
 
+    /** Returns how many clusters may stay open. Extra ones pause instead of closing, as reopening is costly. */
+    int withPaused() {
+        return limit + extra.peak();
+    }
+
     /** Returns the highest value that the limit can reach. */
     int ceiling() {
         return Math.max(ceiling, extra.ceiling());

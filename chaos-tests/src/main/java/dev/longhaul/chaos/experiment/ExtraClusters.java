@@ -12,15 +12,13 @@ import java.util.function.Supplier;
  */
 final class ExtraClusters {
     private static final long WINDOW = 10_000_000_000L;
-    /** After an overload, the number stays down for this long, because every new cluster costs time to open. */
-    private static final long PENALTY = 60_000_000_000L;
     /** Another cluster may open if the CPUs are then expected to be busy for less than this share of the time. */
     private static final double TARGET = 0.8;
     private static final double SATURATED = 0.85;
-    /** Opening a cluster overloads the host for a few seconds, and closing one would only lead to another opening. */
+    /** Opening a cluster overloads the host for a few seconds, which can span two windows. */
     private static final int LASTING_WINDOWS = 3;
-    /** The limit on the median lag. The calibration of links has the same tolerance. */
-    private static final long MAX_USUAL_LAG = 1_000_000;
+    /** How far the median lag may rise above {@link #idleLag}. The calibration of links has the same tolerance. */
+    private static final long MAX_ADDED_LAG = 1_000_000;
     private static final long MAX_P90_LAG = 5_000_000;
 
     private final int ceiling;
@@ -29,10 +27,12 @@ final class ExtraClusters {
     private final LongSupplier clock;
     private final Consumer<String> console;
     private volatile int extra;
+    private volatile int peak;
     private CpuTicks ticks;
     private int overloadedWindows;
     private long sampled;
-    private long nextRise;
+    /** The lowest median lag so far. The probe takes about 0.5 ms by itself, and fewer clusters cannot change that. */
+    private long idleLag = MAX_ADDED_LAG;
 
     /**
      * Starts with no extra cluster.
@@ -50,7 +50,6 @@ final class ExtraClusters {
         this.console = console;
         this.ticks = cpu.get();
         this.sampled = clock.getAsLong();
-        this.nextRise = sampled;
     }
 
     /** Returns an instance that never allows an extra cluster. */
@@ -62,6 +61,11 @@ final class ExtraClusters {
         return extra;
     }
 
+    /** Returns the highest number so far. */
+    int peak() {
+        return peak;
+    }
+
     int ceiling() {
         return ceiling;
     }
@@ -69,7 +73,7 @@ final class ExtraClusters {
     /**
      * Judges the load once a window has passed.
      *
-     * @param open how many clusters are open
+     * @param open how many clusters are open and not paused
      * @param base how many may be open without any extra one
      */
     void update(int open, int base) {
@@ -83,23 +87,24 @@ final class ExtraClusters {
         ticks = current;
         sampled = now;
         int limit = base + extra;
-        boolean overloaded = busy > SATURATED || lag.usual() > MAX_USUAL_LAG || lag.often() > MAX_P90_LAG;
+        idleLag = lag.equals(Lag.NONE) ? idleLag : Math.min(idleLag, lag.usual());
+        boolean overloaded = busy > SATURATED || lag.usual() - idleLag > MAX_ADDED_LAG || lag.often() > MAX_P90_LAG;
         overloadedWindows = overloaded ? overloadedWindows + 1 : 0;
         if (overloadedWindows >= LASTING_WINDOWS) {
-            nextRise = now + PENALTY;
-            // While too many clusters are still open, the previous reduction has not taken effect yet.
+            // While too many clusters are still running, the previous reduction has not taken effect yet.
             if (extra > 0 && open <= limit) {
                 change(Math.max(base, open - 1), base, busy, lag);
             }
-        } else if (!overloaded && open >= limit && limit < ceiling && now - nextRise >= 0
-                && busy * (limit + 1) / open < TARGET) {
+        } else if (!overloaded && open >= limit && limit < ceiling && busy * (limit + 1) / open < TARGET) {
             change(limit + 1, base, busy, lag);
         }
     }
 
     private void change(int limit, int base, double busy, Lag lag) {
+        peak = Math.max(peak, limit - base);
         extra = limit - base;
-        console.accept(String.format(Locale.ROOT, "The CPUs are %.0f%% busy, and link latency is up to %s above target."
-                + " Now testing %s at a time.", 100 * busy, lag.told(), TrialWords.count(limit, "cluster")));
+        console.accept(String.format(Locale.ROOT, "The CPUs are %.0f%% busy, and link latency is above target by %s"
+                + " (median) and %s (p90). Now testing %s at a time.", 100 * busy, Console.time(lag.usual()),
+                lag.told(), TrialWords.count(limit, "cluster")));
     }
 }

@@ -23,7 +23,7 @@ final class HostMonitor implements AutoCloseable {
     private static final double CORES_PER_PRODUCT = 1.5;
 
     /** With more clusters than this, their bursts of work would coincide even if the mean load is low. */
-    private static final double MAX_CLUSTERS_PER_CORE = 2.5;
+    private static final int MAX_CLUSTERS_PER_CORE = 3;
     /** Each cluster needs a container network, and Docker has addresses for about 30. */
     private static final int MAX_CLUSTERS = 16;
     /** From this RTT on, the milliseconds that clusters cost each other are small beside a write between regions. */
@@ -77,7 +77,7 @@ final class HostMonitor implements AutoCloseable {
 
     /** Returns the further clusters for which the CPUs have room. Only Linux reports the load of the containers. */
     ExtraClusters extraClusters() {
-        int ceiling = (int) Math.min(MAX_CLUSTERS, MAX_CLUSTERS_PER_CORE * Runtime.getRuntime().availableProcessors());
+        int ceiling = Math.min(MAX_CLUSTERS, MAX_CLUSTERS_PER_CORE * Runtime.getRuntime().availableProcessors());
         return watch == null || !Files.isReadable(STAT)
                 ? ExtraClusters.none()
                 : new ExtraClusters(ceiling, HostMonitor::cpuTicks, watch::since, System::nanoTime, console::detail);

@@ -121,7 +121,7 @@ final class Scheduler {
                     break;
                 } else {
                     changes.tryAcquire(1, TimeUnit.SECONDS);
-                    limit.update(open.size());
+                    limit.update((int) open.stream().filter(slot -> !slot.paused).count());
                 }
             }
         } finally {
@@ -211,6 +211,7 @@ final class Scheduler {
         private final Thread thread;
         private volatile Claim claim;
         private volatile boolean leaving;
+        private volatile boolean paused;
         private boolean ranTrial;
         private boolean renewal;
 
@@ -330,7 +331,21 @@ final class Scheduler {
         Allowance allowance() {
             Allowance time = budget.allowance(claim, load(), clock.getAsLong());
             List<Slot> slots = List.copyOf(open);
-            return slots.indexOf(this) < slots.size() - limit.get() ? time.requiredOnly() : time;
+            return slots.indexOf(this) < slots.size() - limit.withPaused() ? time.requiredOnly() : time;
+        }
+
+        /**
+         * Returns whether the cluster must stay idle for now, because the host has no room for its next trial. The
+         * configuration with the fewest trials resumes first.
+         */
+        boolean mustPause() {
+            synchronized (open) {
+                int finished = queue().finished();
+                long ahead = open.stream()
+                        .filter(slot -> slot != this && (!slot.paused || slot.queue().finished() < finished)).count();
+                paused = limit.withPaused() > limit.get() && ahead >= limit.get() && queue().hasTrial(allowance());
+                return paused;
+            }
         }
 
         /** Records a trial, and returns whether the host was overloaded although no other cluster is open. */

@@ -36,6 +36,7 @@ final class TrialRunner {
     /** Opening a cluster saturates the CPUs for a few seconds, so the next attempt usually finds them free. */
     private static final int MAX_WRITE_ATTEMPTS = 4;
     private static final int MAX_MOVES = 2;
+    private static final long PAUSE = 500_000_000;
     private static final String NO_LEADER = MAX_STREAK + " consecutive trials ended without a leader";
     private static final String CROWDED = "other clusters were running, and the CPUs were saturated for ";
     private static final Set<Stage> ELECTIONS = EnumSet.of(Stage.START, Stage.FAILOVER, Stage.ASYMMETRIC);
@@ -83,7 +84,7 @@ final class TrialRunner {
             return;
         }
         boolean afterElection = true;
-        while (!(cluster.faultsAreCheap() && slot.wearsOut(faults)) && spreadLeader()) {
+        while (prepareTrial()) {
             Allowance time = slot.allowance();
             boolean canMoveLeader = cluster.faultsAreCheap() && !cluster.view().isLeaderless();
             OptionalInt leader = afterElection || !canMoveLeader ? servingLeader() : OptionalInt.empty();
@@ -109,6 +110,14 @@ final class TrialRunner {
             afterElection = ELECTIONS.contains(entry.type().stage());
             faults += entry.type().stage() == Stage.FAILOVER ? 1 : 0;
         }
+    }
+
+    /** Waits until the host has room for another trial, and returns whether this cluster should run it. */
+    private boolean prepareTrial() {
+        while (slot.mustPause()) {
+            cluster.advanceTo(cluster.now() + PAUSE);
+        }
+        return !(cluster.faultsAreCheap() && slot.wearsOut(faults)) && spreadLeader();
     }
 
     /** Moves the leader if its region has had its share of failovers. Returns whether the cluster is still usable. */

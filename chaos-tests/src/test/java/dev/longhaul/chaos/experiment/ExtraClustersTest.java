@@ -41,21 +41,40 @@ class ExtraClustersTest {
     }
 
     @Test
-    void twoBusyWindowsAreToleratedButAThirdClosesAClusterForAMinute() {
+    void twoBusyWindowsAreToleratedButAThirdPausesAClusterUntilThereIsRoom() {
         after(20, 10);
 
         assertThat(after(2, 20)).isEqualTo(5);
         assertThat(after(1, 20)).isEqualTo(4);
-        assertThat(after(5, 10)).isEqualTo(4);
+        assertThat(after(5, 20)).isEqualTo(4);
+        assertThat(1 + extra.peak()).isEqualTo(5);
         assertThat(after(1, 10)).isEqualTo(5);
     }
 
     @Test
-    void lateLinksCloseClustersEvenIfTheCpusAreIdle() {
+    void lateLinksPauseClustersEvenIfTheCpusAreIdle() {
         after(20, 5);
         lag = new Lag(200_000, 6_000_000);
 
         assertThat(after(10, 5)).isEqualTo(1);
+    }
+
+    @Test
+    void clustersMayAddOneMillisecondToTheLowestMedianLag() {
+        lag = new Lag(600_000, 1_000_000);
+        after(1, 5);
+        lag = new Lag(1_600_000, 3_000_000);
+        assertThat(after(20, 5)).isEqualTo(5);
+
+        lag = new Lag(1_700_000, 3_000_000);
+        assertThat(after(20, 5)).isEqualTo(1);
+    }
+
+    @Test
+    void aHostThatIsLateFromTheStartGetsNoExtraCluster() {
+        lag = new Lag(2_100_000, 3_000_000);
+
+        assertThat(after(20, 5)).isEqualTo(1);
     }
 
     @Test

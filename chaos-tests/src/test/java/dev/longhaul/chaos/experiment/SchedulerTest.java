@@ -16,6 +16,7 @@ import dev.longhaul.results.record.TrialKind;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -50,9 +53,12 @@ class SchedulerTest {
     }
 
     private TrialLog run(RunConfig config, int clusters, Consumer<Slot> worker) throws Exception {
+        return run(config, new ClusterLimit(clusters, clusters, since -> lag, () -> 0, line -> {}), worker);
+    }
+
+    private TrialLog run(RunConfig config, ClusterLimit limit, Consumer<Slot> worker) throws Exception {
         Plan plan = Plan.of(config);
         List<TrialQueue> queues = Scheduler.queues(plan, true);
-        ClusterLimit limit = new ClusterLimit(clusters, clusters, since -> lag, () -> 0, line -> {});
         try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
                 RunWriter writer = new RunWriter(runs.resolve("run"),
                         new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
@@ -146,6 +152,33 @@ class SchedulerTest {
         assertThat(log.failures()).isEmpty();
         assertThat(clusters).containsExactly("single-zone 800-1200: 2", "single-zone 150-300: 30",
                 "single-zone 800-1200: 30");
+    }
+
+    @Test
+    void anOverloadPausesAnExtraClusterAndTheConfigurationsThenTakeTurns() throws Exception {
+        AtomicLong time = new AtomicLong();
+        AtomicReference<Lag> late = new AtomicReference<>(Lag.NONE);
+        ClusterLimit limit = ClusterLimit.fixed(1).plus(new ExtraClusters(2,
+                () -> new CpuTicks(time.get(), time.get(), 0, 0), since -> late.get(),
+                () -> time.addAndGet(10 * TRIAL), line -> {}));
+        limit.update(1);
+        List<Slot> slots = new CopyOnWriteArrayList<>();
+        List<Integer> leads = new CopyOnWriteArrayList<>();
+        TrialLog log = run(kills("150-300,800-1200"), limit, slot -> {
+            slots.add(slot);
+            await().until(() -> slots.size() >= 2);
+            late.set(new Lag(TRIAL, TRIAL));
+            await().until(() -> limit.get() == 1);
+            do {
+                await().pollInterval(Duration.ofMillis(1)).until(() -> !slot.mustPause());
+                leads.add(slots.get(0).queue().finished() - slots.get(1).queue().finished());
+            } while (runOne(slot));
+        });
+
+        assertThat(log.failures()).isEmpty();
+        assertThat(slots).as("no cluster was reopened").hasSize(2);
+        assertThat(finished).hasSize(60);
+        assertThat(leads).isSubsetOf(-1, 0, 1);
     }
 
     @Test
