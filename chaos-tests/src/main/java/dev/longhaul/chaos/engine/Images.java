@@ -9,6 +9,7 @@ import com.github.dockerjava.api.model.PullResponseItem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -31,11 +32,13 @@ public record Images(Image node, Image toxiproxy) {
      *        else empty
      * @param substitute whether {@code chaos-tests/images/build} made it, or its base, in place of an official image
      * @param router whether it is an image of the packet router
+     * @param digests its registry digests, such as {@code postgres@sha256:...}; usually none if it was built locally
      */
-    public record Image(String name, String id, List<String> supervisable, boolean substitute, boolean router) {
+    public record Image(String name, String id, List<String> supervisable, boolean substitute, boolean router,
+            List<String> digests) {
         /** An image that is neither a substitute nor a router. */
         public Image(String name, String id, List<String> supervisable) {
-            this(name, id, supervisable, false, false);
+            this(name, id, supervisable, false, false, List.of());
         }
 
         /** Both, for the record of a run; empty where there is none. A substitute under a vendor's name is marked. */
@@ -202,7 +205,8 @@ public record Images(Image node, Image toxiproxy) {
                         : config.getLabels();
                 boolean node = "node".equals(labels.get(BuiltImage.LABEL)) && config.getEntrypoint() != null;
                 return Optional.of(new Image(name, found.getId(), node ? List.of(config.getEntrypoint()) : List.of(),
-                        labels.containsKey(SUBSTITUTE), "packets".equals(labels.get(BuiltImage.LABEL))));
+                        labels.containsKey(SUBSTITUTE), "packets".equals(labels.get(BuiltImage.LABEL)),
+                        Objects.requireNonNullElse(found.getRepoDigests(), List.of())));
             } catch (NotFoundException missing) {
                 return Optional.empty();
             }

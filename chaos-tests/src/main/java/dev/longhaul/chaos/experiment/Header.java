@@ -68,9 +68,9 @@ final class Header {
         machine.putIfAbsent(RunHeader.BUSY_AT_START, load);
     }
 
-    /** Records the whole ID of each image, by the image's name. */
+    /** Records the entries of {@link RunSystems#digests}. */
     void usesImages(Map<String, String> digests) {
-        digests.forEach((image, id) -> versions.put(RunHeader.IMAGE_PREFIX + image, id));
+        versions.putAll(digests);
     }
 
     /**

@@ -29,6 +29,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ public final class RunSystems {
     private final Protections chosenProtections;
     private final boolean setsSysctls;
     private final boolean shortLog;
-    private final Map<String, String> digests = new TreeMap<>();
+    private final List<Image> used = new ArrayList<>();
     private final Map<String, FillRecord> fills = new HashMap<>();
     private final Map<String, DescribedSystem> others = new HashMap<>();
     /** The election timer of each system that is the built-in node with a product's timers. */
@@ -139,7 +140,7 @@ public final class RunSystems {
         List<Image> images = lacksPackets
                 ? List.of()
                 : of.containers().stream().flatMap(kind -> image(of, kind).stream()).toList();
-        images.forEach(image -> digests.put(image.name(), image.id()));
+        used.addAll(images);
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         records.add(record(system, images.stream().map(Image::text).distinct().collect(Collectors.joining(", ")),
                 backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls())
@@ -194,9 +195,17 @@ public final class RunSystems {
         return Stream.concat(used, listed.stream()).distinct().toList();
     }
 
-    /** Returns the whole ID of each product image, by the image's name. */
+    /** Returns the ID and the registry digests of each product image, as entries of {@link RunHeader#versions}. */
     Map<String, String> digests() {
-        return Map.copyOf(digests);
+        Map<String, String> versions = new TreeMap<>();
+        for (Image image : used) {
+            versions.put(RunHeader.IMAGE_PREFIX + image.name(), image.id());
+            // Some engines give a local build a digest too, which no registry knows.
+            if (!image.substitute() && !image.digests().isEmpty()) {
+                versions.put(RunHeader.DIGEST_PREFIX + image.name(), String.join(", ", image.digests()));
+            }
+        }
+        return versions;
     }
 
     /** As the run directory keeps them, in the order in which they were chosen. */

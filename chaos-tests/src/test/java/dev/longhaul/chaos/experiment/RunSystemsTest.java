@@ -48,7 +48,8 @@ class RunSystemsTest {
                 if (!image.contains("etcd")) {
                     throw new EngineException("there is no image " + image + "; " + arguments[1]);
                 }
-                return new Image(image, "sha256:0123456789abcdef", List.of());
+                return new Image(image, "sha256:0123456789abcdef", List.of(), image.startsWith("longhaul/"), false,
+                        List.of("etcd@sha256:fedc"));
             });
 
     @Test
@@ -92,6 +93,18 @@ class RunSystemsTest {
 
         assertTrue(new RunSystems(config, BACKEND).records().get(0).image().startsWith("quay.io/"));
         assertTrue(new RunSystems(config, BACKEND, earlier).records().get(0).image().startsWith("longhaul/etcd:"));
+    }
+
+    @Test
+    void onlyAnOfficialImageHasItsRegistryDigestRecorded() throws IOException {
+        RunConfig config = new RunProperties(Map.of("systems", "etcd")).run(1);
+        List<SystemRecord> substitute = RunReader
+                .header(Path.of("../results/src/test/resources/stored-runs/products")).systems();
+
+        assertEquals("etcd@sha256:fedc",
+                new RunSystems(config, BACKEND).digests().get("digest quay.io/coreos/etcd:v3.6.17"));
+        assertEquals(Map.of("image longhaul/etcd:3.6.17", "sha256:0123456789abcdef"),
+                new RunSystems(config, BACKEND, substitute).digests());
     }
 
     /** A node refuses to start with leases and without what they rest on. */

@@ -51,6 +51,8 @@ public record RunHeader(int format, String id, String startedAt, String command,
     public static final String BUSY_AT_START = "busy_at_start";
     /** Starts the keys of {@link #versions()} that give the whole ID of an image. The image's name follows. */
     public static final String IMAGE_PREFIX = "image ";
+    /** Starts the keys of {@link #versions()} that give the registry digests of an image. The image's name follows. */
+    public static final String DIGEST_PREFIX = "digest ";
     /** The oldest format that is read. */
     static final int OLDEST = 5;
 

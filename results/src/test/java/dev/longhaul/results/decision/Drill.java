@@ -28,6 +28,7 @@ import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,6 +55,7 @@ public final class Drill {
     private final List<ManualStep> steps = new ArrayList<>();
     private final List<LateStretch> late = new ArrayList<>();
     private final Map<String, Long> objectives = new TreeMap<>();
+    private final Map<String, String> versions = new HashMap<>();
     private final Map<TrialKind, Integer> planned = new EnumMap<>(TrialKind.class);
     private final List<LeftOut> leftOut = new ArrayList<>();
     private String trial = "";
@@ -156,6 +158,11 @@ public final class Drill {
 
     public Drill objective(String name, long limit) {
         objectives.put(name, limit);
+        return this;
+    }
+
+    public Drill version(String key, String value) {
+        versions.put(key, value);
         return this;
     }
 
@@ -301,11 +308,11 @@ public final class Drill {
         RunHeader header = new RunHeader(RunHeader.FORMAT, "drill", "2026-01-01T00:00:00Z", "longhaul run", 1,
                 backend, "", Map.of(), List.of(world),
                 systems, cells.stream().map(one -> new PlannedCell(one, planned, leftOut)).toList(), objectives,
-                Map.of(), Map.of(), "complete", 0, 1,
+                Map.of(), versions, "complete", 0, 1,
                 1);
         if (packets) {
             header = new RunHeader(header.format(), header.id(), header.startedAt(), header.command(), 1, backend, "",
-                    Map.of(), header.worlds(), systems, header.cells(), objectives, Map.of(), Map.of(), "complete", 0,
+                    Map.of(), header.worlds(), systems, header.cells(), objectives, Map.of(), versions, "complete", 0,
                     1,
                     1, List.of(), List.of(), header.backendDescription().withPackets(), Map.of());
         }

@@ -75,6 +75,13 @@ class TestRecordTest {
     }
 
     @Test
+    void aPulledImageHasItsRegistryDigest() {
+        assertHas(text(kills(new Drill(), 500).version("image pulled:1", "sha256:aa")
+                .version("digest pulled:1", "pulled@sha256:bb").version("image built:1", "sha256:cc")),
+                "pulled:1 sha256:aa Digest: pulled@sha256:bb", "built:1 sha256:cc Digest: not recorded");
+    }
+
+    @Test
     void theKindOfEvidenceComesWithItsLimits() {
         assertHas(text(kills(new Drill(), 500)), "Emulated network with a TCP proxy", "looks too fast");
         assertFalse(text(kills(new Drill().packets(), 500)).contains("looks too fast"));

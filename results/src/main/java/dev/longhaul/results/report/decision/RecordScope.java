@@ -95,17 +95,20 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         run.systems().forEach(system -> systems.row(system(system)));
         section.grid(systems);
         if (run.systems().stream().anyMatch(system -> IMAGE_ID.matcher(system.image()).find())) {
-            section.note("Each image’s ID is in parentheses, shortened as in “docker images”. Longhaul does not record "
-                    + "registry digests. The following software emulated the network: " + run.systems().stream()
+            section.note("Each image’s ID is in parentheses, shortened as in “docker images”. "
+                    + "The following software emulated the network: " + run.systems().stream()
                             .map(SystemRecord::links).filter(links -> !links.isEmpty()).distinct()
                             .collect(Collectors.joining("; "))
                     + ".");
         }
-        Grid digests = Grid.plain("Image", "Image ID");
+        Grid digests = Grid.plain("Image", "Image ID and registry digest");
         List<String> keys = run.versions().keySet().stream().filter(key -> key.startsWith(RunHeader.IMAGE_PREFIX))
                 .sorted().toList();
-        keys.forEach(key -> digests.row(
-                List.of(Value.of(key.substring(RunHeader.IMAGE_PREFIX.length())), Value.of(run.versions().get(key)))));
+        for (String key : keys) {
+            String image = key.substring(RunHeader.IMAGE_PREFIX.length());
+            digests.row(List.of(Value.of(image), Value.of(run.versions().get(key))
+                    .note("Digest: " + run.versions().getOrDefault(RunHeader.DIGEST_PREFIX + image, NOT_RECORDED))));
+        }
         if (!keys.isEmpty()) {
             section.grid(digests);
         }
