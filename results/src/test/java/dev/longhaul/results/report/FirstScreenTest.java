@@ -47,7 +47,8 @@ class FirstScreenTest {
         assertEquals(3, screen.split("Recommended", -1).length - 1, screen);
         assertTrue(screen.contains("△ Fragile A 75 ms pause"), screen);
         assertTrue(screen.contains("simulated p99"), screen);
-        assertTrue(screen.contains("Confidence: some objectives are unconfirmed after 11 to 12 real"), screen);
+        assertTrue(screen.contains("Confidence: 11 to 12 real failovers per topology."), screen);
+        assertTrue(screen.contains("Not yet confirmed: spurious elections."), screen);
     }
 
     @Test

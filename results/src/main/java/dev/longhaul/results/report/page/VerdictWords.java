@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.TrialKind;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +50,14 @@ public final class VerdictWords {
             case QUIET_TIME -> "steady state observed";
             case SINGLE_POINTS -> "single points of failure";
         };
+    }
+
+    /** Returns the names of the metrics for which a provisional pass has too little evidence. */
+    public static List<String> unconfirmed(CellResult result) {
+        return result.verdict().findings().stream()
+                .filter(finding -> result.verdict().kind() == Verdict.Kind.NOTHING_AGAINST
+                        && finding.status() == Verdict.Status.NOT_MEASURED)
+                .map(finding -> metric(finding.metric())).distinct().toList();
     }
 
     private static String value(Verdict.Metric metric, double value) {

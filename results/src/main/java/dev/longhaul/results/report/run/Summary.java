@@ -91,13 +91,21 @@ final class Summary {
         }
         IntSummaryStatistics n = failovers();
         boolean simulated = facts.backend().simulated();
-        boolean confirmed = described().stream().map(Status::of).allMatch(Status.PASS::equals);
-        top.text(new Prose().strong("Confidence:").text((confirmed
-                ? " all objectives are confirmed. The evidence includes "
-                : " some objectives are unconfirmed after ") + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
+        top.text(new Prose().strong("Confidence:").text(" " + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
                 + Words.count(n.getMax(), simulated ? "simulated failover" : "real failover",
                         simulated ? "simulated failovers" : "real failovers")
-                + (n.getCount() > 1 ? " per topology." : ".")));
+                + (n.getCount() > 1 ? " per topology. " : ". ") + confirmation()));
+    }
+
+    private String confirmation() {
+        if (described().stream().map(Status::of).allMatch(Status.PASS::equals)) {
+            return "All objectives are confirmed.";
+        }
+        List<String> open = described().stream().flatMap(result -> VerdictWords.unconfirmed(result).stream())
+                .distinct().toList();
+        return open.isEmpty()
+                ? "No long simulation confirms the result."
+                : "Not yet confirmed: " + Words.list(open) + ".";
     }
 
     private boolean statesConfidence() {

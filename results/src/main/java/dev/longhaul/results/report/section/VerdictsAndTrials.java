@@ -6,7 +6,6 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Pauses;
 import dev.longhaul.results.measure.TrialError;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
@@ -77,12 +76,8 @@ record VerdictsAndTrials(Configurations run) {
 
     /** Names what keeps a provisional pass from being a pass. */
     private static String unconfirmed(CellResult one) {
-        List<String> open = one.verdict().findings().stream()
-                .filter(finding -> finding.status() == Verdict.Status.NOT_MEASURED)
-                .map(finding -> VerdictWords.metric(finding.metric())).distinct().toList();
-        return one.verdict().kind() != Verdict.Kind.NOTHING_AGAINST || one.leaderless() || open.isEmpty()
-                ? ""
-                : "; not confirmed: " + Words.list(open);
+        List<String> open = VerdictWords.unconfirmed(one);
+        return one.leaderless() || open.isEmpty() ? "" : "; not confirmed: " + Words.list(open);
     }
 
     private Table trials() {
