@@ -23,6 +23,9 @@ import java.util.Set;
 record WritesTrial(Trials trials, String name, int leader, long until) implements Trial {
     /** The measured time of all windows together. Each voter leads for an equal share. */
     private static final long ALL_WINDOWS = 10 * Trials.SECOND;
+    /** A product's window lasts until each client has sent this many writes, up to {@link #MAX_WINDOW}. */
+    private static final int MIN_WRITES = 12;
+    private static final long MAX_WINDOW = 30 * Trials.SECOND;
     /** How long writes run before they count: a process just started is slow for reasons that are not distance. */
     private static final long WARM_UP = Trials.SECOND;
     /** Operations a second of all clients together while warming up. */
@@ -54,7 +57,10 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
     }
 
     private static long window(Trials trials) {
-        return ALL_WINDOWS / (trials.traits().isCompose() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
+        long share = ALL_WINDOWS / (trials.traits().isCompose() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
+        // Deployments are tested with slow clients, which would send only three writes in that time.
+        long enough = (long) Math.min(MAX_WINDOW, MIN_WRITES * Trials.SECOND / trials.workload().rate());
+        return trials.traits().isSetUp() ? Math.max(share, enough) : share;
     }
 
     @Override
