@@ -44,7 +44,7 @@ record Passes(List<TrialQueue> queues, TimeBudget budget, ClusterLimit limit, Lo
         if (hasEarlierTrials) {
             goal.look();
         }
-        goal.announce(limit.ceiling(), budget.deadline() - clock.getAsLong());
+        goal.announce(limit, budget.deadline() - clock.getAsLong());
         run();
         while (log.isWritable()) {
             goal.look();

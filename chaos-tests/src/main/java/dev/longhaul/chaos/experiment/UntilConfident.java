@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.TrialTypes;
+import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Confidence;
 import dev.longhaul.results.decision.Confidence.Claim;
@@ -92,24 +93,28 @@ final class UntilConfident {
         return kind == TrialKind.WITHDRAWAL ? count * (queue.plan().count(kind) - 1) : count;
     }
 
-    /** Says how long the run should take, given how many clusters may be open and the nanoseconds of the budget. */
-    void announce(int clusters, long budget) {
+    /** Says how long the run should take, given the nanoseconds of the budget. The host may never reach the ceiling. */
+    void announce(ClusterLimit limit, long budget) {
         long nanos = 0;
         int trials = 0;
         for (TrialQueue queue : queues) {
             for (Map.Entry<TrialKind, Integer> need : needed(queue, claim -> true).entrySet()) {
                 int count = scaled(queue, need.getKey(), need.getValue());
                 trials += count;
-                nanos += count * TrialTypes.of(need.getKey()).estimate(queue.plan().in(queue.topology()));
+                Trials planned = queue.plan().in(queue.topology());
+                nanos += count * (TrialTypes.of(need.getKey()).estimate(planned)
+                        + planned.opening() / Scheduler.FAULTS_PER_CLUSTER);
             }
         }
+        int clusters = limit.get();
         console.block(TerminalText.paragraph("Each objective needs " + Assessment.CONCLUSIVE_TRIALS
                 + " trials of each failure without a miss, and more after a miss. That is "
                 + TrialWords.count(trials, "trial") + " from now, or about " + Console.time(nanos / clusters) + " with "
                 + TrialWords.count(clusters, "cluster") + " at a time."
-                + (nanos / clusters > budget
-                        ? " The time budget is shorter, so the run will probably stop early."
-                        : "")));
+                + (limit.ceiling() > clusters
+                        ? " If the CPUs have room, up to " + limit.ceiling() + " clusters share the trials."
+                        : "")
+                + (nanos / clusters > budget ? " The time budget may end the run before it is complete." : "")));
     }
 
     /** Says which objectives are still open, as of the latest {@link #look}. */
