@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -112,7 +113,7 @@ final class Scheduler {
         try {
             while (true) {
                 boolean idle = open.isEmpty();
-                Optional<Configuration> next = open.size() < limit.get() && log.isWritable()
+                Optional<Configuration> next = open.size() < limit.get() && !hostIsReserved() && log.isWritable()
                         ? nextUnstarted().or(this::nextUnfinished)
                         : Optional.empty();
                 if (next.isPresent()) {
@@ -128,6 +129,10 @@ final class Scheduler {
             open.forEach(slot -> slot.thread.interrupt());
         }
         configurations.forEach(configuration -> log.skip(configuration.queue, TrialLog.NO_TIME));
+    }
+
+    private boolean hostIsReserved() {
+        return open.stream().anyMatch(slot -> slot.reservesHost);
     }
 
     private Optional<Configuration> nextUnstarted() {
@@ -212,6 +217,7 @@ final class Scheduler {
         private volatile Claim claim;
         private volatile boolean leaving;
         private volatile boolean paused;
+        private volatile boolean reservesHost;
         private boolean ranTrial;
         private boolean renewal;
 
@@ -271,9 +277,19 @@ final class Scheduler {
             return forLongTrials;
         }
 
-        /** Returns whether the run has another open cluster. */
+        /** Returns whether the run has another open cluster that is not paused. */
         boolean sharesHost() {
-            return open.size() > 1;
+            return open.stream().anyMatch(slot -> slot != this && !slot.paused);
+        }
+
+        /** Runs work while no cluster opens, and while the other clusters pause after their current trials. */
+        boolean reservingHost(BooleanSupplier work) {
+            reservesHost = true;
+            try {
+                return work.getAsBoolean();
+            } finally {
+                reservesHost = false;
+            }
         }
 
         /** Returns whether a cluster should be replaced after this many faults. If so, {@link #renew} is true next. */
@@ -343,7 +359,8 @@ final class Scheduler {
                 int finished = queue().finished();
                 long ahead = open.stream()
                         .filter(slot -> slot != this && (!slot.paused || slot.queue().finished() < finished)).count();
-                paused = limit.withPaused() > limit.get() && ahead >= limit.get() && queue().hasTrial(allowance());
+                boolean surplus = limit.withPaused() > limit.get() && ahead >= limit.get();
+                paused = hostIsReserved() || surplus && queue().hasTrial(allowance());
                 return paused;
             }
         }

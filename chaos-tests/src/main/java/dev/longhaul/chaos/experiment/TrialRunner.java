@@ -33,8 +33,8 @@ final class TrialRunner {
     private static final int MAX_STREAK = 2;
     /** A product's trial is discarded if other programs starved the nodes for more than this share of it. */
     private static final double MAX_STARVED = 0.1;
-    /** Opening a cluster saturates the CPUs for a few seconds, so the next attempt usually finds them free. */
-    private static final int MAX_WRITE_ATTEMPTS = 4;
+    /** The other clusters pause after the first attempt, but their current trials can take another minute. */
+    private static final int MAX_WRITE_ATTEMPTS = 8;
     private static final int MAX_MOVES = 2;
     private static final long PAUSE = 500_000_000;
     private static final String NO_LEADER = MAX_STREAK + " consecutive trials ended without a leader";
@@ -160,6 +160,7 @@ final class TrialRunner {
             default -> Math.max(time.shareEnd(), time.spareEnd());
         };
         Totals before = cpu.get();
+        boolean shared = slot.sharesHost();
         TrialResult result;
         try {
             entry.schedule().ifPresent(log::playing);
@@ -176,12 +177,12 @@ final class TrialRunner {
         Totals during = cpu.get().since(before);
         result = discardIfStarved(result, during.starved(), NotCounted.STARVED);
         // Queueing for the CPUs hardly changes a failover, but it can multiply write latency.
-        if (result.valid() && type.stage() == Stage.WRITE_LATENCY && slot.sharesHost()) {
+        if (result.valid() && type.stage() == Stage.WRITE_LATENCY && (shared || slot.sharesHost())) {
             result = discardIfStarved(result, during.saturated(), CROWDED);
             if (!result.valid() && result.reusable() && attempt < MAX_WRITE_ATTEMPTS
                     && slot.allowance().fits(Priority.REGULAR, result.phases().end() - result.begun())) {
                 log.print(log.write(cluster, queue.plan(), type.kind(), name, streams.seed(), recorder, result));
-                return run(entry, time, attempt + 1);
+                return slot.reservingHost(() -> run(entry, time, attempt + 1));
             }
         }
         boolean restartedBefore = queue.hasTimedFault(kind -> kind == TrialKind.KILL || kind == TrialKind.REGION_LOSS);

@@ -182,6 +182,30 @@ class SchedulerTest {
     }
 
     @Test
+    void otherClustersPauseWhileOneReservesTheHost() throws Exception {
+        List<Slot> slots = new CopyOnWriteArrayList<>();
+        TrialLog log = run(kills("150-300,800-1200"), 2, slot -> {
+            slots.add(slot);
+            await().until(() -> slots.size() >= 2);
+            if (slot == slots.get(0)) {
+                assertThat(slot.sharesHost()).isTrue();
+                slot.reservingHost(() -> {
+                    await().until(() -> !slot.sharesHost());
+                    return runOne(slot);
+                });
+            } else if (slot == slots.get(1)) {
+                await().until(slot::mustPause);
+                await().until(() -> !slot.mustPause());
+                assertThat(finished).isNotEmpty();
+            }
+            drain(slot);
+        });
+
+        assertThat(log.failures()).isEmpty();
+        assertThat(finished).hasSize(60);
+    }
+
+    @Test
     void withoutADeadlineAClusterThatRanNothingCostsNoTrial() throws Exception {
         run(kills("150-300"), 1, slot -> {
             if (slot.number() > 1) {
