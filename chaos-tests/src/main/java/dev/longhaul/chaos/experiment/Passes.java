@@ -32,7 +32,8 @@ record Passes(List<TrialQueue> queues, TimeBudget budget, ClusterLimit limit, Lo
         List<TrialQueue> references = queues.stream().filter(queue -> !subjects.contains(queue)).toList();
         long reserve = required(references, REFERENCE_SHARE);
         new Scheduler(subjects, budget.without(reserve, clock.getAsLong()), limit, clock, log).run(worker);
-        if (!budget.covers(clock.getAsLong(), required(references, Long.MAX_VALUE))) {
+        // The estimates omit TCP's backoff, which can double the length of a long partition's trial.
+        if (!budget.covers(clock.getAsLong(), 2 * required(references, Long.MAX_VALUE))) {
             references.forEach(queue -> log.skip(queue,
                     type -> type.stage() == Stage.OPERATION || type.stage() == Stage.RECOVERY, TrialLog.NO_TIME));
         }
