@@ -48,8 +48,7 @@ public record Meaning(Condition when, Answer.Kind is, Optional<JsonPointer> valu
      * nothing was heard.
      */
     Meaning afterPassingOn() {
-        boolean redirect = !when.statuses().isEmpty()
-                && when.statuses().stream().allMatch(range -> range.from() >= 300 && range.to() < 400);
+        boolean redirect = when.statuses().stream().anyMatch(range -> range.to() >= 300 && range.from() < 400);
         boolean certain = is == Answer.Kind.NOT_LEADER || is == Answer.Kind.REFUSED;
         return redirect && certain
                 ? new Meaning(when, Answer.Kind.UNKNOWN, value, coded, version, term, leads, leader)

@@ -10,8 +10,12 @@ import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Answer.Kind;
 import dev.longhaul.chaos.workload.Belief;
 import dev.longhaul.chaos.workload.Transport.Call;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -70,6 +74,20 @@ class DialectTest {
             "openbao | 403 | {\"errors\":[\"permission denied\"]} | REFUSED", "openbao | 502 | `` | UNKNOWN"})
     void anAnswerToAWriteMeansWhatItsMakerSays(String system, int status, String body, Kind kind) {
         assertEquals(kind, dialect(system).answer(PUT, 0, status, body).kind());
+    }
+
+    @Test
+    void aForwardedWriteStaysUnknownIfItsRuleAlsoListsOtherStatuses(@TempDir Path folder) throws IOException {
+        Path mixed = Files.writeString(folder.resolve("mixed.yaml"), """
+                like: openbao
+                title: Mixed statuses
+                clients:
+                  stay: 1 s
+                  answers: [{status: [307, 503], is: not_leader}]
+                """);
+
+        assertEquals(Kind.UNKNOWN, dialect(mixed.toString()).answer(PUT, 0, 307, "").kind());
+        assertEquals(Kind.NOT_LEADER, dialect(mixed.toString()).answer(GET, 0, 307, "").kind());
     }
 
     @Test
