@@ -224,13 +224,21 @@ final class ClusterRecorder implements RunSink {
                 : Console.time(instant - recovery.from());
     }
 
+    private static String staleAccess(String thing) {
+        return switch (thing) {
+            case "token" -> "a revoked token was accepted";
+            case "local" -> "local reads returned the old secret";
+            default -> "reads returned the old secret";
+        };
+    }
+
     /** What was honoured for longest. */
     private String withdrawn(TrialResult result) {
         WorldRecord world = header.worlds().stream()
                 .filter(one -> one.name().equals(result.trial().cell().world())).findFirst().orElseThrow();
         return Withdrawn.of(world, accesses, Map.of(result.trial().trial(), result)).stream()
                 .max(Comparator.comparingLong(ClusterRecorder::honoured))
-                .map(longest -> longest.thing() + " still accepted for "
+                .map(longest -> staleAccess(longest.thing()) + " for "
                         + (longest.honoured().censoredCount() > 0 ? "over " : "") + Console.time(honoured(longest))
                         + " in " + longest.client() + switch (longest.meanwhile()) {
                             case NOTHING -> "";
