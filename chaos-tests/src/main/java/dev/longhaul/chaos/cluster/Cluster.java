@@ -110,6 +110,17 @@ public interface Cluster extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Until {@link #awaitSteady}, a heal does not wait for a restarted node to return to its normal timeouts. */
+    @API(status = API.Status.INTERNAL)
+    default void deferSteady() {
+    }
+
+    /** Waits until every node is up and uses its normal timeouts, and returns whether that happened in time. */
+    @API(status = API.Status.INTERNAL)
+    default boolean awaitSteady() {
+        return true;
+    }
+
     /** Asks whoever leads to hand its leadership to a node; whether anybody was asked. Await what comes of it. */
     default boolean handOver(int node) {
         return false;

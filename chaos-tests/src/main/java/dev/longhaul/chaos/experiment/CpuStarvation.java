@@ -18,6 +18,10 @@ final class CpuStarvation implements AutoCloseable {
     private static final long PERIOD = 1_000_000_000L;
     /** A saturated host has less than this share of its CPU time idle. */
     private static final double IDLE = 0.1;
+    /** Above this load, the CPUs never catch up with the waiting work. */
+    private static final double FULL = 0.98;
+    /** Starting containers causes that load for up to this many samples. */
+    private static final int BURST = 4;
     /** Linux shares the CPUs among groups first, so any number of busy programs may get only half of the time. */
     private static final double OTHERS = 0.4;
     /** Low-priority programs get some time even on a saturated host. Above this share, the host has time to spare. */
@@ -34,10 +38,12 @@ final class CpuStarvation implements AutoCloseable {
      *
      * @param saturated how long the CPUs were saturated, by any program
      * @param starved how long other programs also took a large share
+     * @param backlogged how long the CPUs stayed without idle time, beyond {@link #BURST} samples in a row
      */
-    record Totals(long saturated, long starved) {
+    record Totals(long saturated, long starved, long backlogged) {
         Totals since(Totals earlier) {
-            return new Totals(saturated - earlier.saturated, starved - earlier.starved);
+            return new Totals(saturated - earlier.saturated, starved - earlier.starved,
+                    backlogged - earlier.backlogged);
         }
     }
 
@@ -56,10 +62,11 @@ final class CpuStarvation implements AutoCloseable {
 
     private final Path proc;
     private long sampled;
+    private int fullSamples;
     private CpuTicks ticks = CpuTicks.ZERO;
     /** The processes at the previous sample; empty unless the host was saturated then. */
     private Map<Long, Task> tasks = Map.of();
-    private volatile Totals totals = new Totals(0, 0);
+    private volatile Totals totals = new Totals(0, 0, 0);
     private volatile boolean closed;
 
     CpuStarvation(Path proc) {
@@ -87,11 +94,13 @@ final class CpuStarvation implements AutoCloseable {
         try {
             CpuTicks current = CpuTicks.parse(read("stat"));
             CpuTicks spent = current.since(ticks);
+            fullSamples = spent.busy() > FULL ? fullSamples + 1 : 0;
             Map<Long, Task> running = spent.idle() < IDLE * spent.total() ? readTasks() : Map.of();
             if (!running.isEmpty() && !ticks.equals(CpuTicks.ZERO)) {
                 boolean starved = !tasks.isEmpty() && othersCompete(spent, running);
                 totals = new Totals(totals.saturated() + (spent.busy() > 1 - IDLE ? now - sampled : 0),
-                        totals.starved() + (starved ? now - sampled : 0));
+                        totals.starved() + (starved ? now - sampled : 0),
+                        totals.backlogged() + (fullSamples > BURST ? now - sampled : 0));
             }
             ticks = current;
             tasks = running;

@@ -15,8 +15,6 @@ final class ExtraClusters {
     /** Another cluster may open if the CPUs are then expected to be busy for less than this share of the time. */
     private static final double TARGET = 0.8;
     private static final double SATURATED = 0.85;
-    /** Opening a cluster overloads the host for a few seconds, which can span two windows. */
-    private static final int LASTING_WINDOWS = 3;
     /** How far the median lag may rise above {@link #idleLag}. The calibration of links has the same tolerance. */
     private static final long MAX_ADDED_LAG = 1_000_000;
     private static final long MAX_P90_LAG = 5_000_000;
@@ -29,7 +27,6 @@ final class ExtraClusters {
     private volatile int extra;
     private volatile int peak;
     private CpuTicks ticks;
-    private int overloadedWindows;
     private long sampled;
     /** The lowest median lag so far. The probe takes about 0.5 ms by itself, and fewer clusters cannot change that. */
     private long idleLag = MAX_ADDED_LAG;
@@ -88,14 +85,12 @@ final class ExtraClusters {
         sampled = now;
         int limit = base + extra;
         idleLag = lag.equals(Lag.NONE) ? idleLag : Math.min(idleLag, lag.usual());
-        boolean overloaded = busy > SATURATED || lag.usual() - idleLag > MAX_ADDED_LAG || lag.often() > MAX_P90_LAG;
-        overloadedWindows = overloaded ? overloadedWindows + 1 : 0;
-        if (overloadedWindows >= LASTING_WINDOWS) {
+        if (busy > SATURATED || lag.usual() - idleLag > MAX_ADDED_LAG || lag.often() > MAX_P90_LAG) {
             // While too many clusters are still running, the previous reduction has not taken effect yet.
             if (extra > 0 && open <= limit) {
                 change(Math.max(base, open - 1), base, busy, lag);
             }
-        } else if (!overloaded && open >= limit && limit < ceiling && busy * (limit + 1) / open < TARGET) {
+        } else if (open >= limit && limit < ceiling && busy * (limit + 1) / open < TARGET) {
             change(limit + 1, base, busy, lag);
         }
     }

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 final class NotCounted {
     /** The start of the reason for a trial whose nodes got too little CPU time. */
     static final String STARVED = TrialRecord.STARVED;
+    /** The same, if the run's own clusters took the CPU time. */
+    static final String CROWDED = "other clusters were running, and the CPUs were saturated for ";
     private static final String CALIBRATION = "calibration ";
 
     private NotCounted() {
@@ -32,7 +34,7 @@ final class NotCounted {
     }
 
     static boolean isStarved(String reason) {
-        return reason.startsWith(STARVED);
+        return reason.startsWith(STARVED) || reason.startsWith(CROWDED);
     }
 
     /** Returns whether the host's load delayed the trial's links or starved its nodes. */

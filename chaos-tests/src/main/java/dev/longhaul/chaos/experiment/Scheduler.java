@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -282,13 +281,15 @@ final class Scheduler {
             return open.stream().anyMatch(slot -> slot != this && !slot.paused);
         }
 
-        /** Runs work while no cluster opens, and while the other clusters pause after their current trials. */
-        boolean reservingHost(BooleanSupplier work) {
-            reservesHost = true;
-            try {
-                return work.getAsBoolean();
-            } finally {
-                reservesHost = false;
+        /**
+         * Makes the other clusters pause after their current trials, until this one calls {@link #mustPause} or closes.
+         * Returns false, and counts as paused, while another cluster holds the reservation.
+         */
+        boolean reserveHost() {
+            synchronized (open) {
+                paused = !reservesHost && hostIsReserved();
+                reservesHost = !paused;
+                return reservesHost;
             }
         }
 
@@ -318,6 +319,7 @@ final class Scheduler {
                 return false;
             }
             renewal = false;
+            reservesHost = false;
             number = queue().nextCluster();
             granted = clock.getAsLong();
             return true;
@@ -356,6 +358,7 @@ final class Scheduler {
          */
         boolean mustPause() {
             synchronized (open) {
+                reservesHost = false;
                 int finished = queue().finished();
                 long ahead = open.stream()
                         .filter(slot -> slot != this && (!slot.paused || slot.queue().finished() < finished)).count();

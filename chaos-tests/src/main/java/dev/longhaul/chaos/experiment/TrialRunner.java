@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -38,7 +39,6 @@ final class TrialRunner {
     private static final int MAX_MOVES = 2;
     private static final long PAUSE = 500_000_000;
     private static final String NO_LEADER = MAX_STREAK + " consecutive trials ended without a leader";
-    private static final String CROWDED = "other clusters were running, and the CPUs were saturated for ";
     private static final Set<Stage> ELECTIONS = EnumSet.of(Stage.START, Stage.FAILOVER, Stage.ASYMMETRIC);
 
     private final Cluster cluster;
@@ -55,6 +55,8 @@ final class TrialRunner {
     private int started;
     private int faults;
     private boolean sawFailover;
+    /** How long the current trial had to wait for restarted nodes. The time estimates must include that. */
+    private long steadyWait;
 
     /**
      * Creates a runner.
@@ -114,10 +116,14 @@ final class TrialRunner {
 
     /** Waits until the host has room for another trial, and returns whether this cluster should run it. */
     private boolean prepareTrial() {
-        while (slot.mustPause()) {
+        pauseWhile(slot::mustPause);
+        return !(cluster.faultsAreCheap() && slot.wearsOut(faults)) && spreadLeader();
+    }
+
+    private void pauseWhile(BooleanSupplier condition) {
+        while (condition.getAsBoolean()) {
             cluster.advanceTo(cluster.now() + PAUSE);
         }
-        return !(cluster.faultsAreCheap() && slot.wearsOut(faults)) && spreadLeader();
     }
 
     /** Moves the leader if its region has had its share of failovers. Returns whether the cluster is still usable. */
@@ -159,12 +165,18 @@ final class TrialRunner {
             case RECOVERY -> time.hardEnd();
             default -> Math.max(time.shareEnd(), time.spareEnd());
         };
-        Totals before = cpu.get();
-        boolean shared = slot.sharesHost();
+        Totals before;
+        boolean shared;
         TrialResult result;
         try {
+            pauseWhile(() -> attempt > 1 && !slot.reserveHost());
+            before = cpu.get();
+            shared = slot.sharesHost();
             entry.schedule().ifPresent(log::playing);
             cluster.trial(name);
+            if (steadiesAfter(type)) {
+                cluster.deferSteady();
+            }
             result = type.create(new TrialType.Request(trials, name, entry.index(), cluster.now(), deadline,
                     slot.granted(), recorder.lastUp(), revocation, entry.schedule())).run(cluster, streams);
             confirmLeaderDetection(type, result);
@@ -176,22 +188,41 @@ final class TrialRunner {
         }
         Totals during = cpu.get().since(before);
         result = discardIfStarved(result, during.starved(), NotCounted.STARVED);
-        // Queueing for the CPUs hardly changes a failover, but it can multiply write latency.
-        if (result.valid() && type.stage() == Stage.WRITE_LATENCY && (shared || slot.sharesHost())) {
-            result = discardIfStarved(result, during.saturated(), CROWDED);
-            if (!result.valid() && result.reusable() && attempt < MAX_WRITE_ATTEMPTS
+        if (result.valid() && (shared || slot.sharesHost())) {
+            // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
+            boolean latency = type.stage() == Stage.WRITE_LATENCY;
+            result = discardIfStarved(result, latency ? during.saturated() : during.backlogged(), NotCounted.CROWDED);
+            if (latency && !result.valid() && result.reusable() && attempt < MAX_WRITE_ATTEMPTS
                     && slot.allowance().fits(Priority.REGULAR, result.phases().end() - result.begun())) {
                 log.print(log.write(cluster, queue.plan(), type.kind(), name, streams.seed(), recorder, result));
-                return slot.reservingHost(() -> run(entry, time, attempt + 1));
+                return run(entry, time, attempt + 1);
             }
         }
+        return conclude(entry, name, streams.seed(), result);
+    }
+
+    /** A restarted product can take half a minute to reach its normal timeouts, and clients would only add load. */
+    private boolean steadiesAfter(TrialType type) {
+        return type.stage() == Stage.FAILOVER && trials.traits().steadiesLate() && !trials.traits().isCompose();
+    }
+
+    /** Records a trial, and returns whether the cluster is fit for another. */
+    private boolean conclude(Entry entry, String name, long seed, TrialResult result) {
         boolean restartedBefore = queue.hasTimedFault(kind -> kind == TrialKind.KILL || kind == TrialKind.REGION_LOSS);
-        account(entry, name, streams.seed(), result);
-        if (lostNode(result)) {
+        account(entry, name, seed, result);
+        boolean reusable = result.reusable() && !mayBeBackingOff(result);
+        if (lostNode(result) || reusable && steadiesAfter(entry.type()) && !awaitSteady()) {
             giveUpIfRestartIsBroken(restartedBefore);
             return false;
         }
-        return result.reusable() && !mayBeBackingOff(result);
+        return reusable;
+    }
+
+    private boolean awaitSteady() {
+        long start = cluster.now();
+        boolean steady = cluster.awaitSteady();
+        steadyWait = cluster.now() - start;
+        return steady;
     }
 
     /** After a failover that failed, a product may refuse another for minutes, as Valkey's Sentinel does. */
@@ -235,7 +266,8 @@ final class TrialRunner {
         boolean punctual = result.valid() && !result.late(cell.timeouts());
         TrialLog.Line line = log.write(cluster, queue.plan(), type.kind(), name, seed, recorder, result);
         boolean precise = punctual && !line.imprecise();
-        queue.finish(entry, nanos, result.valid(), precise);
+        queue.finish(entry, nanos + steadyWait, result.valid(), precise);
+        steadyWait = 0;
         boolean overloaded = slot.trialEnded(nanos) && !punctual;
         if (type.stage() != Stage.START) {
             overloadStreak = overloaded ? overloadStreak + 1 : 0;

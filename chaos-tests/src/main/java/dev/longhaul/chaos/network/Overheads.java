@@ -20,6 +20,11 @@ public final class Overheads {
         return Optional.ofNullable(measured.get(network.overheadKey()));
     }
 
+    /** The run's first measurement, which had the fewest clusters running beside it. */
+    public synchronized Optional<Overhead> first() {
+        return measured.values().stream().findFirst();
+    }
+
     /** Keeps a measurement for this network and all like it. */
     public synchronized void put(Network network, Overhead overhead) {
         measured.put(network.overheadKey(), overhead);
@@ -27,7 +32,7 @@ public final class Overheads {
 
     /** Lists the measurements in the order in which they were made. */
     public synchronized Optional<String> text() {
-        return measured.values().stream().map(Overheads::text).reduce((one, next) -> one + "; " + next);
+        return measured.values().stream().map(Overheads::text).distinct().reduce((one, next) -> one + "; " + next);
     }
 
     /** Describes one measurement. */

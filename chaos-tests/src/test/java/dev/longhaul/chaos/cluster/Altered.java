@@ -39,6 +39,11 @@ public interface Altered {
         return cluster.awaitHealthy(deadline);
     }
 
+    /** Instead of {@link Cluster#awaitSteady}. */
+    default boolean awaitSteady(Cluster cluster) {
+        return cluster.awaitSteady();
+    }
+
     /** In effect at a moment that is known to within {@code smear} ns only. */
     static Effect late(Cluster cluster, Fault fault, long smear) {
         Effect effect = cluster.apply(fault);
@@ -59,6 +64,7 @@ public interface Altered {
                             case "notVotingYet" -> notVotingYet(cluster);
                             case "lastWords" -> lastWords((int) arguments[0]);
                             case "awaitHealthy" -> awaitHealthy(cluster, (long) arguments[0]);
+                            case "awaitSteady" -> awaitSteady(cluster);
                             default -> method.invoke(cluster, arguments);
                         };
                     } catch (InvocationTargetException failed) {

@@ -58,7 +58,23 @@ class CpuStarvationTest {
             starvation.sample(second);
         }
 
-        assertThat(starvation.totals()).isEqualTo(new Totals(idle == 0 ? 2 : 0, starved));
+        assertThat(starvation.totals()).isEqualTo(new Totals(idle == 0 ? 2 : 0, starved, 0));
+    }
+
+    @Test
+    void onlyUninterruptedFullLoadCountsAsABacklog() throws IOException {
+        write("self/stat", STAT.formatted(10, 1, 0, 0, 500, 0));
+        write("10/stat", STAT.formatted(10, 1, 0, 0, 500, 0));
+        CpuStarvation starvation = new CpuStarvation(proc);
+
+        // The fifth second has 5% of idle time, and the other eleven have none.
+        for (int second = 1; second <= 12; second++) {
+            int idle = second < 5 ? 0 : 10;
+            write("stat", "cpu  %d 0 0 %d 0 0 0 0 0 0\n".formatted(200 * second - idle, idle));
+            starvation.sample(second);
+        }
+
+        assertThat(starvation.totals()).isEqualTo(new Totals(11, 0, 3));
     }
 
     @Test
@@ -71,6 +87,6 @@ class CpuStarvationTest {
         write("stat", "cpu unknown\n");
         starvation.sample(3);
 
-        assertThat(starvation.totals()).isEqualTo(new Totals(0, 0));
+        assertThat(starvation.totals()).isEqualTo(new Totals(0, 0, 0));
     }
 }

@@ -41,10 +41,9 @@ class ExtraClustersTest {
     }
 
     @Test
-    void twoBusyWindowsAreToleratedButAThirdPausesAClusterUntilThereIsRoom() {
+    void aBusyWindowPausesAClusterUntilThereIsRoom() {
         after(20, 10);
 
-        assertThat(after(2, 20)).isEqualTo(5);
         assertThat(after(1, 20)).isEqualTo(4);
         assertThat(after(5, 20)).isEqualTo(4);
         assertThat(1 + extra.peak()).isEqualTo(5);

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.chaos.cluster.Altered;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -43,6 +47,26 @@ class FailedRestartTest {
         scheduled.run(runs);
 
         assertThat(scheduled.printed()).containsPattern(GAVE_UP + "\\d with status 1; it printed: no database");
+    }
+
+    @Test
+    void theNextFaultWaitsUntilARestartedNodeIsSteadyOrElseGetsANewCluster() throws Exception {
+        long wait = 20_000_000_000L;
+        AtomicInteger waits = new AtomicInteger();
+        SystemChoice openbao = new RunProperties(Map.of("systems", "openbao")).run(1).systems().get(0);
+        List<TrialRecord> trials = new ScheduledRun(Map.of("suites", "TimeToLeader", "faults", "kill", "trials", "3"))
+                .withFaults(new Altered() {
+                    @Override
+                    public boolean awaitSteady(Cluster cluster) {
+                        cluster.advanceTo(cluster.now() + wait);
+                        return waits.incrementAndGet() != 2;
+                    }
+                }).withCells(plan -> new CellPlan(TrialRunnerTest.asProduct(plan).cell(), openbao, plan.trials(),
+                        plan.rounds(), plan.underLoad(), plan.workload(), plan.never()))
+                .run(runs).trials();
+
+        assertThat(trials.get(1).t() - trials.get(0).phases().end()).isEqualTo(wait);
+        assertThat(trials).extracting(TrialRecord::cluster).containsExactly("c1", "c1", "c2");
     }
 
     @Test

@@ -45,6 +45,7 @@ final class ScheduledRun {
     private Lag lag = Lag.NONE;
     private long starvedUntil;
     private long saturatedUntil;
+    private long backloggedUntil;
     private int clusters = 1;
     private UnaryOperator<Backend> backends = UnaryOperator.identity();
     private UnaryOperator<CellPlan> cells = UnaryOperator.identity();
@@ -78,6 +79,12 @@ final class ScheduledRun {
     ScheduledRun saturatedBy(int count, long end) {
         clusters = count;
         saturatedUntil = end;
+        return this;
+    }
+
+    /** The saturation leaves no idle time at all until this instant. */
+    ScheduledRun backloggedUntil(long end) {
+        backloggedUntil = end;
         return this;
     }
 
@@ -132,7 +139,7 @@ final class ScheduledRun {
             new Scheduler(queues, budget, limit, backend::now, log)
                     .run(inTurn(new ClusterWorker(backend, new RunSystems(config, backend), writer, header.running(),
                             log, () -> new Totals(Math.min(backend.now(), saturatedUntil),
-                                    Math.min(backend.now(), starvedUntil)))));
+                                    Math.min(backend.now(), starvedUntil), Math.min(backend.now(), backloggedUntil)))));
             if (interruption.isPresent()) {
                 interruption.get().forEach(writer::accept);
                 Experiment.interrupt(backend, writer, header, 0, log);

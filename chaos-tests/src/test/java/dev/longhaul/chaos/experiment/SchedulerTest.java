@@ -189,10 +189,11 @@ class SchedulerTest {
             await().until(() -> slots.size() >= 2);
             if (slot == slots.get(0)) {
                 assertThat(slot.sharesHost()).isTrue();
-                slot.reservingHost(() -> {
-                    await().until(() -> !slot.sharesHost());
-                    return runOne(slot);
-                });
+                assertThat(slot.reserveHost()).isTrue();
+                await().until(() -> !slot.sharesHost());
+                assertThat(slots.get(1).reserveHost()).as("a second reservation").isFalse();
+                runOne(slot);
+                assertThat(slot.mustPause()).isFalse();
             } else if (slot == slots.get(1)) {
                 await().until(slot::mustPause);
                 await().until(() -> !slot.mustPause());

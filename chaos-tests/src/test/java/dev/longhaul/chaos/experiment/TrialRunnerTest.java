@@ -303,6 +303,21 @@ class TrialRunnerTest {
     }
 
     @Test
+    void aFailoverIsRepeatedOnlyIfSeveralClustersOverloadedTheHostForLong() throws Exception {
+        Map<String, String> kills = Map.of("suites", "TimeToLeader", "faults", "kill", "trials", "2", "timeouts",
+                "150-300,200-400");
+        Run brief = ofProduct(new ScheduledRun(kills)).saturatedBy(2, Long.MAX_VALUE).run(runs);
+        long firstEnd = brief.trials().get(0).phases().end();
+        Run lasting = ofProduct(new ScheduledRun(kills)).saturatedBy(2, firstEnd).backloggedUntil(firstEnd).run(runs);
+        Run alone = ofProduct(new ScheduledRun(kills)).backloggedUntil(Long.MAX_VALUE).run(runs);
+
+        assertThat(brief.trials()).hasSize(4).allMatch(TrialRecord::valid);
+        assertThat(lasting.trials()).extracting(TrialRecord::valid).startsWith(false).filteredOn(valid -> valid)
+                .hasSize(4);
+        assertThat(alone.trials()).hasSize(4).allMatch(TrialRecord::valid);
+    }
+
+    @Test
     void writeLatencyIsNotMeasuredAgainAtOnceWhenTheBudgetHasEnded() throws Exception {
         Map<String, String> writes = Map.of("suites", "WriteLatency", "timeouts", "150-300,800-1200");
         Run run = ofProduct(new ScheduledRun(writes)).saturatedBy(2, Long.MAX_VALUE).until(1).run(runs);

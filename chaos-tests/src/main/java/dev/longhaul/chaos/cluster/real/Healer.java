@@ -38,6 +38,7 @@ final class Healer {
     private final LinkFaults linkFaults;
     private final NodeFaults nodeFaults;
     private final Predicate<Effect> attended;
+    private boolean defersSteady;
 
     /** @param attended whether people have something to do after the end of a fault */
     Healer(String cluster, long origin, Journal journal, List<ClusterNode> nodes, EmulatedLinks links,
@@ -57,6 +58,24 @@ final class Healer {
 
     private long now() {
         return System.nanoTime() - origin;
+    }
+
+    void deferSteady() {
+        defersSteady = true;
+    }
+
+    /** Ends {@link #deferSteady}, and returns whether every node is up and has its normal timeouts in time. */
+    boolean awaitSteady() {
+        defersSteady = false;
+        long deadline = now() + UP_WITHIN;
+        return nodes.stream().allMatch(node -> node.awaitSettled(deadline)) && journal.view().allUp();
+    }
+
+    /** After the manual steps that follow a heal, waits for the nodes that {@link #heal} did not wait for. */
+    void stepsEnded(Effect effect, long deadline) {
+        if (!defersSteady || attended.test(effect)) {
+            effect.nodes().forEach(node -> nodes.get(node).awaitSettled(deadline));
+        }
     }
 
     Effect heal(Effect effect) {
@@ -103,7 +122,7 @@ final class Healer {
         }
         boolean up = journal.await(begun + UP_WITHIN,
                 view -> effect.nodes().stream().allMatch(id -> view.node(id).up()))
-                && (attended.test(effect)
+                && (defersSteady || attended.test(effect)
                         || effect.nodes().stream().allMatch(id -> nodes.get(id).awaitSettled(begun + UP_WITHIN)));
         return effect.healed(begun, up ? now() : 0, up
                 ? "the nodes respond again"

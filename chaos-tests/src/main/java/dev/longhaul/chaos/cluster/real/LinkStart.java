@@ -50,7 +50,10 @@ final class LinkStart {
             links.start(DelaySchedule.DEFAULT_OVERHEAD);
             return;
         }
-        Optional<Overhead> known = backend.overheads().get(network);
+        // All routers of a run are alike, and a measurement costs more CPU time than the start of a product.
+        Optional<Overhead> known = links.dropsPackets() && system.rest().isEmpty()
+                ? backend.overheads().first()
+                : backend.overheads().get(network);
         Overhead added = begin(known, () -> new GaugeNodes(cluster, backend, gauge.get(), runtime, links).measure(),
                 links::start, pause);
         if (!added.equals(DelaySchedule.DEFAULT_OVERHEAD)) {

@@ -40,9 +40,6 @@ import java.util.stream.IntStream;
 /** A cluster of real nodes. A {@link NodeRuntime} runs the nodes, and its network carries their traffic. */
 public final class RealCluster extends RealTimeCluster {
     private static final long START_WITHIN = 120_000_000_000L;
-    private static final long CALIBRATION_AT_MOST = 3_000_000_000L;
-    /** For so long the probes after one trial are those before the next. */
-    private static final long CALIBRATED = 1_000_000_000L;
 
     private final RealBackend backend;
     private final ElectionQuiet quiet;
@@ -54,16 +51,12 @@ public final class RealCluster extends RealTimeCluster {
     private final WarmPool pool;
     private final List<ClusterNode> nodes = new ArrayList<>();
     private final TrafficCount traffic;
-    private final Calibrator calibrator;
+    private final TrialCalibrations calibrations;
     private final NodeFaults nodeFaults;
     private final Injector injector;
     private final Healer healer;
     private Deployment deployment;
     private Companions companions;
-    private Calibration latest;
-    private long calibrated;
-    /** The trial in which that was; without trials it is measured each time. */
-    private String last = "";
 
     private RealCluster(RealBackend backend, World world, SystemUnderTest system, NodeOptions options, Streams streams,
             RunSink sink, String id, ElectionQuiet quiet) {
@@ -81,7 +74,7 @@ public final class RealCluster extends RealTimeCluster {
         pool = new WarmPool(runtime, id, backend::spares);
         links = new EmulatedLinks(layout, id, backend.origin(), journal, streams.named("delays").seed());
         traffic = new TrafficCount(world, system.rest());
-        calibrator = new Calibrator(links, system.rest(), nodes);
+        calibrations = new TrialCalibrations(links, system.rest(), nodes, quiet, journal);
         LinkFaults linkFaults = new LinkFaults(layout, backend.origin(), journal, links, streams.named("moves"),
                 system.rest().isPresent());
         nodeFaults = new NodeFaults(world.nodes().size(), backend.origin(), journal, nodes, backend.rest(),
@@ -199,7 +192,7 @@ public final class RealCluster extends RealTimeCluster {
     @Override
     public Effect apply(Fault fault) {
         journal().check();
-        latest = null;
+        calibrations.expire();
         long planned = now();
         Optional<String> refusal = availableFaults().refusal(fault);
         if (refusal.isPresent()) {
@@ -216,7 +209,7 @@ public final class RealCluster extends RealTimeCluster {
     @Override
     public Effect heal(Effect effect) {
         journal().check();
-        latest = null;
+        calibrations.expire();
         quiet.end();
         if (effect.fault() instanceof Fault.RegionLoss) {
             companions.comeBack(layout.with(effect.nodes()));
@@ -230,8 +223,7 @@ public final class RealCluster extends RealTimeCluster {
         Optional<String> undone = new Steps(id(), backend::now, journal()).take(deployment.steps(fault, purpose),
                 purpose);
         if (purpose == ManualStep.Purpose.RETURN) {
-            long deadline = now() + START_WITHIN + deployment.startsWithin();
-            fault.nodes().forEach(node -> nodes.get(node).awaitSettled(deadline));
+            healer.stepsEnded(fault, now() + START_WITHIN + deployment.startsWithin());
             return undone.or(deployment::restored);
         }
         return undone;
@@ -274,6 +266,16 @@ public final class RealCluster extends RealTimeCluster {
     @Override
     public Optional<String> awaitHealthy(long deadline) {
         return companions.awaitHealthy(deadline - now());
+    }
+
+    @Override
+    public void deferSteady() {
+        healer.deferSteady();
+    }
+
+    @Override
+    public boolean awaitSteady() {
+        return healer.awaitSteady();
     }
 
     @Override
@@ -337,27 +339,7 @@ public final class RealCluster extends RealTimeCluster {
 
     @Override
     public Calibration calibrate() {
-        journal().check();
-        String trial = journal().trial();
-        boolean anew = latest == null || !latest.valid() || now() - calibrated > CALIBRATED || trial.equals(last);
-        last = trial;
-        if (anew) {
-            latest = probe();
-            calibrated = now();
-        }
-        return latest;
-    }
-
-    private Calibration probe() {
-        if (system.rest().isPresent()) {
-            quiet.forEchoes(CALIBRATION_AT_MOST);
-        }
-        try {
-            nodes.forEach(ClusterNode::compareClocks);
-            return calibrator.calibrate(view());
-        } finally {
-            quiet.end();
-        }
+        return calibrations.current();
     }
 
     @Override
