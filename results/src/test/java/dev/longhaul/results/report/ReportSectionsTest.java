@@ -88,7 +88,8 @@ class ReportSectionsTest {
                 "Node image longhaul-node sha256:12ab", "How nodes are killed docker kill")) {
             assertTrue(backend.contains(fact), backend);
         }
-        assertTrue(page.part("calibration").text().contains("overhead: 0.12 ms"));
+        assertTrue(backend.contains("Link overhead 0.12 ms"), backend);
+        assertTrue(page.part("calibration").text().contains("subtracts this overhead"));
         assertFalse(PAGE.part("calibration").text().contains("overhead"));
 
         String own = ReportParts.of(Runs.on("containers", Map.of("links_image", "longhaul-links sha256:34cd")))

@@ -71,8 +71,8 @@ public final class PacketNetwork implements Network {
                 List.of("All nodes share one Linux kernel. A kernel with different TCP behavior may give "
                         + "different results.",
                         "The links carry only IPv4 unicast, and have no competing traffic.",
-                        "Longhaul checks that the latency between nodes matches its target. The latency between clients"
-                                + " and nodes is not checked."));
+                        "Longhaul checks the latency between its built-in nodes, but not between a third-party"
+                                + " product’s nodes. It does not check the latency between clients and nodes either."));
     }
 
     @Override

@@ -56,8 +56,8 @@ public abstract class ToxiproxyNetwork implements Network {
         return runtime.withNetwork(proxy + " added the latency between regions to all traffic.", List.of(
                 "The proxy adds latency by delaying the bytes of each TCP stream, not individual packets. The proxy"
                         + " does not emulate congestion, limited bandwidth or dropped packets.",
-                "Longhaul checks that the latency between nodes matches its target. The latency between clients and"
-                        + " nodes is not checked.",
+                "Longhaul checks the latency between its built-in nodes, but not between a third-party"
+                        + " product’s nodes. It does not check the latency between clients and nodes either.",
                 "Bytes in flight are still delivered after their sender is killed."));
     }
 

@@ -115,14 +115,15 @@ record TestSetup(Facts facts, boolean service) {
                     signed(link.worst()), Tables.count(link.probes()), Tables.count(link.failed()));
         }
         String overhead = facts.header().backendFacts().getOrDefault("overhead_of_links", "");
-        Tables.collapsed(method, "calibration", "Link calibration", "Longhaul measures the RTT of every pair of nodes "
-                + (service ? "during the test" : "before and after each trial") + ". A link’s error is its measured "
+        Tables.collapsed(method, "calibration", "Link calibration", "Longhaul measures the RTT of every pair of "
+                + (service ? "nodes during the test" : "built-in nodes before and after each trial")
+                + ". A link’s error is its measured "
                 + "RTT minus its target RTT. A link is within tolerance if its RTT error is at most 1 ms or 2% of the "
                 + "target, whichever is larger."
                 + (overhead.isEmpty()
                         ? ""
                         : " Forwarding traffic takes some time, so Longhaul subtracts this overhead from the delay "
-                                + "that it adds. Measured overhead: " + overhead + "."),
+                                + "that it adds. “Host, images and versions” lists the measured overhead."),
                 table);
     }
 
