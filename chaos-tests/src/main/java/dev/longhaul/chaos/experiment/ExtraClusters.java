@@ -18,6 +18,8 @@ final class ExtraClusters {
     /** How far the median lag may rise above {@link #idleLag}. The calibration of links has the same tolerance. */
     private static final long MAX_ADDED_LAG = 1_000_000;
     private static final long MAX_P90_LAG = 5_000_000;
+    /** In percent. A virtual machine with this much steal time delays links although it looks idle. */
+    private static final int NOTABLE_STEAL = 5;
 
     private final int ceiling;
     private final Supplier<CpuTicks> cpu;
@@ -79,7 +81,8 @@ final class ExtraClusters {
             return;
         }
         CpuTicks current = cpu.get();
-        double busy = current.since(ticks).busy();
+        CpuTicks spent = current.since(ticks);
+        double busy = spent.busy();
         Lag lag = lagSince.apply(sampled);
         ticks = current;
         sampled = now;
@@ -88,18 +91,23 @@ final class ExtraClusters {
         if (busy > SATURATED || lag.usual() - idleLag > MAX_ADDED_LAG || lag.often() > MAX_P90_LAG) {
             // While too many clusters are still running, the previous reduction has not taken effect yet.
             if (extra > 0 && open <= limit) {
-                change(Math.max(base, open - 1), base, busy, lag);
+                change(Math.max(base, open - 1), base, spent, lag);
             }
-        } else if (open >= limit && limit < ceiling && busy * (limit + 1) / open < TARGET) {
-            change(limit + 1, base, busy, lag);
+        } else if (open >= limit && limit < ceiling && busy + busy / (base + peak) < TARGET) {
+            change(limit + 1, base, spent, lag);
         }
     }
 
-    private void change(int limit, int base, double busy, Lag lag) {
+    private void change(int limit, int base, CpuTicks spent, Lag lag) {
         peak = Math.max(peak, limit - base);
         extra = limit - base;
         console.accept(String.format(Locale.ROOT, "The CPUs are %.0f%% busy, and link latency is above target by %s"
-                + " (median) and %s (p90). Now testing %s at a time.", 100 * busy, Console.time(lag.usual()),
-                lag.told(), TrialWords.count(limit, "cluster")));
+                + " (median) and %s (p90). Now testing %s at a time.", 100 * spent.busy(), Console.time(lag.usual()),
+                lag.told(), TrialWords.count(limit, "cluster")) + stolen(spent));
+    }
+
+    private static String stolen(CpuTicks spent) {
+        long percent = 100 * spent.stolen() / Math.max(1, spent.total());
+        return percent < NOTABLE_STEAL ? "" : " The hypervisor withheld " + percent + "% of the CPU time (steal time).";
     }
 }

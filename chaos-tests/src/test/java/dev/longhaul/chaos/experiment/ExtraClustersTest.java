@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunProperties;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -11,10 +13,11 @@ import org.junit.jupiter.api.Test;
 class ExtraClustersTest {
     private static final long WINDOW = 10_000_000_000L;
 
+    private final List<String> lines = new ArrayList<>();
     private long now;
     private CpuTicks ticks = CpuTicks.ZERO;
     private Lag lag = Lag.NONE;
-    private final ExtraClusters extra = new ExtraClusters(5, () -> ticks, since -> lag, () -> now, line -> {});
+    private final ExtraClusters extra = new ExtraClusters(5, () -> ticks, since -> lag, () -> now, lines::add);
 
     /** Lets windows pass in which every permitted cluster is open. Returns the limit on all clusters. */
     private int after(int windows, int percentPerCluster) {
@@ -74,6 +77,25 @@ class ExtraClustersTest {
         lag = new Lag(2_100_000, 3_000_000);
 
         assertThat(after(20, 5)).isEqualTo(1);
+    }
+
+    @Test
+    void theLoadOfPausedClustersDoesNotKeepThemPaused() {
+        after(20, 5);
+        assertThat(after(20, 90)).isEqualTo(1);
+
+        assertThat(after(1, 45)).isEqualTo(2);
+    }
+
+    @Test
+    void aReductionNamesStealTime() {
+        after(1, 5);
+        ticks = new CpuTicks(ticks.total() + 100, ticks.idle(), 0, 30);
+        now += WINDOW;
+        extra.update(2, 1);
+
+        assertThat(lines.get(0)).endsWith("Now testing 2 clusters at a time.");
+        assertThat(lines.get(1)).contains("1 cluster at a time", "withheld 30%");
     }
 
     @Test
