@@ -185,6 +185,7 @@ final class Scheduler {
         long others = openClusters(configuration);
         boolean proven = configuration.isCheapProduct() ? configuration.opened : configuration.queue.finished() > 0;
         return others == 0 || proven && configuration.queue.plan().fill().isEmpty()
+                && budget.covers(time.now(), configuration.opening)
                 && configuration.queue.demand().total() / (others + 1) > configuration.opening;
     }
 
