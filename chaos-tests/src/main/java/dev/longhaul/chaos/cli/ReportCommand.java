@@ -36,7 +36,7 @@ final class ReportCommand implements Callable<Integer> {
     private Optional<String> author = Optional.empty();
 
     @Option(names = "--baseline", paramLabel = "DIR", description = {
-            "An earlier run. The test record marks each finding as new, unchanged or fixed since that run."})
+            "An earlier run to compare with. The test record marks each finding as new, unchanged or fixed."})
     private Optional<String> baseline = Optional.empty();
 
     @Override

@@ -53,7 +53,8 @@ record BackgroundLoad(int cores, double others, Lag lag) {
 
     /** For people: what other programs take, and what comes of that. */
     String told() {
-        return (others < 0
+        // If only the links are late, as under a busy hypervisor, a low CPU load would seem to contradict the warning.
+        return (others < 0 || busy() && others <= SHARE * cores
                 ? ""
                 : String.format(Locale.ROOT, "other programs use %.1f of %d cores, and ", others, cores))
                 + "link latency is up to " + lag.told() + " above target";

@@ -148,8 +148,9 @@ public final class Settings {
                     .filter(suite -> !DEFAULT_SUITES.contains(suite)).collect(Collectors.joining(", ")) + "."));
     public static final Setting<Long> TRIALS = add(Setting.of(TRIAL, "trials", "N", Parsers.whole(0, MAX_TRIALS))
             .shownDefault("10").refusedIn(CHAOS, NOT_IN_CHAOS)
-            .help("Number of trials for each kind of leader failure in each configuration. With products, the default"
-                    + " is 6, or 20 in a decision run. Setting this property removes the default time budget."));
+            .help("Number of trials for each kind of leader failure in each configuration. For a third-party product,"
+                    + " the default is 6 in `longhaul run` and 20 in `longhaul decision`."
+                    + " Setting this property removes the default time budget."));
     public static final Setting<List<Long>> PARTITIONS = add(Setting
             .of(TRIAL, "partitions", "TIMES", RecoveryTrial::parse).shownDefault(RecoveryTrial.DEFAULT_LENGTHS)
             .defaultIn(DECISION, "30s").refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
@@ -164,8 +165,8 @@ public final class Settings {
     public static final Setting<Boolean> UNTIL_CONFIDENT = add(Setting.flag(TRIAL, "until-confident")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("[Adds trials](../guides/compare-systems.md#run-until-the-result-is-certain) until it is known, at"
-                    + " 95% confidence, whether 95% of failures meet each objective. The default budget is then `2h`."
-                    + " Needs no value."));
+                    + " 95% confidence, whether 95% of failures meet each objective."
+                    + " This flag raises the default time limit (`-Dbudget`) to `2h`, and needs no value."));
     public static final Setting<Long> CONCURRENCY = add(Setting.of(TRIAL, "concurrency", "N", Parsers.whole(1, 64))
             .shownDefault("automatic")
             .refusedIn(EXISTING_CLUSTER, "there is only one existing cluster. Remove this property.")
@@ -264,8 +265,8 @@ public final class Settings {
             .of(BACKEND, "links", "NAME", Parsers.oneOf(LinkServer::names)).spelled("proxy", "links", "proxies")
             .shownDefault("toxiproxy").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("The links between containers: `packets`, `toxiproxy`, `longhaul` (the [embedded proxy](proxy.md)) or"
-                    + " `none` (no added latency and no network faults). A run with a product, or with a fault that"
-                    + " Toxiproxy lacks, [chooses its links](systems.md#links)."));
+                    + " `none` (no added latency and no network faults). If you do not set this property, Longhaul"
+                    + " [picks links](systems.md#links) that support the run's products and faults."));
     public static final Setting<String> IMAGE_NODE = add(image("node", ImageNames.NODE)
             .help("[Image](../guides/install.md#images) of the built-in node. Longhaul builds the default image."));
     public static final Setting<String> IMAGE_TOXIPROXY = add(
@@ -273,7 +274,8 @@ public final class Settings {
     public static final Setting<String> IMAGE_JRE = add(
             image("jre", ImageNames.JRE).help("Base image for the images that Longhaul builds."));
     public static final Setting<String> IMAGE_LINKS = add(
-            image("links", "longhaul/links:TAG").shownDefault("built").help("Image of the embedded proxy."));
+            image("links", "longhaul/links:TAG").shownDefault("built")
+                    .help("Container image of Longhaul's own TCP proxy, which `-Dlinks=longhaul` selects."));
     public static final Setting<String> IMAGE_PACKETS = add(
             image("packets", "longhaul/packets:TAG").shownDefault("built").help("Image of the packet router."));
 
@@ -292,8 +294,8 @@ public final class Settings {
             .ignoredIn(CHAOS, SCENARIO).help("The author that the [test record](../guides/test-record.md) names."));
     public static final Setting<Baseline> BASELINE = add(Setting.of(OUTPUT, "baseline", "DIR", BaselineRun::read)
             .ignoredIn(CHAOS, SCENARIO)
-            .help("An earlier run. The [test record](../guides/test-record.md) marks each finding as new, unchanged or"
-                    + " fixed since that run."));
+            .help("An earlier run to compare with. The [test record](../guides/test-record.md) marks each finding as"
+                    + " new, unchanged or fixed."));
 
     /** Lets schedule files and scenario files accept the same timeouts and protection as the properties. */
     public static final ScheduleReader.Settings IN_FILES = new ScheduleReader.Settings(

@@ -57,6 +57,12 @@ class MachineCheckTest {
     }
 
     @Test
+    void lateLinksOnIdleCpusAreNotBlamedOnOtherPrograms() {
+        assertEquals("link latency is up to 4.0 ms above target",
+                new BackgroundLoad(2, 0, new Lag(MILLI, 4 * MILLI)).told());
+    }
+
+    @Test
     void oneFreeCoreCarriesTwoWorldsWhileLinksArePunctual() throws InterruptedException {
         assertEquals(2, carries(new BackgroundLoad(2, 1.04, new Lag(MILLI / 5, MILLI / 2))));
     }

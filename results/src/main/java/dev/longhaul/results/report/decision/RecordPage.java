@@ -150,7 +150,7 @@ public final class RecordPage {
         if (!measured.isEmpty()) {
             section.text("The figures cover the clients in the surviving regions. “During the failover” runs from the "
                     + "fault until a write has succeeded in every surviving region. “Before the fault” also includes "
-                    + "requests from trials without a fault, whose leader may have been in a different region. Latency "
+                    + "the steady-state and write latency trials, in which any region may have had the leader. Latency "
                     + "covers successful requests only, and includes the time spent on retries. A p99 needs at least "
                     + Sample.MIN_FOR_P99 + " requests; with fewer, the table shows the maximum latency instead. An "
                     + "error is a request that was refused or timed out. The test’s own load can cause errors even "

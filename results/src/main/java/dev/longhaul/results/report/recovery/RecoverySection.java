@@ -77,8 +77,7 @@ public record RecoverySection(Facts facts) {
         String id = "recovery-" + RecoveryText.key(stage) + "-" + facts.worlds().indexOf(topology);
         String title = RecoveryText.marked(
                 RecoveryText.name(stage) + (facts.worlds().size() > 1 ? " in " + topology : ""), facts.header());
-        String description = "Each mark is one trial, and a line joins one configuration’s median recovery times "
-                + "at the tested partition lengths. Do not use "
+        String description = "Each mark is one trial. A line connects the medians of one configuration. Do not use "
                 + "the line to estimate recovery for other partition lengths: TCP doubles its retransmission interval, "
                 + "so recovery time changes in jumps. If a trial ended before the cluster recovered, the true median "
                 + "may be higher than shown.";

@@ -169,9 +169,8 @@ final class Summary {
         double limit = objective.limit();
         return switch (objective.metric()) {
             case SPURIOUS_PER_DAY -> VerdictWords.limit(objective.metric(), limit).replace("fewer than", "under");
-            case TIME_TO_FIRST_WRITE -> "writes resume within " + Numbers.duration(limit);
             case WRITE_FACTOR ->
-                "writes take at most " + Numbers.significant(limit) + "× the unavoidable network and disk time";
+                "write latency at most " + Numbers.significant(limit) + "× its round trips and disk sync";
             default -> VerdictWords.limit(objective.metric(), limit);
         };
     }
