@@ -85,8 +85,10 @@ public final class ClusterNode implements Life.Listener {
             // The first cluster of a run can disturb no other, so its nodes start together without waiting for spares.
             boolean atOnce = system.rest().isPresent() && !wasUp && backend.hasOneCluster();
             boolean warm = atOnce ? runtime.reserve(id) : runtime.awaitSpare(id);
+            // A product's restart counts as its recovery time, so it must not queue behind other clusters' starts.
+            boolean timed = wasUp && system.rest().isEmpty() && !backend.gate().wouldDisturbOthers(cluster);
             // Only a cold start loads the host enough to need a permit.
-            Optional<StartGate.Permit> permit = warm
+            Optional<StartGate.Permit> permit = warm || timed
                     ? Optional.empty()
                     : Optional.of(backend.gate().start(cluster, atOnce || together, false));
             try {

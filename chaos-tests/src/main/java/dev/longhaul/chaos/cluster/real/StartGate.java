@@ -85,6 +85,11 @@ public final class StartGate {
         }
     }
 
+    /** Whether another cluster is in a quiet section. */
+    synchronized boolean wouldDisturbOthers(String cluster) {
+        return othersQuiet(cluster) > 0;
+    }
+
     /** The right to start a process that nobody waits for yet, if all else lets it; in a quiet section it has to stand still. */
     synchronized Optional<Permit> startSpare() {
         if (spare || !queue.isEmpty() || isQuiet()) {

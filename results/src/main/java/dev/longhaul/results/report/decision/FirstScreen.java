@@ -155,7 +155,7 @@ final class FirstScreen {
                         (product.best() && products.size() > 1 ? "Recommended · " : "") + product.status().label())))
                 .compact();
         columns.forEach(column -> grid.row(line(
-                head(column).note(column == Column.RECOVERY ? "at the failed node, once healed" : ""), products,
+                head(column).note(column == Column.RECOVERY ? "of the healed node" : ""), products,
                 product -> column.answer.apply(product).brief(product.cell()).link(column.section))));
         if (!facts.nobodyLeads() && !facts.backend().existingCluster()) {
             grid.row(line(Product.timeoutsHead(), products,
