@@ -50,7 +50,7 @@ final class LinkStart {
             links.start(DelaySchedule.DEFAULT_OVERHEAD);
             return;
         }
-        // All routers of a run are alike, and a measurement costs more CPU time than the start of a product.
+        // All routers of a run are alike, and each measurement loads the host by starting two JVMs.
         Optional<Overhead> known = links.dropsPackets() && system.rest().isEmpty()
                 ? backend.overheads().first()
                 : backend.overheads().get(network);
