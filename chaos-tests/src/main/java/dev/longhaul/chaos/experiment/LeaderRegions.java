@@ -55,6 +55,12 @@ final class LeaderRegions {
                 .sorted(Comparator.comparingInt(node -> count(kind, region(node)))).toList();
     }
 
+    /** Returns the first voter of each region. */
+    List<Integer> onePerRegion() {
+        return regions.stream().flatMap(name -> topology.nodesWith(NodeRole.VOTER).stream()
+                .filter(node -> region(node).equals(name)).limit(1)).toList();
+    }
+
     /** Stops asking for a leader in this node's region, because a move there has failed. */
     void giveUp(int node) {
         regions.remove(region(node));

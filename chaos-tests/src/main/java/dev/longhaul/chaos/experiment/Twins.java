@@ -108,8 +108,10 @@ final class Twins {
     private Result measure(World world, Measured place, CellPlan cell) {
         long begun = System.nanoTime();
         int failovers = hurry.next(begun) ? FEWER : FAILOVERS;
+        // The failover time depends on the leader's region, so the simulation needs the same mix as the real trials.
+        List<Integer> rotation = cell.in(world).rotatesLeader() ? new LeaderRegions(world).onePerRegion() : List.of();
         SimulatedCell result = cell.system().own()
-                ? Twin.measure(world, place, cell.cell(), extent(cell, quiet, failovers).timedBy(timer), seed)
+                ? Twin.measure(world, place, cell.cell(), extent(cell, quiet, failovers).timedBy(timer), rotation, seed)
                 : Twin.measure(world, place, cell, extent(cell, 0, failovers), seed);
         simulated.incrementAndGet();
         return new Result(result, place, System.nanoTime() - begun);

@@ -19,17 +19,17 @@ import dev.longhaul.results.measure.Outages;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Quiet;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
+import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
-import dev.longhaul.results.record.SimulatedCell;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import org.apiguardian.api.API;
 
 /**
  * Measures one cell in virtual time. Leaders are killed and cut off in turn, as in a real run: who leads next, and so how long it takes to replace it,
@@ -78,6 +79,8 @@ public final class Twin {
     private int named;
     /** The most trials in a row without a leader. */
     private int mostInVain;
+    /** The nodes that lead in turn before each fault; empty if elections alone choose the leader. */
+    private List<Integer> rotation = List.of();
 
     private Twin(World world, Cell cell, Extent extent, long seed, Backend backend, Stretch stretch) {
         this(world, cell, extent, seed, backend, stretch, Optional.empty(),
@@ -115,12 +118,21 @@ public final class Twin {
      * The same where links and disks are not just as usual.
      */
     public static SimulatedCell measure(World world, Measured measured, Cell cell, Extent extent, long seed) {
+        return measure(world, measured, cell, extent, List.of(), seed);
+    }
+
+    /** Measures a cell, and moves the leader to the next node of {@code rotation} before each fault of a kind. */
+    @API(status = API.Status.INTERNAL)
+    public static SimulatedCell measure(World world, Measured measured, Cell cell, Extent extent,
+            List<Integer> rotation, long seed) {
         if (!cell.world().equals(world.name())) {
             throw new IllegalArgumentException(
                     "The configuration " + cell.label() + " does not belong to the topology " + world.name());
         }
         try (Backend backend = Backend.simulated(Invariants::cheap, Map.of(world.name(), measured))) {
-            return new Twin(world, cell, extent, seed, backend, Stretch.WHOLE).measure(seed);
+            Twin twin = new Twin(world, cell, extent, seed, backend, Stretch.WHOLE);
+            twin.rotation = rotation;
+            return twin.measure(seed);
         }
     }
 
@@ -219,6 +231,9 @@ public final class Twin {
             for (TrialKind kind : List.copyOf(left)) {
                 String name = name();
                 int before = lost.merge(kind, 1, Integer::sum) - 1;
+                if (!rotation.isEmpty()) {
+                    cluster.moveLeader(trials, rotation.get(before % rotation.size()));
+                }
                 boolean found = foundLeader(cluster.run(kind, name, trials.fault(kind, name, before),
                         draws.named(kind.name()), trials.cap(kind)));
                 any |= found;

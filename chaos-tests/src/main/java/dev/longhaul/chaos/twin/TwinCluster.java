@@ -5,7 +5,9 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.LeaderPlacement;
 import dev.longhaul.chaos.scenario.Trial;
+import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.measure.CellAnalysis;
@@ -61,6 +63,11 @@ final class TwinCluster implements AutoCloseable {
     /** Waits for the first leader, at most until {@code patience} nanoseconds are over. */
     void awaitLeader(long patience) {
         cluster.await(cluster.now() + patience, view -> view.recognisedLeader().isPresent());
+    }
+
+    /** Tries to make a node leader. If the transfer fails, the next trial uses whichever node leads. */
+    void moveLeader(Trials trials, int node) {
+        LeaderPlacement.betweenTrials(cluster, trials, List.of(node), Long.MAX_VALUE);
     }
 
     /**

@@ -75,6 +75,24 @@ class TwinsTest {
     }
 
     @Test
+    void theSimulationSpreadsLeaderFailuresOverTheRegionsLikeTheRealTrials(@TempDir Path runs) throws IOException {
+        RunConfig config = new RunProperties(
+                Map.of("regions", "us-eu-ap", "timeouts", "800-1200", "suites", "TimeToLeader", "faults", "kill"))
+                .run(1);
+        Plan plan = Plan.of(config);
+        Path directory = runs.resolve("run");
+        try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
+                RunWriter writer = new RunWriter(directory,
+                        new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
+            new Twins(plan, 1, 0, ElectionTimer.RESET, writer, new Console(System.out)).inHurry(true).run(8);
+        }
+
+        var regions = RunReader.read(directory).twins().get(0).lostRegions();
+        assertEquals(3, regions.size());
+        regions.forEach(region -> assertEquals(Twins.FEWER / 3.0, region.losses(), 5, regions.toString()));
+    }
+
+    @Test
     void clientsThatWorkResetTimersToo() {
         assertTrue(median(Clients.WORKING) > median(Clients.RESTING) + 100 * MILLI);
     }
