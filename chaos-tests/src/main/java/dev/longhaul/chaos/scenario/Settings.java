@@ -82,64 +82,71 @@ public final class Settings {
             .conflictsWith(REGIONS, "cannot be combined with -Dregions, because each of them selects the topology."
                     + " Remove one of the two.")
             .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER).details(SiteHelp::text)
-            .help("[Cloud regions](../guides/define-a-topology.md#list-cloud-regions) to test in place of `-Dregions`,"
-                    + " one for each node, such as `aws:eu-west-1,aws:eu-west-1,gcp:europe-west4`."
-                    + " `longhaul topologies --sites` lists them."));
+            .help("[Cloud regions](../guides/define-a-topology.md#list-cloud-regions) of the nodes, one entry per "
+                    + "node, such as `aws:eu-west-1,aws:eu-west-1,gcp:europe-west4`. Use this property instead of "
+                    + "`-Dregions`. `longhaul topologies --sites` lists the known regions."));
     public static final Setting<List<String>> SYSTEMS = add(Setting
             .of(SUBJECT, "systems", "NAMES", Parsers.namesOrPaths(SystemChoices::names)).byDefault(Cell.OWN)
             .defaultIn(DECISION, "longhaul,etcd,openbao").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .listing(SystemChoices::names)
-            .help("[Systems](systems.md) to test: names from `longhaul systems`, descriptor files, or the files of"
-                    + " [Compose projects](compose.md). `longhaul` is the built-in node. Products need containers. A"
-                    + " simulated run imitates only their election timers."));
+            .help("[Systems](systems.md) to test, such as `etcd,openbao`. `longhaul systems` lists the names. You can "
+                    + "also give the YAML file that describes your own product or [Compose project](compose.md). The "
+                    + "name `longhaul` selects the built-in Raft node. Third-party products need a container engine. "
+                    + "With `-Dcluster=simulated`, Longhaul runs its own node with the product's election timers "
+                    + "instead."));
     public static final Setting<List<String>> OPTIONS = add(Setting.of(SUBJECT, "options", "NAMES", Parsers::words)
             .spelled("deployments", "options", "deployment").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .listing(OptionChoices::names)
-            .help("[Deployments](../guides/compare-systems.md#compare-deployments) to compare: names, YAML files or"
-                    + " `all`. A deployment is a system with specific settings and node placement. Deployments replace"
-                    + " the built-in node unless you list it in `-Dsystems`."));
+            .help("[Deployments](../guides/compare-systems.md#compare-deployments) to compare: names, YAML files or "
+                    + "`all`. A deployment is a system with specific settings and node placement. To test Longhaul's "
+                    + "built-in node alongside the deployments, add `-Dsystems=longhaul`."));
     public static final Setting<Boolean> PRIVILEGED = add(Setting.flag(SUBJECT, "privileged")
-            .help("Lets a [Compose project](compose.md#safety) use `privileged`, the engine's socket, devices and"
-                    + " similar access to the host. Needs no value."));
+            .help("Allows [Compose services](compose.md#safety) that could take control of the host, such as "
+                    + "privileged containers or those that mount the Docker socket."));
     public static final Setting<InstalledSystem> INSTALLATION = add(Setting
             .of(SUBJECT, "installation", "FILE", Settings::existingCluster).spelled("existing-cluster", "installation")
             .refusedIn(CHAOS, "chaos mode" + OWN_NODES).refusedIn(SCENARIO, "a scenario" + OWN_NODES)
-            .help("A YAML file that describes [a running cluster](../guides/existing-cluster.md) to test. Replaces"
-                    + " `-Dsystems` and `-Dregions`."));
+            .help("A YAML file that describes [a running cluster](../guides/existing-cluster.md) to test. Use this "
+                    + "property instead of `-Dsystems` and `-Dregions`."));
     public static final Setting<List<String>> TIMEOUTS = add(Setting
             .of(SUBJECT, "timeouts", "RANGES", SystemChoices::timeoutWords).byDefault("50-100,150-300,800-1200")
             .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
-            .help("Election timeouts in ms, as `MIN-MAX` or `MIN-MAX/HEARTBEAT`. HEARTBEAT defaults to half of MIN."
-                    + " `adaptive` makes the built-in Raft node derive its timeouts from the RTT. `default` selects"
-                    + " each system's own timeouts, and is the default in runs that test a product."));
+            .help("Election timeouts in ms, as `MIN-MAX` or `MIN-MAX/HEARTBEAT`. HEARTBEAT defaults to half of MIN. "
+                    + "`adaptive` makes the built-in Raft node derive its timeouts from the RTT. `default` selects the "
+                    + "timeouts that each system ships with. Third-party products keep their own timeouts unless you "
+                    + "set this property."));
     public static final Setting<List<Map<String, String>>> SYSCTLS = add(Setting
             .of(SUBJECT, "sysctls", "LIST", SysctlChoices::parse).shownDefault(SystemChoices.SHIPPED)
             .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .refusedIn(CHAOS, "chaos mode tests only the built-in node, and sysctls apply only to products.")
             .refusedIn(Mode.SIMULATED, "the simulation has no kernel. Use -Dcluster=containers.")
             .details(Sysctls::help)
-            .help("[Kernel settings](../guides/compare-systems.md#compare-kernel-settings) to compare for each product,"
-                    + " such as `default,tcp_retries2=5`. Join the sysctls of one setting with `+`."));
+            .help("[Kernel settings](../guides/compare-systems.md#compare-kernel-settings) to compare for each "
+                    + "product, such as `default,tcp_retries2=5`. To apply several sysctls together, join them with "
+                    + "`+`."));
 
     public static final Setting<List<FillRecord>> FILL = add(Setting.of(SUBJECT, "fill", "SIZES", FillChoices::parse)
             .refusedIn(EXISTING_CLUSTER, "Longhaul loads data only into clusters that it starts. Remove this property.")
             .refusedIn(CHAOS, "chaos mode starts with empty clusters. Use 'longhaul run'.")
             .refusedIn(Mode.SIMULATED, "the simulation holds no real data. Use -Dcluster=containers.")
-            .help("[Data](../guides/data-size.md) to load before the trials, with one configuration for each entry,"
-                    + " such as `100MB,1GB` or `10000x1KB+mounts=100`. Adds the DataSize suite unless you set"
-                    + " `-Dsuites`, and removes the default time budget."));
+            .help("How much [data to load](../guides/data-size.md) before the trials, such as `100MB`, or `10000x1KB` "
+                    + "for 10,000 keys of 1 KB. To compare sizes, list several: `100MB,1GB`. By default, a run with "
+                    + "data also measures catch-up, node replacement and restore, and has no time limit."));
 
     public static final Setting<Long> BANDWIDTH = add(Setting.of(SUBJECT, "bandwidth", "RATE", FillChoices::bandwidth)
             .shownDefault(FillChoices.DEFAULT_BANDWIDTH).refusedIn(CHAOS, "chaos mode does not use this property.")
             .ignoredIn(SCENARIO)
-            .help("Bandwidth of each link between two nodes in the [DataSize suite](#suites), 1Mbit to 10Gbit."));
+            .help("Bandwidth between nodes while Longhaul measures [catch-up, node replacement and restore](#suites), "
+                    + "from 1Mbit to 10Gbit."));
 
     public static final Setting<List<String>> FAULTS = add(Setting.of(TRIAL, "faults", "NAMES", Parsers::words)
             .byDefault("cold-start,kill,cut-off,one-way,bridge").defaultIn(DECISION, "kill,region,cut-off")
             .defaultIn(Mode.COMPOSE, "kill,region,cut-off")
             .defaultIn(CHAOS, ScheduleChoice.RANDOM).defaultIn(NO_PROXY, "cold-start,kill").ignoredIn(SCENARIO)
             .listing(FaultChoices::words)
-            .help("[Faults](faults.md) to inject: names, `each`, `random` or schedule files."));
+            .help("[Faults](faults.md) to inject, such as `kill,partition`. `each` injects every supported fault, and "
+                    + "`random` injects a random sequence. You can also give a YAML file with your own schedule of "
+                    + "faults."));
     public static final Setting<Set<Suite>> SUITES = add(Setting.of(TRIAL, "suites", "NAMES", Settings::suites)
             .byDefault(DEFAULT_SUITES).defaultIn(Mode.COMPOSE, "TimeToLeader,WriteLatency")
             .defaultIn(DECISION, "TimeToLeader,SplitBrain,WriteLatency,ElectionFrequency,Revocation,Recovery")
@@ -148,30 +155,31 @@ public final class Settings {
                     .filter(suite -> !DEFAULT_SUITES.contains(suite)).collect(Collectors.joining(", ")) + "."));
     public static final Setting<Long> TRIALS = add(Setting.of(TRIAL, "trials", "N", Parsers.whole(0, MAX_TRIALS))
             .shownDefault("10").refusedIn(CHAOS, NOT_IN_CHAOS)
-            .help("Number of trials for each kind of leader failure in each configuration. For a third-party product,"
-                    + " the default is 6 in `longhaul run` and 20 in `longhaul decision`."
-                    + " Setting this property removes the default time budget."));
+            .help("How many times to repeat each leader failure (such as a kill), for each system, topology and "
+                    + "timeout setting. For a third-party product, the default is 6 in `longhaul run` and 20 in "
+                    + "`longhaul decision`. If you set this property, the run has no time limit unless you also set "
+                    + "`-Dbudget`."));
     public static final Setting<List<Long>> PARTITIONS = add(Setting
             .of(TRIAL, "partitions", "TIMES", RecoveryTrial::parse).shownDefault(RecoveryTrial.DEFAULT_LENGTHS)
             .defaultIn(DECISION, "30s").refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
-            .help("Partition lengths of the [Recovery suite](#suites), 1s to 1h each. Setting this property adds that"
-                    + " suite."));
+            .help("How long each network partition lasts in the [recovery tests](#suites), from 1s to 1h. Setting this "
+                    + "property turns those tests on."));
     public static final Setting<Long> BUDGET = add(Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
             .byDefault("290s").defaultIn(DECISION, "18m").defaultIn(Mode.WITH_PRODUCTS, "10m")
             .defaultIn(Mode.COMPOSE, Setting.UNSET)
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
-            .help("[Time limit](#time-budget) for all trials together. With products, the default is `10m`. Trials"
-                    + " that do not fit are skipped."));
+            .help("[Time limit](#time-budget) for all trials together. Trials that do not fit are skipped. When "
+                    + "`longhaul run` tests a third-party product, the default is `10m`."));
     public static final Setting<Boolean> UNTIL_CONFIDENT = add(Setting.flag(TRIAL, "until-confident")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
-            .help("[Adds trials](../guides/compare-systems.md#run-until-the-result-is-certain) until it is known, at"
-                    + " 95% confidence, whether 95% of failures meet each objective."
-                    + " This flag raises the default time limit (`-Dbudget`) to `2h`, and needs no value."));
+            .help("[Adds trials](../guides/compare-systems.md#run-until-the-result-is-certain) until there is enough "
+                    + "evidence to confirm or disprove each objective, such as the RTO. The run stops after 2 hours "
+                    + "unless you set `-Dbudget`."));
     public static final Setting<Long> CONCURRENCY = add(Setting.of(TRIAL, "concurrency", "N", Parsers.whole(1, 64))
             .shownDefault("automatic")
             .refusedIn(EXISTING_CLUSTER, "there is only one existing cluster. Remove this property.")
-            .help("Maximum number of [real clusters at a time](#concurrency). By default, the number depends on"
-                    + " the host's cores."));
+            .help("Maximum number of [clusters that run at the same time](#concurrency). By default, the number "
+                    + "depends on the host's cores."));
     public static final Setting<Long> FOR = add(Setting.of(TRIAL, "for", "TIME", Parsers::duration).byDefault("30m")
             .refusedIn(Mode.RUN, ONLY_IN_CHAOS).refusedIn(DECISION, ONLY_IN_CHAOS).ignoredIn(SCENARIO, EXISTING_CLUSTER)
             .help("Duration of `longhaul chaos`."));
@@ -183,8 +191,9 @@ public final class Settings {
             .spelled("simulation", "twin").byDefault("on").defaultIn(DECISION, "off").defaultIn(CHAOS, "off")
             .defaultIn(Mode.COMPOSE, "off").defaultIn(SCENARIO, "off").defaultIn(EXISTING_CLUSTER, "off")
             .ignoredIn(EXISTING_CLUSTER)
-            .help("Whether to [simulate each configuration](../guides/simulate.md#add-simulations-to-a-real-run) after"
-                    + " the real trials: `on` (4 days without faults), `month` (30 days) or `off`."));
+            .help("Whether to [simulate each configuration](../guides/simulate.md#add-simulations-to-a-real-run) after "
+                    + "the real trials: `on`, `month` or `off`. To find rare elections, `on` simulates 4 days of "
+                    + "normal operation, and `month` simulates 30 days."));
 
     public static final Setting<Workload.Kind> WORKLOAD = add(Setting
             .of(CLIENT, "workload", "NAME", ClientChoices::kind).byDefault("mixed").listing(Workload.Kind::names)
@@ -192,16 +201,16 @@ public final class Settings {
                     + " ignore this property."));
     public static final Setting<Boolean> LOAD = add(Setting.of(CLIENT, "load", "on/off", Choices::isOn).byDefault("on")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
-            .help("With `off`, clients pause during each leader failure, so that only heartbeats reset the election"
-                    + " timers."));
+            .help("Whether clients keep sending requests during a failover trial. Use `off` to measure the failover of "
+                    + "an idle cluster."));
     public static final Setting<Double> CLIENT_RATE = add(Setting.of(CLIENT, "client.rate", "N", ClientChoices::rate)
             .byDefault("20").defaultIn(DEPLOYMENTS, "1")
             .help("Requests per second from each client, 0.1 to 1000. With a Compose project, the default is 5."));
     /** The value is empty if each region has its own keys. */
     public static final Setting<OptionalInt> CLIENT_KEYS = add(Setting
             .of(CLIENT, "client.keys", "N", ClientChoices::keys).byDefault("4").defaultIn(DEPLOYMENTS, "100")
-            .help("Number of keys that all clients share, 1 to 1000. With OpenBao on Raft, Vault, Galera or Cassandra,"
-                    + " the default is 100. With `own`, each region has its own keys."));
+            .help("Number of keys that all clients share, 1 to 1000. With OpenBao on Raft, Vault, Galera or Cassandra, "
+                    + "the default is 100. To give each region separate keys, pass `own` instead of a number."));
     public static final Setting<Long> CLIENT_TIMEOUT = add(Setting
             .of(CLIENT, "client.timeout", "TIME", ClientChoices::timeout).byDefault("2s").defaultIn(DEPLOYMENTS, "10s")
             .help("How long a client waits for a response, at most 60s. With a Compose project, the default is `5s`."));
@@ -212,17 +221,18 @@ public final class Settings {
                     .spelled("objective.timeToLeader", "objective.failover")
                     .help("Maximum median time to leader, such as `2s`.")),
             add(objective("timeToFirstWrite", "TIME", Parsers::duration)
-                    .help("Maximum p99 time to first write after a leader failure. With fewer than 299 trials, the"
-                            + " limit applies to the slowest trial.")),
+                    .help("Maximum time from a leader failure to the next successful write, at p99. If the run has too "
+                            + "few trials for a p99 (under 299), the limit applies to the slowest trial.")),
             add(objective("spuriousPerDay", "N", Parsers.whole(1, MAX_OBJECTIVE))
                     .help("Maximum number of spurious elections per day.")),
             add(objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE))
-                    .help("Maximum write latency, as a whole multiple of the minimum that the RTTs allow.")),
+                    .help("Maximum write latency, relative to the fastest write that the network allows. For example, "
+                            + "`3` lets writes take three times that long.")),
             add(objective("rto", "TIME", Parsers::durationOrZero).shownDefault("60s")
-                    .help("Recovery time objective on the decision page: the longest acceptable downtime.")),
+                    .help("Recovery time objective for product comparisons: the longest acceptable downtime.")),
             add(objective("rpo", "TIME", Parsers::durationOrZero).shownDefault("0")
-                    .help("Recovery point objective on the decision page: `5s` allows the loss of 5 seconds of"
-                            + " acknowledged writes.")),
+                    .help("Recovery point objective for product comparisons: `5s` allows the loss of 5 seconds of "
+                            + "acknowledged writes.")),
             add(objective("revocation", "TIME", Parsers::durationOrZero).shownDefault("30s")
                     .help("How long a revoked token or a replaced secret may still be accepted.")),
             add(objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L).shownDefault("off")
@@ -247,14 +257,14 @@ public final class Settings {
                     .help("Size of a log segment in bytes. Not available for simulated nodes."));
     public static final Setting<NodeParameter.Timer> NODE_ELECTION_TIMER = add(
             node("election-timer", "MODE", NodeSettings::timer).shownDefault("reset")
-                    .help("With `reset`, each heartbeat restarts a follower's election timer. With `last-contact`, as"
-                            + " in OpenBao, Vault and Consul, a follower checks for a recent heartbeat only when its"
-                            + " timer expires, and a leader without a quorum steps down after half the minimum"
-                            + " timeout."));
+                    .help("How followers [detect a failed leader](node.md#election-timer). `reset` follows the Raft "
+                            + "paper: each heartbeat restarts the election timer. `last-contact` imitates OpenBao, "
+                            + "Vault and Consul, whose followers check periodically for a recent heartbeat."));
     public static final Setting<NodeParameter.NodeTimeouts> NODE_TIMEOUTS = add(
             node("timeouts", "LIST", NodeSettings::timeouts)
-                    .help("Election timeouts of individual nodes, as `ID:MIN-MAX/HEARTBEAT` in ms, such as"
-                            + " `0:1000-2000/100`. Node IDs start at 0. No MAX may exceed the MAX in `-Dtimeouts`."));
+                    .help("Election timeouts of individual nodes, as `ID:MIN-MAX/HEARTBEAT` in ms, such as "
+                            + "`0:1000-2000/100`. Node IDs start at 0. A node's maximum timeout must not exceed the "
+                            + "maximum in `-Dtimeouts`."));
 
     public static final Setting<String> CLUSTER = add(Setting
             .of(BACKEND, "cluster", "NAME", Parsers.oneOf(Backend::names)).byDefault(Backend.AUTO)
@@ -264,9 +274,10 @@ public final class Settings {
     public static final Setting<String> LINKS = add(Setting
             .of(BACKEND, "links", "NAME", Parsers.oneOf(LinkServer::names)).spelled("proxy", "links", "proxies")
             .shownDefault("toxiproxy").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
-            .help("The links between containers: `packets`, `toxiproxy`, `longhaul` (the [embedded proxy](proxy.md)) or"
-                    + " `none` (no added latency and no network faults). If you do not set this property, Longhaul"
-                    + " [picks links](systems.md#links) that support the run's products and faults."));
+            .help("How to emulate the network between containers. `packets` delays and drops IP packets. `toxiproxy` "
+                    + "uses Toxiproxy, and `longhaul` uses Longhaul's [own TCP proxy](proxy.md). `none` adds no "
+                    + "latency and allows no network faults. By default, Longhaul [picks a method](systems.md#links) "
+                    + "that supports the run's products and faults."));
     public static final Setting<String> IMAGE_NODE = add(image("node", ImageNames.NODE)
             .help("[Image](../guides/install.md#images) of the built-in node. Longhaul builds the default image."));
     public static final Setting<String> IMAGE_TOXIPROXY = add(
@@ -277,21 +288,24 @@ public final class Settings {
             image("links", "longhaul/links:TAG").shownDefault("built")
                     .help("Container image of Longhaul's own TCP proxy, which `-Dlinks=longhaul` selects."));
     public static final Setting<String> IMAGE_PACKETS = add(
-            image("packets", "longhaul/packets:TAG").shownDefault("built").help("Image of the packet router."));
+            image("packets", "longhaul/packets:TAG").shownDefault("built").help("Container image of the packet router, "
+                    + "which `-Dlinks=packets` selects."));
 
     public static final Setting<Boolean> VERBOSE = add(Setting.flag(OUTPUT, "verbose")
-            .help("Prints one line per trial. Needs no value."));
+            .help("Prints one line per trial."));
     public static final Setting<Path> ADD = add(Setting.of(OUTPUT, "add", "DIR", Parsers::path)
             .refusedIn(CHAOS, "chaos mode" + NO_EARLIER_RUN).refusedIn(SCENARIO, "a scenario" + NO_EARLIER_RUN)
             .help("[Adds the trials](../guides/compare-systems.md#add-more-trials) of an earlier run to this run."));
     public static final Setting<List<Documented>> DOCUMENTED = add(Setting
             .of(OUTPUT, "documented", "FILE", (name, text) -> DocumentedFile.read(Parsers.path(name, text)))
             .ignoredIn(CHAOS, SCENARIO)
-            .help("A YAML file of [vendor-documented figures](../guides/compare-systems.md"
-                    + "#include-a-product-that-longhaul-cannot-start) for the decision page."));
+            .help("A YAML file of [vendor-documented "
+                    + "figures](../guides/compare-systems.md#include-a-product-that-longhaul-cannot-start) to show "
+                    + "beside the measured products."));
 
     public static final Setting<String> AUTHOR = add(Setting.of(OUTPUT, "author", "TEXT", Parsers::line)
-            .ignoredIn(CHAOS, SCENARIO).help("The author that the [test record](../guides/test-record.md) names."));
+            .ignoredIn(CHAOS, SCENARIO).help("The name to print as the author of the run's [test "
+                    + "record](../guides/test-record.md)."));
     public static final Setting<Baseline> BASELINE = add(Setting.of(OUTPUT, "baseline", "DIR", BaselineRun::read)
             .ignoredIn(CHAOS, SCENARIO)
             .help("An earlier run to compare with. The [test record](../guides/test-record.md) marks each finding as"

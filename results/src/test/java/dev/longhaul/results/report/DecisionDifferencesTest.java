@@ -30,7 +30,7 @@ class DecisionDifferencesTest {
     @Test
     void aDifferenceComesWithItsIntervalAndDecidesTheRanking() {
         // Each median has a CI of ±300 ms. They overlap, but the difference has a CI of ±424 ms.
-        assertHas(firstScreen(page(two(9, 2500).run())), "A is recommended", "Difference: median write "
+        assertHas(firstScreen(page(two(9, 2500).run())), "Use A:", "Difference: median write "
                 + "downtime after a leader kill was 500 ms shorter for A than for B (95% CI 75.7 ms to 924 ms).");
         assertHas(text(two(9, 2500)), "500 ms shorter for A", "n = 9 against 9");
     }

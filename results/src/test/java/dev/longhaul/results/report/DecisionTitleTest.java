@@ -50,7 +50,7 @@ class DecisionTitleTest {
 
     @Test
     void theFastestProductThatPassesIsRecommended() {
-        assertEquals("etcd is recommended, with the least write downtime: 2.2 s after a leader kill (OpenBao: 8 s)."
+        assertEquals("Use etcd: write downtime is 2.2 s after a leader kill (OpenBao: 8 s)."
                 + " Both provisionally met the objectives", title(three()));
     }
 
@@ -71,7 +71,7 @@ class DecisionTitleTest {
     void aProductThatIsFastOnlyAfterAKillIsRankedByItsSlowestFault() {
         Drill drill = tried(new Drill(), "zookeeper", "ZooKeeper, a coordination service", 2000)
                 .trial(TrialKind.CUT_OFF).write("eu", 1100, 9000, Outcome.OK);
-        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "etcd is recommended",
+        assertHas(title(tried(drill, "etcd", "etcd, a key-value store", 3200)), "Use etcd:",
                 "ZooKeeper: 8 s after a leader partition");
     }
 

@@ -40,6 +40,13 @@ class DecisionTrialsTest {
     }
 
     @Test
+    void theConfidenceLevelFollowsTheBoundOnTheMissRate() {
+        assertHas(firstScreen(page(killed(6).run())), "Low confidence: 6 trials", "40%");
+        assertHas(firstScreen(page(killed(58).run())), "Moderate confidence: 58 trials");
+        assertHas(firstScreen(page(killed(59).run())), "High confidence: 59 trials");
+    }
+
+    @Test
     void aMissedObjectiveIsCounted() {
         assertHas(cell(killed(3).objective(Goals.RTO, 1000 * Drill.MS), KILL), "! 2 s", "missed in 3 of 3 trials");
     }

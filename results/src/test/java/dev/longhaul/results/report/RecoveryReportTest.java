@@ -81,7 +81,7 @@ class RecoveryReportTest {
         Map<String, String> files = DecisionPageTest.files(backingOff());
         for (String page : List.of(Report.PAGE, Report.DECISION)) {
             assertHas(firstScreen(files.get(page)), "partition (" + PROXY + ")", "Recovery of service " + PROXY,
-                    "Recovery of redundancy " + PROXY, "because the TCP proxy hides TCP’s back-off");
+                    "Recovery of redundancy " + PROXY, "the TCP proxy hides TCP’s retransmission delays");
         }
         assertHas(files.get("report.md"), PROXY);
         assertHas(files.get("pictures/recovery-service-0.svg"), "Time after the heal, s (" + PROXY + ")");
@@ -117,11 +117,12 @@ class RecoveryReportTest {
         Map<String, String> files = DecisionPageTest.files(partitions(passing(), 30, 1000, 2000, 31_000));
         for (String page : List.of(Report.PAGE, Report.DECISION)) {
             assertHas(firstScreen(files.get(page)), "provisionally met",
-                    ". Slow recovery: store took up to 31.5 s from the end of a 30 s partition");
+                    ". Slow recovery: store needed up to 31.5 s after a 30 s partition was healed");
         }
         assertHas(new ReportParts(files.get(Report.DECISION)).part("verdicts").text(),
                 "No trial missed an objective. Recovery took up to 31.5 s");
-        assertHas(Report.headline(Analysis.of(partitions(passing(), 30, 1000, 1000, -90_000).run())), "took over 90 s");
+        assertHas(Report.headline(Analysis.of(partitions(passing(), 30, 1000, 1000, -90_000).run())),
+                "needed over 90 s");
         assertFalse(Report.headline(Analysis.of(partitions(passing(), 30, 9000).run())).contains("Slow"));
     }
 

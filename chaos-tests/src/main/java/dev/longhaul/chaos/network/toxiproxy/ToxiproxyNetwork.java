@@ -58,7 +58,7 @@ public abstract class ToxiproxyNetwork implements Network {
                         + " does not emulate congestion, limited bandwidth or dropped packets.",
                 "Longhaul checks the latency between its built-in nodes, but not between a third-party"
                         + " product’s nodes. It does not check the latency between clients and nodes either.",
-                "Bytes in flight are still delivered after their sender is killed."));
+                "Data that a node sent just before it was killed still reaches the other nodes."));
     }
 
     /** Where a proxy listens and where it forwards to, each as {@code host:port} from the server's point of view. */

@@ -90,7 +90,7 @@ public final class DecisionTitle {
                     + name(best.get(1));
         }
         if (passing.size() > 1) {
-            return name(first) + " is recommended, with the least write downtime: " + downtime(first) + " ("
+            return "Use " + name(first) + ": write downtime is " + downtime(first) + " ("
                     + (passing.size() > 2 ? "next is " : "") + name(passing.get(1)) + ": "
                     + downtime(passing.get(1), first) + "). " + (passing.size() > 2 ? passed : "Both" + met(passing));
         }

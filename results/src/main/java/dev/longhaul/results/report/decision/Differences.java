@@ -111,8 +111,8 @@ final class Differences {
             section.heading("differences", "Differences in median write downtime").grid(grid).note("A difference is "
                     + "clear if its 95% confidence interval (CI) excludes 0. If there are too few trials for a CI, a "
                     + "difference is clear only if the two products’ ranges of downtime do not overlap and their "
-                    + "medians differ by over 25%. The CIs are not corrected for multiple comparisons: between equally "
-                    + "fast products, up to 1 in 20 CIs may exclude 0 by chance.");
+                    + "medians differ by over 25%. Even between equally fast products, up to 1 comparison in 20 may "
+                    + "show a clear difference by chance.");
         }
     }
 

@@ -5,7 +5,7 @@ import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Confidence;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.decision.Goals;
-import dev.longhaul.results.measure.Difference;
+import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -25,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -38,6 +39,8 @@ final class FirstScreen {
     private static final int MOST_WITH_DIFFERENCE = 6;
     /** A higher bound on the miss rate tells the reader nothing, so only the Limits section gives it. */
     private static final double INFORMATIVE_BOUND = 0.5;
+    /** Nine trials without a miss reach this bound. */
+    private static final double MODERATE_BOUND = 0.3;
     private static final String UNEQUAL_TIMEOUTS = "The products ran with different election timeouts, and a longer "
             + "timeout means longer downtime. Use -Dtimeouts to compare other settings.";
 
@@ -111,27 +114,29 @@ final class FirstScreen {
         RunHeader run = facts.header();
         IntSummaryStatistics n = products.stream().flatMapToInt(product -> product.assessment().trials())
                 .summaryStatistics();
+        OptionalDouble missRate = products.stream().map(Product::assessment).filter(Assessment::passes)
+                .flatMap(product -> Confidence.of(product).claims().stream())
+                .filter(claim -> claim.objective() == Confidence.Objective.RTO && claim.trials() > 0)
+                .mapToDouble(Confidence.Claim::upperBound).max();
         Prose text = new Prose();
         if (n.getCount() == 0) {
             text.strong("No failover was measured.");
         } else {
             // A miss is conclusive after one trial; only a pass needs many.
-            String level = products.stream().noneMatch(product -> product.assessment().passes())
-                    ? "Based on "
-                    : n.getMin() < Difference.LEAST_FOR_MEDIAN
-                            ? "Low confidence: "
-                            : n.getMin() < Assessment.CONCLUSIVE_TRIALS ? "Moderate confidence: " : "High confidence: ";
+            String level = missRate.isEmpty() ? "Based on " : level(missRate.getAsDouble()) + " confidence: ";
             text.figure(level + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
                     + Words.count(n.getMax(), "trial", "trials") + " per fault.", "limits");
         }
-        products.stream().map(Product::assessment).filter(Assessment::passes)
-                .flatMap(product -> Confidence.of(product).claims().stream())
-                .filter(claim -> claim.objective() == Confidence.Objective.RTO && claim.trials() > 0)
-                .mapToDouble(Confidence.Claim::upperBound).max().ifPresent(bound -> text.text(remainingRisk(bound)));
+        missRate.ifPresent(bound -> text.text(remainingRisk(bound)));
         // A scenario plans no leader kills, and refuses -Dadd.
         boolean repeatable = n.getCount() > 0
                 || run.cells().stream().anyMatch(planned -> planned.trials().containsKey(TrialKind.KILL));
         return repeatable ? text.text(" To add trials, run ").code(addTrials()) : text;
+    }
+
+    /** The bound decides, and not the number of trials, because a trial that ended too early proves nothing. */
+    private static String level(double bound) {
+        return bound <= MissRate.TOLERATED ? "High" : bound <= MODERATE_BOUND ? "Moderate" : "Low";
     }
 
     private static String remainingRisk(double bound) {

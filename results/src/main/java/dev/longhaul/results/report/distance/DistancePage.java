@@ -105,9 +105,9 @@ public final class DistancePage {
 
     private static void method(Section section) {
         section.list(Stream.of(
-                "Write downtime runs from the leader kill to a client’s next acknowledged write. Each trial on real "
-                        + "nodes reports the downtime of the client region that waited longest. The simulation "
-                        + "computes a median downtime for each client region, and reports the longest median.",
+                "On real nodes, write downtime is the longest time that any client waited for a successful write after "
+                        + "the leader kill. In the simulation, it is the time from the kill to the first successful "
+                        + "write, in the slowest client region.",
                 "A local client is in the leader’s region. A remote client is in one of the two regions without the "
                         + "leader.",
                 "The simulation runs the built-in Raft node with each product’s election timers. Simulated results "

@@ -27,7 +27,7 @@ public final class Document {
 
     /**
      * @param context the small line above the title: the kind of page, the system, the date
-     * @param title the answer, in one line
+     * @param title the answer; sentences after the first appear as a subtitle
      */
     public Document(String context, String title) {
         this.context = context;
@@ -69,7 +69,12 @@ public final class Document {
 
     private Html body(Set<String> targets) {
         Html html = new Html(targets);
-        html.open("header").add("p", context, "class", "meta").add("h1", title);
+        String[] sentences = title.split("(?<=\\.) ", 2);
+        html.open("header").add("p", context, "class", "meta").open("h1").text(sentences[0]);
+        if (sentences.length > 1) {
+            html.raw(" ").add("span", sentences[1]);
+        }
+        html.close("h1");
         top.html(html);
         html.close("header");
         if (shown().size() > 1) {

@@ -46,8 +46,9 @@ public record RecoverySection(Facts facts) {
         if (!others.rows().isEmpty()) {
             boolean alone = lengths.rows().isEmpty();
             (alone ? section : section.details("recovery-table", "Recovery after the other faults"))
-                    .text("Longhaul healed each of these faults soon after its failover. Failover times vary, so the "
-                            + "faults differ in duration. Recovery can be much slower after a longer partition."
+                    .text("In these trials, Longhaul removed the fault as soon as the cluster had failed over. "
+                            + "Failover times vary, so the faults differ in duration. Recovery can be much slower "
+                            + "after a longer partition."
                             + (alone ? " To test longer partitions, use -Dsuites=Recovery." : ""))
                     .table("Recovery by fault", others);
         }

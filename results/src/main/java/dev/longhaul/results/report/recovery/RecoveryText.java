@@ -22,7 +22,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class RecoveryText {
     /** Defines both figures. */
-    public static final String DEFINITION = "Recovery is timed from the heal, when the fault is removed. Service has "
+    public static final String DEFINITION = "Recovery time starts when the fault is removed (healed). Service has "
             + "recovered when the affected nodes serve clients again. Redundancy has recovered when the cluster can "
             + "survive another failure.";
 
@@ -81,13 +81,13 @@ public final class RecoveryText {
         return "These recovery times are optimistic. On a real network, TCP backs off during a partition, and a "
                 + "connection can stay silent long after the heal. "
                 + Words.sentence(links(run))
-                + " has no such back-off. To measure it, run real nodes with -Dlinks=packets.";
+                + " has no such back-off. To measure realistic recovery times, run real nodes with -Dlinks=packets.";
     }
 
     /** Returns the reason for the run's {@link #mark} in one sentence, or nothing if no figure has the mark. */
     public static String caveat(Facts facts) {
         return RecoveryTimes.optimistic(facts.header()) && new RecoverySection(facts).measured()
-                ? "Recovery is optimistic, because " + links(facts.header()) + " hides TCP’s back-off."
+                ? "Real recovery may be slower: " + links(facts.header()) + " hides TCP’s retransmission delays."
                 : "";
     }
 

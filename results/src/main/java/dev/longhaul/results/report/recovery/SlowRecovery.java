@@ -31,12 +31,15 @@ public record SlowRecovery(Facts facts, Cell cell, RecoveryTimes fault, Sample t
     /** Returns a title that recommends these configurations, followed by their slow recovery if they have one. */
     public static String append(String title, Facts facts, Stream<Cell> recommended) {
         return title + of(facts, recommended).map(slow -> ". Slow recovery: "
-                + RecoveryText.configuration(facts, slow.cell) + " took " + slow.text()).orElse("");
+                + RecoveryText.configuration(facts, slow.cell) + " needed " + slow.text()).orElse("");
     }
 
-    /** Returns "up to 31 s from the end of a 30 s partition", or "over 90 s ..." if a trial ended first. */
+    /** Returns "up to 31 s after a 30 s partition was healed", or "over 90 s ..." if a trial ended first. */
     public String text() {
+        String name = fault.fixedLength()
+                ? RecoveryText.partition(fault.length())
+                : Words.kind(fault.kind(), facts.header().leaderless(cell));
         return RecoveryText.marked((times.n() > 1 && times.censoredCount() == 0 ? "up to " : "") + Words.longest(times)
-                + " from the end of a " + RecoveryText.fault(fault, facts.header().leaderless(cell)), facts.header());
+                + " after a " + name + " was healed", facts.header());
     }
 }

@@ -170,7 +170,8 @@ final class Summary {
         return switch (objective.metric()) {
             case SPURIOUS_PER_DAY -> VerdictWords.limit(objective.metric(), limit).replace("fewer than", "under");
             case WRITE_FACTOR ->
-                "write latency at most " + Numbers.significant(limit) + "× its round trips and disk sync";
+                "write latency at most " + Numbers.significant(limit) + "× the theoretical minimum";
+            case TIME_TO_FIRST_WRITE -> "first write within " + Numbers.duration(limit) + " of a failure";
             default -> VerdictWords.limit(objective.metric(), limit);
         };
     }
@@ -194,7 +195,7 @@ final class Summary {
         }
         if (shown.stream().anyMatch(result -> result.twin().filter(Twin::disagrees).isPresent())) {
             legend.text(" ").figure("The simulation disagrees", "simulation")
-                    .text(" with some real trials, and is ignored there.");
+                    .text(" with some settings’ real trials, so their verdicts ignore it.");
         }
         if (shown.stream().anyMatch(result -> result.quiet().excused())) {
             legend.text(" Elections caused by ").figure("host stalls", "elections").text(" are not counted.");

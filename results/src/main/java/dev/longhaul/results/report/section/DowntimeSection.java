@@ -50,11 +50,11 @@ record DowntimeSection(Configurations run) {
                 + victim + " from the quorum. No cluster could accept that client’s writes, so the table and the "
                 + "verdicts leave out isolated clients.", firstWrites());
         Tables.collapsed(section, "availability-table", "Availability", "Longhaul splits the time from the fault to "
-                + "the end of the measurement into 100 ms windows. A window is unavailable if no write was "
-                + "acknowledged in it while a client waited for a slow or failed write. A write is slow if it takes "
-                + "over 100 ms longer than the client’s median write. "
-                + "Availability is the percentage of windows that were available. A write gap runs from the last "
-                + "acknowledged write before an outage to the first one after it.", availability());
+                + "the end of the measurement into 100 ms windows. A window counts as unavailable if clients were "
+                + "stuck: no write succeeded, and a pending write was slow or later failed. A write is slow if it "
+                + "takes over 100 ms longer than the client’s median write. Availability is the percentage of windows "
+                + "that were available. A write gap runs from the last acknowledged write before an outage to the "
+                + "first one after it.", availability());
         Tables.collapsed(section, "healing-table",
                 RecoveryText.marked("First write after the heal", run.facts().header()),
                 "The table does not show full recovery, because its trials ended as soon as any region could write "

@@ -47,8 +47,8 @@ record TestSetup(Facts facts, boolean service) {
         method.details("limits", "Limitations").list(limitations().stream().map(Prose::of).toList());
         method.details("backend", "Host, images and versions")
                 .text(facts.backend().setup() + " " + Backends.clocks(facts.analysis)).facts(environment());
-        Tables.collapsed(method, "kernel", "Kernel and TCP settings", "Longhaul read these values in a node’s network "
-                + "namespace. They decide how long TCP waits during and after a partition.", kernels());
+        Tables.collapsed(method, "kernel", "Kernel and TCP settings", "These kernel settings were read inside a node’s "
+                + "container. They determine how long TCP waits during and after a partition.", kernels());
         Map<String, String> summary = new LinkedHashMap<>();
         summary.put("Seed", Long.toString(run.seed()));
         summary.put("Started", run.startedAt());

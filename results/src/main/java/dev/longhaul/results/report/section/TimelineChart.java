@@ -77,10 +77,10 @@ final class TimelineChart {
                 .orElse("no write gap filled a 100 ms window"
                         + (trial.cutOffClients().isEmpty() ? "" : " outside the isolated region"));
         String description = "The chart shows the clients’ writes during "
-                + "trial " + trial.trial().trial() + ". A dot is an acknowledged write and "
-                + "a cross is a write that failed or timed out. The strips show when each client region could write. "
-                + "The gap in this chart differs slightly from write downtime: the gap starts at the last acknowledged "
-                + "write, and downtime starts at the fault.";
+                + "trial " + trial.trial().trial() + ". A dot is an acknowledged write and a cross is a write that "
+                + "failed or timed out. The strips show when each client region could write. The gap in the chart’s "
+                + "title starts at the last acknowledged write. Write downtime starts at the fault, so the two figures "
+                + "differ slightly.";
         long healed = fault.healBegun() > 0 ? Math.min(timeline.to(), fault.healBegun()) : timeline.to();
         return new Picture(id, title, description,
                 Timeline.draw(id, title, description, clients, timeline.from(), timeline.to(), fault.inEffect(),

@@ -56,10 +56,10 @@ final class TradeOffChart {
         }
         String title = "The timeout trade-off: lower left is better" + (simulated ? " (simulated)" : "");
         String description = "Each point is one configuration. A hollow point marks a configuration that had no "
-                + "spurious election. A longer test might have found spurious elections, so a hollow point is drawn at "
-                + "the upper limit of the 95% CI, not at zero. A crossed-out point marks a configuration that failed. "
-                + "A line joins the best timeout settings of each topology. “Best” means that no other setting has "
-                + "both faster failover and fewer spurious elections.";
+                + "spurious election. The true rate may still be above zero, so the chart plots the highest plausible "
+                + "rate (the upper limit of the 95% CI). A crossed-out point marks a configuration that failed. A line "
+                + "joins the best timeout settings of each topology. “Best” means that no other setting has both "
+                + "faster failover and fewer spurious elections.";
         return Optional.of(new Picture("trade-picture", title, description,
                 TradeChart.draw("trade-picture", title, description, statistic + ", s", "spurious elections per day",
                         run.facts().worlds(), points.stream().map(this::mark).toList()),

@@ -60,8 +60,8 @@ record VerdictsAndTrials(Configurations run) {
                     + "Process pauses of up "
                     + "to " + Numbers.duration(Pauses.USUAL) + " are common: Linux throttles a container for up to 100 "
                     + "ms, and Java’s default garbage collector aims for pauses of at most 200 ms. Longhaul prefers "
-                    + "election timeouts that let the leader survive a common pause, even if shorter timeouts fail "
-                    + "over faster.");
+                    + "election timeouts that let the leader survive such a pause, even if shorter timeouts fail over "
+                    + "faster.");
         }
         if (!run.facts().projects().isEmpty()) {
             section.text("A Compose project fails if it has a single point of failure: a service or region whose "
@@ -110,10 +110,11 @@ record VerdictsAndTrials(Configurations run) {
         totals.impreciseTrials().forEach(trial -> row(table, trial.trial(), "time to leader", cause(trial.error())));
         Section section = method.details("invalid", "Excluded trials (" + Numbers.count(table.rows().size()) + ")");
         if (!table.rows().isEmpty()) {
-            section.text("A trial’s measurement error is the sum of three parts: the time taken to inject the fault, "
-                    + "the length of any host stall, and three times the error in the emulated RTT. Longhaul excludes "
-                    + "a trial from a metric if the trial’s measurement error "
-                    + "exceeds " + Numbers.percent(TrialError.SMALL) + " of that metric’s median. A steady-state "
+            section.text("A trial’s measurement error has three sources: the time taken to inject the fault, freezes "
+                    + "of the test machine, and inaccurate emulated RTTs. An RTT error counts three times, because a "
+                    + "failover takes three round trips. Longhaul excludes a trial from a metric if the trial’s "
+                    + "measurement error exceeds " + Numbers.percent(TrialError.SMALL)
+                    + " of that metric’s median. A steady-state "
                     + "measurement is discarded if the emulated RTT differed from its target by more than "
                     + Numbers.percent(TrialError.SMALL) + " of the minimum election timeout.")
                     .table("Excluded trials", table);
