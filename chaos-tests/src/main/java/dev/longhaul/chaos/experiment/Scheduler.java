@@ -27,6 +27,8 @@ import java.util.function.LongSupplier;
 final class Scheduler {
     /** A product gets a new cluster after this many faults, so that no single cluster shapes its figures. */
     static final int FAULTS_PER_CLUSTER = 15;
+    /** Paused clusters resume this far apart. Simultaneous failovers would overload the host. */
+    static final long RESUME_GAP = 5_000_000_000L;
 
     private final List<Configuration> configurations;
     private final TimeBudget budget;
@@ -37,6 +39,8 @@ final class Scheduler {
     private final List<Slot> open = new CopyOnWriteArrayList<>();
     /** Wakes the scheduler after each trial and after each cluster. */
     private final Semaphore changes = new Semaphore(0);
+    /** Guarded by {@link #open}. */
+    private long nextResume = Long.MIN_VALUE;
 
     /** The scheduling state of one queue. */
     private static final class Configuration {
@@ -364,7 +368,12 @@ final class Scheduler {
                 long ahead = open.stream()
                         .filter(slot -> slot != this && (!slot.paused || slot.queue().finished() < finished)).count();
                 boolean surplus = limit.withPaused() > limit.get() && ahead >= limit.get();
-                paused = hostIsReserved() || surplus && queue().hasTrial(allowance());
+                boolean early = paused && sharesHost() && clock.getAsLong() < nextResume;
+                boolean waits = hostIsReserved() || (surplus || early) && queue().hasTrial(allowance());
+                if (paused && !waits) {
+                    nextResume = clock.getAsLong() + RESUME_GAP;
+                }
+                paused = waits;
                 return paused;
             }
         }

@@ -34,6 +34,8 @@ final class TrialRunner {
     private static final int MAX_STREAK = 2;
     /** A product's trial is discarded if other programs starved the nodes for more than this share of it. */
     private static final double MAX_STARVED = 0.1;
+    /** That share refers to at most this length, because an overload can itself prolong a failover or a recovery. */
+    private static final long MAX_JUDGED_LENGTH = 60_000_000_000L;
     /** The other clusters pause after the first attempt, but their current trials can take another minute. */
     private static final int MAX_WRITE_ATTEMPTS = 8;
     private static final int MAX_MOVES = 2;
@@ -187,11 +189,12 @@ final class TrialRunner {
             cluster.trial("");
         }
         Totals during = cpu.get().since(before);
-        result = discardIfStarved(result, during.starved(), NotCounted.STARVED);
+        result = discardIfStarved(type, result, during.starved(), NotCounted.STARVED);
         if (result.valid() && (shared || slot.sharesHost())) {
             // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
             boolean latency = type.stage() == Stage.WRITE_LATENCY;
-            result = discardIfStarved(result, latency ? during.saturated() : during.backlogged(), NotCounted.CROWDED);
+            result = discardIfStarved(type, result, latency ? during.saturated() : during.backlogged(),
+                    NotCounted.CROWDED);
             if (latency && !result.valid() && result.reusable() && attempt < MAX_WRITE_ATTEMPTS
                     && slot.allowance().fits(Priority.REGULAR, result.phases().end() - result.begun())) {
                 log.print(log.write(cluster, queue.plan(), type.kind(), name, streams.seed(), recorder, result));
@@ -235,9 +238,11 @@ final class TrialRunner {
      * Discards a trial that lacked CPU time for too many nanoseconds. Built-in nodes report their own stalls, and the
      * nodes of an existing cluster do not run on this host.
      */
-    private TrialResult discardIfStarved(TrialResult result, long nanos, String cause) {
+    private TrialResult discardIfStarved(TrialType type, TrialResult result, long nanos, String cause) {
         long length = result.phases().end() - result.begun();
-        if (cell.yardstick() || !cluster.faultsAreCheap() || nanos <= MAX_STARVED * length) {
+        boolean openEnded = ELECTIONS.contains(type.stage()) || type.stage() == Stage.RECOVERY;
+        long judged = openEnded ? Math.min(length, MAX_JUDGED_LENGTH) : length;
+        if (cell.yardstick() || !cluster.faultsAreCheap() || nanos <= MAX_STARVED * judged) {
             return result;
         }
         String reason = cause + Console.time(Math.min(nanos, length)) + " of the trial's "

@@ -42,6 +42,7 @@ class SchedulerTest {
     private Path runs;
 
     private final List<TrialKind> finished = new CopyOnWriteArrayList<>();
+    private final AtomicLong clock = new AtomicLong();
     private volatile Lag lag = Lag.NONE;
     private long deadline = Long.MAX_VALUE;
 
@@ -64,7 +65,7 @@ class SchedulerTest {
                         new Header(config, plan, backend, List.of(), "run", Instant.EPOCH).running())) {
             TrialLog log = new TrialLog(writer, new Console(new PrintStream(OutputStream.nullOutputStream())),
                     config.suites(), new RunProgress(queues, limit, Long.MAX_VALUE, false));
-            new Passes(queues, new TimeBudget(deadline, Long.MAX_VALUE), limit, () -> 0, log, worker).run();
+            new Passes(queues, new TimeBudget(deadline, Long.MAX_VALUE), limit, clock::get, log, worker).run();
             return log;
         }
     }
@@ -204,6 +205,26 @@ class SchedulerTest {
 
         assertThat(log.failures()).isEmpty();
         assertThat(finished).hasSize(60);
+    }
+
+    @Test
+    void pausedClustersResumeOneAtATime() throws Exception {
+        List<Slot> slots = new CopyOnWriteArrayList<>();
+        List<Boolean> paused = new CopyOnWriteArrayList<>();
+        run(kills("150-300,300-600,800-1200"), 3, slot -> {
+            slots.add(slot);
+            await().until(() -> slots.size() >= 3);
+            if (slot == slots.get(0)) {
+                slot.reserveHost();
+                List.of(1, 2, 0, 1, 2).forEach(index -> paused.add(slots.get(index).mustPause()));
+                clock.addAndGet(Scheduler.RESUME_GAP);
+                paused.add(slots.get(2).mustPause());
+            }
+            await().until(() -> paused.size() == 6);
+            drain(slot);
+        });
+
+        assertThat(paused).containsExactly(true, true, false, false, true, false);
     }
 
     @Test

@@ -290,6 +290,15 @@ class TrialRunnerTest {
     }
 
     @Test
+    void aLongTrialDoesNotDiluteAnOverload() throws Exception {
+        Map<String, String> slow = Map.of("suites", "Recovery", "partitions", "120s");
+        long start = ofProduct(new ScheduledRun(slow)).run(runs).trials().get(0).t();
+
+        assertThat(ofProduct(new ScheduledRun(slow)).starvedUntil(start + 7 * SECOND).run(runs).trials())
+                .extracting(TrialRecord::valid).startsWith(false, true);
+    }
+
+    @Test
     void writeLatencyIsMeasuredAgainIfSeveralClustersSaturatedTheCpus() throws Exception {
         Map<String, String> writes = Map.of("suites", "WriteLatency", "timeouts", "150-300,800-1200");
         long firstEnd = ofProduct(new ScheduledRun(writes)).run(runs).trials().get(0).phases().end();
