@@ -94,9 +94,29 @@ public final class ProtocolComparison {
     public Optional<Cell> winner(String topology, Keys keys) {
         List<Cell> both = Stream.of(false, true).flatMap(leaderless -> fastest(topology, leaderless).stream())
                 .filter(cell -> !leaderMoved(cell)).toList();
-        return both.stream()
-                .filter(one -> both.stream().anyMatch(other -> slowest(one, keys) < CLEARLY * slowest(other, keys)))
-                .findFirst();
+        return both.stream().filter(one -> both.stream().anyMatch(other -> beats(one, other, keys))).findFirst();
+    }
+
+    /** The slowest region decides. If it is a tie, a system wins if it is faster in some region and slower in none. */
+    private boolean beats(Cell one, Cell other, Keys keys) {
+        if (slowest(other, keys) < CLEARLY * slowest(one, keys)) {
+            return false;
+        }
+        return slowest(one, keys) < CLEARLY * slowest(other, keys)
+                || fasterSomewhere(one, other, keys) && !fasterSomewhere(other, one, keys);
+    }
+
+    private boolean fasterSomewhere(Cell one, Cell other, Keys keys) {
+        Map<String, Long> others = medians(other, keys);
+        return medians(one, keys).entrySet().stream()
+                .anyMatch(region -> region.getValue() < CLEARLY * others.getOrDefault(region.getKey(), 0L));
+    }
+
+    private Map<String, Long> medians(Cell cell, Keys keys) {
+        Map<String, Long> byClient = new HashMap<>();
+        steady(cell, keys).regions().forEach(
+                region -> region.writes().median().ifPresent(median -> byClient.put(region.client(), median.value())));
+        return byClient;
     }
 
     private long slowest(Cell cell, Keys keys) {

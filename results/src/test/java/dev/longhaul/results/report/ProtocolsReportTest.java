@@ -22,12 +22,16 @@ class ProtocolsReportTest {
 
     /** A write takes 100, 200 and 300 ms by region with a leader; without one 100 where nobody else writes the key, and 400 where others do. */
     private static Analysis run(boolean own) {
+        int free = own ? 100 : 400;
+        return run(own, free, free, free);
+    }
+
+    private static Analysis run(boolean own, int... leaderless) {
         Drill drill = new Drill().system("led", "Led");
         work(drill.trial(TrialKind.SCHEDULE), own, 100, 200, 300);
         drill.trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK);
         drill.system("free", "Free").leaderless();
-        int free = own ? 100 : 400;
-        work(drill.trial(TrialKind.SCHEDULE), own, free, free, free);
+        work(drill.trial(TrialKind.SCHEDULE), own, leaderless);
         drill.trial(TrialKind.KILL).write("eu", 1100, 1600, Outcome.OK);
         return Analysis.of(drill.run());
     }
@@ -55,6 +59,12 @@ class ProtocolsReportTest {
         for (String chart : List.of("writes", "reads", "losses")) {
             assertTrue(Files.exists(folder.resolve("pictures/protocols-" + chart + "-wide.svg")), chart);
         }
+    }
+
+    @Test
+    void theOtherRegionsDecideIfTheSlowestRegionIsTied() {
+        assertEquals("Free writes faster with per-region keys; neither system writes faster with shared keys",
+                new ProtocolsPage(run(false, 200, 100, 290), run(true, 100, 100, 290)).title());
     }
 
     @Test
