@@ -33,7 +33,7 @@ final class AdvicePage {
         timeouts.addTo(page.section("timeouts", "Timeouts"));
         page.section("placement", "Placement").text(new LayoutText(survival.layout()).conditions())
                 .list(new PlacementText(world).sentences().stream().map(Prose::of).toList())
-                .note("Write latencies are " + PlacementText.BASIS + ".");
+                .note(PlacementText.BASIS);
         Section method = page.section("method", "Method");
         text.method().forEach(method::text);
         method.text("Topology: " + world.title() + ". Seed: " + seed + ".").heading("Sources of the network model")
@@ -78,9 +78,7 @@ final class AdvicePage {
     }
 
     private static Grid grid(List<List<Cell>> rows) {
-        // A phone labels each cell with its column's text, without the note.
-        Grid grid = new Grid(rows.get(0).stream()
-                .map(head -> Value.of(head.text() + (head.note().isEmpty() ? "" : ": " + head.note()))).toList());
+        Grid grid = new Grid(rows.get(0).stream().map(AdvicePage::value).toList());
         rows.stream().skip(1).forEach(row -> grid.row(row.stream().map(AdvicePage::value).toList()));
         return grid;
     }

@@ -71,10 +71,11 @@ final class EtcdRules implements ProductFamily {
 
     @Override
     public String rule(long rtt) {
-        return "etcd's rule is a heartbeat interval of about one RTT and an election timeout of at least "
-                + RTTS_PER_TIMEOUT + " RTTs. The default is "
-                + (departure(defaultChoice(), rtt).isEmpty() ? "long enough" : "too short") + " for an RTT of "
-                + Numbers.duration(rtt) + ".";
+        return "etcd's tuning guide recommends a heartbeat interval of about one RTT and an election timeout of at "
+                + "least " + RTTS_PER_TIMEOUT + " RTTs. At an RTT of " + Numbers.duration(rtt)
+                + ", the default election timeout " + (departure(defaultChoice(), rtt).isEmpty()
+                        ? "follows that recommendation."
+                        : "is shorter than the guide recommends.");
     }
 
     @Override

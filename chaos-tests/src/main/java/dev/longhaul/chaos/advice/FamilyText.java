@@ -138,10 +138,10 @@ final class FamilyText {
         long byDefault = family.electionTimeout(family.defaultChoice());
         return timeout >= byDefault
                 ? Optional.empty()
-                : Optional.of("The election timeout is below the default (" + Numbers.duration(timeout)
-                        + " instead of " + Numbers.duration(byDefault) + "), so a disk or CPU stall that the default "
-                        + "tolerates can trigger an election. "
-                        + "The simulation has no disk stalls: check your slowest fsync first.");
+                : Optional.of("The recommended election timeout is below the default (" + Numbers.duration(timeout)
+                        + " instead of " + Numbers.duration(byDefault) + "), so a shorter disk or CPU stall is enough "
+                        + "to trigger an election. Disk stalls are not simulated, so check that your slowest fsync is "
+                        + "well below this timeout.");
     }
 
     private static String expectation(Checked figures) {

@@ -53,8 +53,9 @@ final class HashicorpRules implements ProductFamily {
 
     @Override
     public String rule(long rtt) {
-        return "The vendors recommend multiplier 1 for production. Consul adds that networks with more latency do "
-                + "better with a higher multiplier.";
+        return "These products scale all their Raft timeouts by one setting, the multiplier. The vendors recommend "
+                + "multiplier 1 for production. Consul's documentation suggests a higher multiplier for networks with "
+                + "high latency.";
     }
 
     @Override

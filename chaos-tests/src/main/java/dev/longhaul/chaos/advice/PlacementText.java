@@ -10,8 +10,9 @@ import java.util.List;
 
 /** Says where the leader serves writes fastest, and what other sound layouts would change. All nodes are running. */
 record PlacementText(World world) {
-    static final String BASIS = "estimated from RTTs plus " + Numbers.duration(FailureSimulation.PROCESSING)
-            + " per write, with all nodes running; each range is from the nearest client to the farthest";
+    static final String BASIS = "These write latencies are estimates for a healthy cluster: the network round trips "
+            + "plus " + Numbers.duration(FailureSimulation.PROCESSING)
+            + " of processing. Each range runs from the client nearest to the leader to the farthest one.";
     /** The search for other layouts grows with the square of the sites. */
     private static final int MOST_NODES = 9;
 
@@ -21,10 +22,10 @@ record PlacementText(World world) {
         List<String> texts = new ArrayList<>();
         leaders.stream().limit(Survival.MOST_SITES).forEach(writes -> texts.add(Words.sentence(latency(writes))));
         int tolerated = layout.votes() - layout.quorum();
-        texts.add("The quorum tolerates " + Words.count(tolerated, "failed node", "failed nodes") + ". "
+        texts.add("The cluster tolerates " + Words.count(tolerated, "failed node", "failed nodes") + ". "
                 + (layout.votes() % 2 == 0
                         ? "One voter fewer would tolerate as many, and one more would tolerate " + (tolerated + 1) + "."
-                        : "Two more voters would let the quorum tolerate " + (tolerated + 1) + "."));
+                        : "With two more voters, it would tolerate " + (tolerated + 1) + "."));
         if (layout.criticalSites().isEmpty() && !world.hasRoles() && world.nodes().size() <= MOST_NODES) {
             Places.withTwoMore(world).filter(Placed::survives).ifPresent(placed -> texts.add(other(
                     "A layout with two more voters than yours", placed)));

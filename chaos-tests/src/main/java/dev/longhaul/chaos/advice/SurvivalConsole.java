@@ -44,7 +44,8 @@ final class SurvivalConsole {
         }
         out.heading("How to read the figures");
         text.method().forEach(out::indented);
-        out.heading("Placement (" + PlacementText.BASIS + ")");
+        out.heading("Placement");
+        out.indented(PlacementText.BASIS);
         new PlacementText(survival.world()).sentences().forEach(out::indented);
         return out.lines;
     }
@@ -65,11 +66,8 @@ final class SurvivalConsole {
     }
 
     private void table(List<List<Cell>> rows) {
-        List<List<String>> cells = new ArrayList<>();
-        for (List<Cell> row : rows) {
-            String gap = cells.isEmpty() ? "\n" : " ";
-            cells.add(row.stream().map(cell -> (cell.text() + gap + cell.note()).strip()).toList());
-        }
+        List<List<String>> cells = rows.stream()
+                .map(row -> row.stream().map(cell -> (cell.text() + "\n" + cell.note()).strip()).toList()).toList();
         lines.add("");
         TerminalText.table(cells, TerminalText.WIDTH - INDENT.length()).lines().forEach(this::indented);
     }

@@ -130,7 +130,7 @@ record SurvivalText(Survival survival) {
             return cutOff.size() == 2 ? String.join(" or ", cutOff) : "none";
         }
         if (cutOff.size() == 2) {
-            return "all but one end";
+            return "all sites but one";
         }
         return others.size() == 1 ? "only " + others.get(0) : "all but " + cutOff.get(0);
     }
@@ -143,7 +143,7 @@ record SurvivalText(Survival survival) {
         return latency.sample().isEmpty()
                 ? Cell.remark("no writes with leader in " + latency.leader())
                 : Cell.of(Words.middle(latency.sample()),
-                        (interval(latency.sample()) + " in " + latency.leader()).strip());
+                        (interval(latency.sample()) + " leader in " + latency.leader()).strip());
     }
 
     private static String interval(Sample sample) {
@@ -151,7 +151,7 @@ record SurvivalText(Survival survival) {
         String text = Words.interval(median);
         return text.isEmpty() || median.interval().high() - median.interval().low() <= 0.01 * median.value()
                 ? ""
-                : "(" + text.substring(0, text.lastIndexOf(' ')) + ")";
+                : "CI " + text;
     }
 
     /** Returns the answer on links in one sentence; empty if there is no link. */
@@ -166,7 +166,7 @@ record SurvivalText(Survival survival) {
         return links.isEmpty()
                 ? ""
                 : "A quorum survives the loss of any one link"
-                        + (cuts ? ", but clients cannot reach a leader at the other end of the lost link." : ".");
+                        + (cuts ? ", but clients that reach the leader over that link are cut off." : ".");
     }
 
     String siteLegend() {
@@ -194,20 +194,19 @@ record SurvivalText(Survival survival) {
         if (failovers.isEmpty() && writes.isEmpty()) {
             return "";
         }
-        return "Times are simulated medians for the slowest client site, with vendors' default timeouts. "
-                + "Parentheses show 95% CIs wider than 1%."
+        return "All times are simulated with the vendors' default timeouts. Each time is the median for the slowest "
+                + "client site. CI is the 95% confidence interval."
                 + (failovers.isEmpty()
                         ? ""
-                        : " Downtime assumes that the failure hits the leader (" + failovers
-                                + ").")
-                + (writes.isEmpty() ? "" : " Latencies are labeled with the leader's site (" + writes + " writes).");
+                        : " Each downtime assumes that the failure hits the leader (" + failovers + " failovers).")
+                + (writes.isEmpty() ? "" : " Each latency is based on " + writes + " writes.");
     }
 
     private static String size(Stream<Sample> samples) {
         IntSummaryStatistics sizes = samples.mapToInt(Sample::n).filter(n -> n > 0).summaryStatistics();
         return sizes.getCount() == 0
                 ? ""
-                : "n = " + Numbers.count(sizes.getMin())
+                : Numbers.count(sizes.getMin())
                         + (sizes.getMax() > sizes.getMin() ? " to " + Numbers.count(sizes.getMax()) : "");
     }
 
@@ -215,22 +214,23 @@ record SurvivalText(Survival survival) {
     String linkNote() {
         return survival.linkOutcomes().stream().allMatch(link -> cutOff(link.failure()).isEmpty())
                 ? ""
-                : "Clients at one end of a lost link cannot reach a leader at the other end. The times in the table "
-                        + "exclude these clients."
+                : "If the link between two sites fails while the leader is in one of them, clients in the other site "
+                        + "cannot reach the leader. The times in the table exclude these clients."
                         + (layout().sitesWithNodes().size() > 2
-                                ? " They can still write if the leader is in a third site, or through a node there if "
-                                        + "the product forwards writes."
+                                ? " If the product forwards writes, these clients can still write through a node in a "
+                                        + "third site."
                                 : "");
     }
 
     /** Returns how the figures came about, and what a large topology leaves out. */
     List<String> method() {
         List<String> texts = new ArrayList<>(List.of("Write downtime lasts from the failure until every client site "
-                + "can write again. Sites that cannot reach the leader are excluded. \"None\" means that the leader "
-                + "does not change, so no failover is needed. Clients in a lost site do not count. If all clients were "
-                + "in the lost site, the times assume a client in the same site as the leader after the failure.",
-                "The simulation runs the built-in node with each product's timers, and omits the work that a product "
-                        + "does after an election. Each write latency includes an assumed "
+                + "can write again. Clients that are in the lost site or cannot reach the leader are excluded. If the "
+                + "lost site held all of your clients, the simulation adds a client next to the new leader. A downtime "
+                + "of \"none\" means that the failure causes no failover.",
+                "The simulation does not run the products themselves. It runs Longhaul's own Raft node with each "
+                        + "product's election timers. A real product may need extra time after an election before it "
+                        + "serves writes. Each write latency includes an assumed "
                         + Numbers.duration(FailureSimulation.PROCESSING)
                         + " for disk syncs and processing. Slow disks add more."));
         long clients = survival.world().clients().stream().distinct().count();

@@ -60,12 +60,12 @@ class TimeoutAdviceTest {
                 "Default --heartbeat-interval=100 --election-timeout=1000 1.", "Recommended: keep the default.",
                 "Source: https://etcd.io/", "Default multiplier 5 ", "Vendor multiplier 1 ",
                 "exceeds a vendor's documented limit. Vault's", "storage \"raft\" {", "performance_multiplier = 1 }",
-                "performance { raft_multiplier = 1 }", "below the default (1 s instead of 5 s)", "disk stalls");
+                "performance { raft_multiplier = 1 }", "below the default (1 s instead of 5 s)", "Disk stalls");
         assertFalse(text(advice).contains("Consul requires") || text(advice).contains("packet loss"));
         Document page = new Document("", "");
         advice.addTo(page.section("timeouts", "Timeouts"));
         assertInOrder(page.html(), "--election-timeout=1000", "keep the default", "multiplier 5",
-                "  performance_multiplier = 1\n}", "performance { raft_multiplier = 1 }", "disk stalls");
+                "  performance_multiplier = 1\n}", "performance { raft_multiplier = 1 }", "Disk stalls");
     }
 
     @Test
@@ -80,7 +80,7 @@ class TimeoutAdviceTest {
         assertInOrder(text(new TimeoutAdvice(world, List.of(etcd))), "Default --heartbeat-interval=100",
                 "Recommended --heartbeat-interval=25 --election-timeout=250", "departs from etcd's rule",
                 "only 5.2 RTTs", "With the default, the median time to leader would be 1.",
-                "(250 ms instead of 1 s)", "disk stalls");
+                "(250 ms instead of 1 s)", "Disk stalls");
     }
 
     @Test
@@ -88,7 +88,7 @@ class TimeoutAdviceTest {
         TimeoutAdvice advice = advice(threeSites(FAR), false);
 
         assertEquals("--heartbeat-interval=600 --election-timeout=6000", recommended(advice, 0));
-        assertInOrder(text(advice), "The default is too short for an RTT of 600 ms.",
+        assertInOrder(text(advice), "is shorter than the guide recommends",
                 "Consul requires an average RTT below 50 ms");
     }
 
