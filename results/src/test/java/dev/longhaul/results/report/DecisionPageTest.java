@@ -135,10 +135,10 @@ class DecisionPageTest {
 
     @Test
     void theFirstScreenSaysWhenProductsRanWithDifferentTimeouts() {
-        assertFalse(firstScreen(page(products("wide", 2).run())).contains("different election timeouts"));
+        assertFalse(firstScreen(page(products("wide", 2).run())).contains("Longer election timeouts"));
         Drill unequal = products("wide", 1).system("slow", "Slow", new Timeouts(5000 * MS, 10_000 * MS, 500 * MS))
                 .trial(TrialKind.KILL).write("eu", 1100, 6000, Outcome.OK);
-        assertHas(firstScreen(page(unequal.run())), "different election timeouts");
+        assertHas(firstScreen(page(unequal.run())), "Longer election timeouts");
     }
 
     @Test
@@ -156,7 +156,7 @@ class DecisionPageTest {
         assertHas(cell(quick(), KILL), "2 s n = 1", "Read downtime: 1.5 s");
         assertEquals("0", cell(quick(), "Manual steps"));
         assertHas(cell(quick(), "Split-brain"), "Not measured", "never saw a node become leader");
-        assertHas(cell(quick(), "Election timeout"), "1000-2000", "Vendor default");
+        assertHas(cell(quick(), "Election timeout (min-max/heartbeat)"), "1000-2000", "Vendor default");
         assertHas(text(quick()), "store 1.2 MIT store:1.2", "price", "power loss", "Three &lt;regions&gt;");
     }
 

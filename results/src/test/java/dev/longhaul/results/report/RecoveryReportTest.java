@@ -81,8 +81,9 @@ class RecoveryReportTest {
         Map<String, String> files = DecisionPageTest.files(backingOff());
         for (String page : List.of(Report.PAGE, Report.DECISION)) {
             assertHas(firstScreen(files.get(page)), "partition (" + PROXY + ")", "Recovery of service " + PROXY,
-                    "Recovery of redundancy " + PROXY, "the TCP proxy hides TCP’s retransmission delays");
+                    "Recovery of redundancy " + PROXY, "The TCP proxy hides retransmission delays");
         }
+        assertHas(files.get(Report.PAGE), "data-column=\"Recovery of service (" + PROXY + ")\"");
         assertHas(files.get("report.md"), PROXY);
         assertHas(files.get("pictures/recovery-service-0.svg"), "Time after the heal, s (" + PROXY + ")");
         assertHas(files.get("summary.csv"), ",recovery,true,true,30000,3,0,29000,,30000,3,0,29500,,");
@@ -110,6 +111,18 @@ class RecoveryReportTest {
         assertHas(firstScreen(report.html()), "200 ms n = 2 leader partition of 2 s to 3 s",
                 "300 ms n = 2 catch-up not checked");
         assertFalse(report.has("healing-table"));
+    }
+
+    @Test
+    void aFaultThatAllRowsShareIsNamedInTheHeading() {
+        Drill failovers = new Drill().packets().trial(TrialKind.CUT_OFF).recovered(2000, 100, 200, true)
+                .system("other", "Other").trial(TrialKind.CUT_OFF).recovered(3000, 300, 400, true);
+        assertHas(firstScreen(ReportParts.of(failovers.run()).html()), "Recovery of service leader partition ≤ 3 s",
+                "100 ms n = 1 200 ms n = 1");
+
+        Drill unequal = partitions(partitions(new Drill().packets(), 10, 1000).system("other", "Other"), 30, 2000);
+        assertHas(firstScreen(ReportParts.of(unequal.run()).html()), "1 s n = 1 10 s partition",
+                "2 s n = 1 30 s partition");
     }
 
     @Test
@@ -174,7 +187,7 @@ class RecoveryReportTest {
 
     @Test
     void aComparisonIsSuggestedOnlyWhereBackOffCouldExplainTheRecovery() {
-        assertHas(firstScreen(ReportParts.of(backingOff().packets().run()).html()), "Suggestion, not tested:",
+        assertHas(ReportParts.of(backingOff().packets().run()).part("recovery").text(), "Suggestion, not tested:",
                 "longhaul run -Dsuites=Recovery -Dpartitions=30s -Dtrials=4 -Dsysctls=default,tcp_retries2=5");
         assertEquals("", advice(backingOff()));
         assertEquals("", advice(partitions(new Drill().packets(), 30, 2000)));

@@ -92,18 +92,17 @@ public final class ComparisonPage {
                 "Each ratio has a 95% confidence interval (CI): a bootstrap CI for times, and an exact CI for rates.",
                 "Real trials on the same cluster tend to give similar times, so Longhaul widens the CI for them. "
                         + "If a run used only one cluster, its CI leaves out the variation between clusters.",
-                "Two figures are marked “Different” if the CI of their ratio excludes 1 and reaches below 0.9 or "
-                        + "above 1.1.",
-                "Two figures are marked “Same” if the CI of their ratio lies within 0.9 to 1.1. If the CI includes 1, "
-                        + "it only has to lie within 0.8 to 1.2.",
+                "Two figures are marked “Same” if the CI shows that they differ by at most 10%. They also count as "
+                        + "“Same” if the CI includes a ratio of 1 and rules out a difference above 20%.",
+                "Otherwise, two figures are marked “Different” if the CI does not include a ratio of 1.",
                 "Figures that are neither “Different” nor “Same” are marked “Too few trials”. "
                         + "A median needs " + Difference.LEAST_FOR_MEDIAN
                         + " trials in each run, and a mean needs " + Difference.LEAST_FOR_MEAN + ".",
-                "With only a few simulated trials, about 1 in 12 comparisons of two averages is marked “Different” by "
-                        + "chance alone.",
-                "The Kolmogorov-Smirnov distance compares two whole distributions, on a scale from 0 to 1. If both "
-                        + "runs have the same distribution, the distance stays within the range shown with it in 95% "
-                        + "of cases. A larger distance suggests that the distributions differ.")
+                "Small samples cause more false alarms. In simulations with only a few trials, about 1 in 12 "
+                        + "comparisons was wrongly marked “Different”.",
+                "The Kolmogorov-Smirnov distance compares two whole distributions, on a scale from 0 to 1. The table "
+                        + "shows the range of distances that chance alone can explain (95% level). A distance above "
+                        + "that range suggests that the distributions differ.")
                 .map(Prose::of).toList());
         method.details("runs", "How each run was set up").table("The two runs", setup());
         return page;

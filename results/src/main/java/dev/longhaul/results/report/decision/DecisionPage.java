@@ -78,9 +78,9 @@ public final class DecisionPage {
         }
         downtime.grid(figures("downtime")).note("Downtime is the longest time that a client waited for an "
                 + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. The table shows "
-                + "the median downtime over all trials. If the trials split into a fast group and a much slower group, "
-                + "a median would mislead, so the table shows the shortest and longest downtime instead. The RTO "
-                + "applies to the longest write or read downtime, not to the median.");
+                + "the median downtime over all trials. If the downtimes are bimodal, the table shows their range "
+                + "instead, because a median would mislead. The RTO applies to the longest write or read downtime, not "
+                + "to the median.");
         new Differences(facts, products).write(downtime);
         LeaderRegions.write(downtime, facts, products, references);
         recovery(page.section("recovery", "Recovery"));

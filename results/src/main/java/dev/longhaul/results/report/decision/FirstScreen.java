@@ -41,8 +41,8 @@ final class FirstScreen {
     private static final double INFORMATIVE_BOUND = 0.5;
     /** Nine trials without a miss reach this bound. */
     private static final double MODERATE_BOUND = 0.3;
-    private static final String UNEQUAL_TIMEOUTS = "The products ran with different election timeouts, and a longer "
-            + "timeout means longer downtime. Use -Dtimeouts to compare other settings.";
+    private static final String UNEQUAL_TIMEOUTS = "Longer election timeouts mean longer downtime. Test others with "
+            + "-Dtimeouts.";
 
     private final Facts facts;
     private final List<Product> products;
@@ -58,8 +58,7 @@ final class FirstScreen {
         top.text(objectives(facts.decision().goals())).warning(confidence());
         new Differences(facts, products).ofBest().filter(any -> products.size() <= MOST_WITH_DIFFERENCE)
                 .ifPresent(top::text);
-        KernelAdvice kernel = new KernelAdvice(facts);
-        kernel.findings().forEach(top::text);
+        new KernelAdvice(facts).findings().forEach(top::text);
         DowntimeChart.of(facts, "write-downtime", products).ifPresent(top::chart);
         List<Column> columns = new ArrayList<>();
         Set<String> unmeasured = new LinkedHashSet<>();
@@ -80,7 +79,6 @@ final class FirstScreen {
         top.list(products.stream().filter(product -> few && !product.assessment().passes()).map(
                 product -> new Prose().figure(product.name(), "verdicts").text(": " + Reasons.of(product).get(0)))
                 .toList());
-        kernel.addHints(top);
         top.note(Stream
                 .of(few ? "" : legend(columns), RecoveryText.caveat(facts), timeoutsDiffer() ? UNEQUAL_TIMEOUTS : "",
                         more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts).",
@@ -106,7 +104,7 @@ final class FirstScreen {
     private Prose objectives(Goals goals) {
         return new Prose().strong("Objectives:").text(" RTO " + Numbers.duration(goals.service()) + "; RPO "
                 + (goals.loss() == 0 ? "0 (no acknowledged write lost)" : Numbers.duration(goals.loss()))
-                + "; revocation of tokens and secrets "
+                + "; token revocation "
                 + (goals.revocation() == 0 ? "without delay" : "within " + Numbers.duration(goals.revocation())) + ".");
     }
 

@@ -64,23 +64,25 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     Answer downtime(TrialKind fault) {
         Sample writes = figures().writeDowntime(fault);
         Sample reads = figures().readDowntime(fault);
+        Choice.Status rto = choice().service(fault, assessment.goals());
         Answer answer = Answer.missing(assessment.applies(fault) ? Answer.NOT_MEASURED : "Single region");
         if (!writes.isEmpty()) {
             boolean range = Assessment.bimodal(writes);
             String n = project().flatMap(project -> project.worst(fault))
                     .map(worst -> "worst trial: " + worst.target().name())
-                    .orElse("n = " + writes.n() + (writes.n() > 1 && !range ? " · max " + Words.longest(writes) : ""));
+                    .orElse("n = " + writes.n());
+            String max = project().isEmpty() && writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "";
             String interval = Words.interval(writes.median().orElseThrow());
             answer = Answer.of(Answer.typical(writes))
-                    .brief(n + (choice().cell().leaderless() && project().isEmpty() ? " · worst node" : ""))
-                    .detail(n + (interval.isEmpty() ? "" : " · 95% CI " + interval))
+                    .brief(n + (rto == Choice.Status.MISSED ? max : "")
+                            + (choice().cell().leaderless() && project().isEmpty() ? " · worst node" : ""))
+                    .detail(n + max + (interval.isEmpty() ? "" : " · 95% CI " + interval))
                     .figure(range ? "" : "write-downtime-" + fault.name().toLowerCase(Locale.ROOT));
         }
         if (!reads.isEmpty()) {
             answer.detail("Read downtime: " + Answer.typical(reads)
                     + (facts.ownState().contains(cell()) ? " (local reads, which may be stale)" : ""));
         }
-        Choice.Status rto = choice().service(fault, assessment.goals());
         answer.flag(rto == Choice.Status.MISSED, Status.MISSES_OBJECTIVE)
                 .detail(objective("RTO", rto, choice().outages(fault).size(), assessment.missedRto(fault)));
         downtimeNotes(fault).forEach(answer::detail);

@@ -90,7 +90,8 @@ public final class RecordPage {
 
     private void objectives(Section section) {
         Goals goals = facts.decision().goals();
-        section.text("Clients must be served again within " + Numbers.duration(goals.service()) + " of a fault (RTO). "
+        section.text("After a fault, the system must serve clients again "
+                + "within " + Numbers.duration(goals.service()) + " (RTO). "
                 + (goals.loss() == 0
                         ? "No acknowledged write may be lost"
                         : "Lost writes may be at most " + Numbers.duration(goals.loss()) + " old")
@@ -149,9 +150,10 @@ public final class RecordPage {
         List<Subject> measured = subjects.stream().filter(subject -> away.get(subject.cell()).trials() > 0).toList();
         if (!measured.isEmpty()) {
             section.text("The figures cover the clients in the surviving regions. “During the failover” runs from the "
-                    + "fault until a write has succeeded in every surviving region. “Before the fault” also includes "
-                    + "the steady-state and write latency trials, in which any region may have had the leader. Latency "
-                    + "covers successful requests only, and includes the time spent on retries. A p99 needs at least "
+                    + "fault until a write has succeeded in every surviving region. “Before the fault” covers the time "
+                    + "before each fault, plus the trials that had no fault. In those trials, the leader may have been "
+                    + "in any region. Latency covers successful requests only, and includes the time spent on retries. "
+                    + "A p99 needs at least "
                     + Sample.MIN_FOR_P99 + " requests; with fewer, the table shows the maximum latency instead. An "
                     + "error is a request that was refused or timed out. The test’s own load can cause errors even "
                     + "without a fault.");

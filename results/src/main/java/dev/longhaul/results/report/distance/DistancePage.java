@@ -9,6 +9,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
+import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.LinkNotes;
@@ -18,6 +19,7 @@ import dev.longhaul.results.report.page.Setting;
 import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,11 +81,21 @@ public final class DistancePage {
         points.forEach((setting, all) -> {
             boolean alone = points.keySet().stream().filter(other -> other.system().equals(setting.system()))
                     .count() == 1;
-            String name = setting.system().equals(Cell.OWN) ? "Built-in node" : setting.system();
+            String name = name(setting.system(), runs.values());
             systems.add(new TestedSystem(setting, alone ? name : name + " " + setting.timeouts().text(),
                     new RttSeries(all)));
         });
         return systems.stream().filter(system -> !system.series().points().isEmpty()).toList();
+    }
+
+    /** Only a real run records how a product's name is capitalized. */
+    private static String name(String system, Collection<Analysis> runs) {
+        return system.equals(Cell.OWN)
+                ? "Built-in node"
+                : runs.stream().map(run -> run.run().header())
+                        .flatMap(run -> run.systems().stream().filter(one -> one.name().equals(system))
+                                .map(new ChoiceNames(run)::of))
+                        .findFirst().orElse(system);
     }
 
     private static void system(Section section, TestedSystem system, SweepHeader header) {

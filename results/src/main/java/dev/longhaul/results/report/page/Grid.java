@@ -77,7 +77,7 @@ public final class Grid {
             row.get(0).html(html, Double.NaN);
             html.close("th");
             for (int column = 1; column < row.size(); column++) {
-                html.open("td", "class", row.get(column).cssClass(), "data-column", head.get(column).text());
+                html.open("td", "class", row.get(column).cssClass(), "data-column", head.get(column).label());
                 row.get(column).html(html, longest(column));
                 html.close("td");
             }

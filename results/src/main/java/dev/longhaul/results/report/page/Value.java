@@ -97,6 +97,11 @@ public final class Value {
         return status == null ? text : status.symbol() + " " + text;
     }
 
+    /** Returns the text with its notes. A phone shows it in each cell, in place of the column's heading. */
+    String label() {
+        return text() + (notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")");
+    }
+
     double magnitude() {
         return magnitude;
     }

@@ -142,7 +142,7 @@ public final class VerdictWords {
         }
         return switch (Status.of(result)) {
             case FRAGILE -> "a " + Numbers.duration(result.toleratedPause())
-                    + " pause can trigger an election";
+                    + " pause risks an election";
             case PASS, PROVISIONAL, CONTROL -> result.timeToLeader().isEmpty()
                     ? "no objective missed"
                     : "new leader in " + Words.middle(result.timeToLeader());

@@ -64,7 +64,7 @@ public final class KernelAdvice {
     }
 
     /** Adds the {@link #hints} to a page. */
-    public void addHints(Section section) {
+    void addHints(Section section) {
         for (Hint hint : hints()) {
             section.text(hint.text);
             hint.command.ifPresent(section::code);

@@ -30,11 +30,15 @@ public record RecoverySection(Facts facts) {
         return cells().anyMatch(cell -> !facts.figures(cell).recoveries().isEmpty());
     }
 
-    /** Adds the charts and tables, if the run measured any recovery. */
+    /** Adds the charts and tables, if the run measured any recovery, and the kernel settings worth a test. */
     public void write(Section section) {
-        if (!measured()) {
-            return;
+        if (measured()) {
+            addFigures(section);
         }
+        new KernelAdvice(facts).addHints(section);
+    }
+
+    private void addFigures(Section section) {
         section.warning(Prose.of(RecoveryText.whyOptimistic(facts.header())));
         facts.worlds().forEach(topology -> section.charts(
                 Stream.of(Stage.values()).flatMap(stage -> chart(topology, stage)).toList()));

@@ -14,6 +14,7 @@ import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -56,6 +57,17 @@ public final class RecoveryText {
         return fault(times, figures.result().leaderless()) + (lengths > 1 ? ", worst of " + lengths + " lengths" : "");
     }
 
+    /** Returns the fault that several headline figures have in common, for their column's heading, or nothing. */
+    public static String sharedFault(List<KeyFigures> rows, Stage stage) {
+        List<RecoveryTimes> all = rows.stream().flatMap(row -> row.recovery(stage).stream()).toList();
+        long longest = all.stream().mapToLong(times -> times.lengths().longest()).max().orElse(0);
+        List<String> faults = rows.stream().flatMap(row -> row.recovery(stage).map(times -> times.fixedLength()
+                ? headlineFault(row, times)
+                : Words.kind(times.kind(), row.result().leaderless()) + " ≤ " + Numbers.about(longest)).stream())
+                .distinct().toList();
+        return all.size() > 1 && faults.size() == 1 ? faults.get(0) : "";
+    }
+
     static String partition(long length) {
         return Numbers.duration(length) + " partition";
     }
@@ -87,7 +99,7 @@ public final class RecoveryText {
     /** Returns the reason for the run's {@link #mark} in one sentence, or nothing if no figure has the mark. */
     public static String caveat(Facts facts) {
         return RecoveryTimes.optimistic(facts.header()) && new RecoverySection(facts).measured()
-                ? "Real recovery may be slower: " + links(facts.header()) + " hides TCP’s retransmission delays."
+                ? Words.sentence(links(facts.header())) + " hides retransmission delays that slow real recovery."
                 : "";
     }
 

@@ -69,8 +69,10 @@ final class CostTable {
                                 ? value.note("worst trial of any service").link("faults")
                                 : value.link("downtime"))));
         for (Stage stage : Stage.values()) {
-            columns.add(new Column(Value.of(RecoveryText.name(stage)).note(RecoveryText.mark(facts.header())),
-                    figures -> recovery(figures, stage)));
+            String shared = RecoveryText.sharedFault(rows.stream().map(row -> facts.figures(row.cell())).toList(),
+                    stage);
+            columns.add(new Column(Value.of(RecoveryText.name(stage)).note(RecoveryText.mark(facts.header()))
+                    .note(shared), figures -> recovery(figures, stage, shared.isEmpty())));
         }
         columns.add(new Column(Value.of("Catch-up").note("of a follower"),
                 figures -> figures.transfers().stream().filter(one -> one.kind() == TrialKind.CATCH_UP).findFirst()
@@ -116,9 +118,9 @@ final class CostTable {
                 .map(value -> value.note(tail).link("failover"));
     }
 
-    private Optional<Value> recovery(KeyFigures figures, Stage stage) {
+    private Optional<Value> recovery(KeyFigures figures, Stage stage, boolean withFault) {
         return figures.recovery(stage).map(times -> RecoveryText.median(times, stage).link("recovery")
-                .note(RecoveryText.headlineFault(figures, times))
+                .note(withFault ? RecoveryText.headlineFault(figures, times) : "")
                 .figure("recovery-" + RecoveryText.key(stage), figures.result().cell()));
     }
 
@@ -141,11 +143,7 @@ final class CostTable {
             return Optional.of(Value.of("Two leaders in one term").status(Status.UNSAFE).link("split-brain"));
         }
         return Optional.of(Value.of(two.stale().isEmpty() ? "None" : Words.longest(two.stale()))
-                .note(!detailed
-                        ? ""
-                        : two.stale().isEmpty()
-                                ? Words.count(two.trials(), "trial", "trials")
-                                : "stale leader, longest")
+                .note(detailed && !two.stale().isEmpty() ? "stale leader, longest" : "")
                 .figure("split-brain", figures.result().cell()).link("split-brain")).filter(any -> two.trials() > 0);
     }
 

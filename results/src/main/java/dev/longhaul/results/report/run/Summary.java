@@ -1,8 +1,6 @@
 package dev.longhaul.results.report.run;
 
-import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.Objective;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.decision.DecisionTitle;
@@ -25,7 +23,6 @@ import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first screen of a run that compares timeouts or products. */
@@ -51,9 +48,7 @@ final class Summary {
             costs(top);
             verdicts(top);
         }
-        KernelAdvice kernel = new KernelAdvice(facts);
-        kernel.findings().forEach(top::text);
-        kernel.addHints(top);
+        new KernelAdvice(facts).findings().forEach(top::text);
         top.strip(SafetySummary.checks(facts));
         if (!top.isEmpty() && facts.analysis.cells().stream().anyMatch(result -> !result.trials().isEmpty())) {
             top.note(legend());
@@ -161,19 +156,6 @@ final class Summary {
                     .toList());
         }
         top.heading(settings.size() == 1 ? "Verdict" : "Election timeouts compared").grid(grid);
-        top.note(facts.analysis.objectives().stream().map(Summary::objective)
-                .collect(Collectors.joining("; ", "Objectives: ", ".")));
-    }
-
-    private static String objective(Objective objective) {
-        double limit = objective.limit();
-        return switch (objective.metric()) {
-            case SPURIOUS_PER_DAY -> VerdictWords.limit(objective.metric(), limit).replace("fewer than", "under");
-            case WRITE_FACTOR ->
-                "write latency at most " + Numbers.significant(limit) + "× the theoretical minimum";
-            case TIME_TO_FIRST_WRITE -> "first write within " + Numbers.duration(limit) + " of a failure";
-            default -> VerdictWords.limit(objective.metric(), limit);
-        };
     }
 
     private Value tile(CellResult result, boolean crowded) {
@@ -187,7 +169,7 @@ final class Summary {
     }
 
     private Prose legend() {
-        Prose legend = Prose.of(("Times are medians. CI is the 95% confidence interval. " + RecoveryText.caveat(facts))
+        Prose legend = Prose.of(("Times are medians. CI: 95% confidence interval. " + RecoveryText.caveat(facts))
                 .strip());
         List<CellResult> shown = facts.products() ? List.of() : described();
         if (shown.stream().map(Status::of).anyMatch(Status.PROVISIONAL::equals) && !statesConfidence()) {
