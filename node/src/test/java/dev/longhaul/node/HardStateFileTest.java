@@ -225,8 +225,8 @@ class HardStateFileTest {
         System.arraycopy(contents.get(version), start, out, start, PAGE);
         System.arraycopy(contents.get(next), start, out, start, left.tear);
         if (left.decayed) {
+            // The flipped bit can complete a record that was torn in its last byte.
             out[start + left.tear % HardStateFile.LENGTH] ^= 0x10;
-            return -1;
         }
         for (int sound = next; sound >= version; sound--) {
             if (Arrays.equals(out, start, start + PAGE, contents.get(sound), start, start + PAGE)) {
