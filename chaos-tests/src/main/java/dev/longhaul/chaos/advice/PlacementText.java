@@ -12,7 +12,8 @@ import java.util.List;
 record PlacementText(World world) {
     static final String BASIS = "These write latencies are estimates for a healthy cluster: the network round trips "
             + "plus " + Numbers.duration(FailureSimulation.PROCESSING)
-            + " of processing. Each range runs from the client nearest to the leader to the farthest one.";
+            + " of processing. The lowest figure is for the client nearest to the leader, and the highest is for the "
+            + "farthest client.";
     /** The search for other layouts grows with the square of the sites. */
     private static final int MOST_NODES = 9;
 

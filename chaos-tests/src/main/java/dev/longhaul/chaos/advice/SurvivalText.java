@@ -198,7 +198,7 @@ record SurvivalText(Survival survival) {
                 + "client site. CI is the 95% confidence interval."
                 + (failovers.isEmpty()
                         ? ""
-                        : " Each downtime assumes that the failure hits the leader (" + failovers + " failovers).")
+                        : " Each downtime assumes that the leader fails (n = " + failovers + " failovers).")
                 + (writes.isEmpty() ? "" : " Each latency is based on " + writes + " writes.");
     }
 

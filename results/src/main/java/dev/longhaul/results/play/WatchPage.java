@@ -149,9 +149,9 @@ final class WatchPage {
                 + "messages equally.")).append("</p>\n<p>");
         html.append(text(scene.own
                 ? "Longhaul does not record messages between nodes, so the animation draws only those that must have "
-                        + "been sent. A candidate or a new leader always contacts all other nodes. A reply is drawn "
-                        + "only if the quorum could not have formed in time without it. Heartbeats are "
-                        + "not drawn. Each message travels at the latency of its link."
+                        + "been sent. A candidate or a new leader always contacts all other nodes. The animation draws "
+                        + "a node’s reply only if that reply was needed for the quorum. Heartbeats are not drawn. Each "
+                        + "message travels at the latency of its link."
                 : "Longhaul does not record the messages between this product’s nodes, so none are drawn."));
         html.append("</p>\n");
         if (!scene.leaderless) {

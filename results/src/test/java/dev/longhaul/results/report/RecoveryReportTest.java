@@ -81,7 +81,7 @@ class RecoveryReportTest {
         Map<String, String> files = DecisionPageTest.files(backingOff());
         for (String page : List.of(Report.PAGE, Report.DECISION)) {
             assertHas(firstScreen(files.get(page)), "partition (" + PROXY + ")", "Recovery of service " + PROXY,
-                    "Recovery of redundancy " + PROXY, "The TCP proxy hides retransmission delays");
+                    "Recovery of redundancy " + PROXY, "The TCP proxy omits retransmission delays");
         }
         assertHas(files.get(Report.PAGE), "data-column=\"Recovery of service (" + PROXY + ")\"");
         assertHas(files.get("report.md"), PROXY);

@@ -10,11 +10,12 @@ import org.apiguardian.api.API;
 /** One figure of one configuration in two runs. */
 @API(status = API.Status.INTERNAL)
 public record Change(Cell cell, Difference difference) {
-    /** Returns every figure that both runs measured. Those that differ come first, the largest change at the top. */
+    /** Returns every figure that both runs measured: the largest difference first, and those without a CI last. */
     public static List<Change> of(Comparison comparison) {
         return comparison.cells().stream()
                 .flatMap(cell -> cell.differences().stream().map(difference -> new Change(cell.cell(), difference)))
                 .sorted(Comparator.comparingDouble(Change::size).reversed()
+                        .thenComparing(change -> !change.difference.ratio().bounded())
                         .thenComparing(change -> change.difference.figure()))
                 .toList();
     }

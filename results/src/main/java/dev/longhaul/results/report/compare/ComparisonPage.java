@@ -92,8 +92,8 @@ public final class ComparisonPage {
                 "Each ratio has a 95% confidence interval (CI): a bootstrap CI for times, and an exact CI for rates.",
                 "Real trials on the same cluster tend to give similar times, so Longhaul widens the CI for them. "
                         + "If a run used only one cluster, its CI leaves out the variation between clusters.",
-                "Two figures are marked “Same” if the CI shows that they differ by at most 10%. They also count as "
-                        + "“Same” if the CI includes a ratio of 1 and rules out a difference above 20%.",
+                "Two figures are marked “Same” if the CI shows that they differ by at most 10%. If the CI includes 1 "
+                        + "(no difference), that limit is 20% instead.",
                 "Otherwise, two figures are marked “Different” if the CI does not include a ratio of 1.",
                 "Figures that are neither “Different” nor “Same” are marked “Too few trials”. "
                         + "A median needs " + Difference.LEAST_FOR_MEDIAN

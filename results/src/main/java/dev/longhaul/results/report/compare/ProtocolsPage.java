@@ -69,11 +69,12 @@ public final class ProtocolsPage {
         downtime.note("Each trial kills one node: the leader, if the system has one.");
         page.section("method", "Method").details("", "How the figures were measured")
                 .text("A system counts as faster if its median write latency in the slowest region is more than 10% "
-                        + "lower. If the slowest regions are tied, a system counts as faster if it is faster in some "
-                        + "other region and slower in none.")
+                        + "lower. If neither system wins by that rule, Longhaul compares them region by region. The "
+                        + "winner must then be faster in at least one region and slower in none.")
                 .text("Latency is measured from each request’s scheduled start, and only while no fault is active. "
-                        + "Latency depends on where the leader is. The figures therefore include only requests made "
-                        + "while the leader was in its most frequent region. These commands repeat the two runs:")
+                        + "Latency depends on where the leader is. Longhaul therefore finds the region that held the "
+                        + "leader most often, and counts only requests made while the leader was there. These commands "
+                        + "repeat the two runs:")
                 .code(first.command() + "\n" + runs.run(Keys.OWN).command());
         return page;
     }

@@ -25,6 +25,7 @@ import org.apiguardian.api.API;
 /** {@code decision.html}: which product to choose, for a reader who must defend the choice. */
 @API(status = API.Status.INTERNAL)
 public final class DecisionPage {
+    private static final String DEFINITIONS = "How these figures are defined";
     /** The first screen has room for this many products, shared equally among the topologies. */
     private static final int FIRST_SCREEN = 10;
 
@@ -76,20 +77,22 @@ public final class DecisionPage {
         if (shortlist.size() < products.size()) {
             DowntimeChart.of(facts, "write-downtime-all", products).ifPresent(downtime::chart);
         }
-        downtime.grid(figures("downtime")).note("Downtime is the longest time that a client waited for an "
-                + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. The table shows "
-                + "the median downtime over all trials. If the downtimes are bimodal, the table shows their range "
-                + "instead, because a median would mislead. The RTO applies to the longest write or read downtime, not "
-                + "to the median.");
+        downtime.grid(figures("downtime")).details("", DEFINITIONS)
+                .text("Downtime is the longest time that a client waited for an "
+                        + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. The table shows "
+                        + "the median downtime over all trials. If the downtimes are bimodal, the table shows their range "
+                        + "instead, because a median would mislead. The RTO applies to the longest write or read downtime, not "
+                        + "to the median.");
         new Differences(facts, products).write(downtime);
         LeaderRegions.write(downtime, facts, products, references);
         recovery(page.section("recovery", "Recovery"));
         new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
-        page.section("safety", "Safety").grid(figures("safety")).note("Revocation delay is how long any region still "
-                + "accepted a revoked token or served the old value of a rotated secret. A local read is answered by "
-                + "one node from its own copy of the data. The revocation objective does not apply to local reads, "
-                + "because they are allowed to be stale. Split-brain is the longest period in which two nodes both "
-                + "claimed to be leader.");
+        page.section("safety", "Safety").grid(figures("safety")).details("", DEFINITIONS)
+                .text("Revocation delay is how long any region still "
+                        + "accepted a revoked token or served the old value of a rotated secret. A local read is answered by "
+                        + "one node from its own copy of the data. The revocation objective does not apply to local reads, "
+                        + "because they are allowed to be stale. Split-brain is the longest period in which two nodes both "
+                        + "claimed to be leader.");
         page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency depends on the "
                 + "regions of the client and the leader. The table gives the median write latency for the slowest "
                 + "combination of client region and leader region. “Manual steps” is the largest number of recovery "

@@ -62,7 +62,8 @@ public record RecoverySection(Facts facts) {
         return cells().flatMap(cell -> facts.figures(cell).recoveries().stream()).allMatch(RecoveryTimes::caughtUp)
                 ? ""
                 : " “Catch-up not checked” means that Longhaul saw the nodes follow the leader, but could not check "
-                        + "that they had the latest data. Redundancy may then have recovered later than shown.";
+                        + "that they had the latest data. In that case, the real time to recover redundancy may be "
+                        + "longer than shown.";
     }
 
     private Stream<Cell> cells() {

@@ -99,7 +99,7 @@ public final class RecoveryText {
     /** Returns the reason for the run's {@link #mark} in one sentence, or nothing if no figure has the mark. */
     public static String caveat(Facts facts) {
         return RecoveryTimes.optimistic(facts.header()) && new RecoverySection(facts).measured()
-                ? Words.sentence(links(facts.header())) + " hides retransmission delays that slow real recovery."
+                ? Words.sentence(links(facts.header())) + " omits retransmission delays; real recovery may be slower."
                 : "";
     }
 

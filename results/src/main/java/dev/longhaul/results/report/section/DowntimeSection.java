@@ -57,9 +57,9 @@ record DowntimeSection(Configurations run) {
                 + "first one after it.", availability());
         Tables.collapsed(section, "healing-table",
                 RecoveryText.marked("First write after the heal", run.facts().header()),
-                "The table does not show full recovery, because its trials ended as soon as any region could write "
-                        + "again. Clients in the region that the fault hit may have waited much longer than the table "
-                        + "shows.",
+                "These trials ended as soon as one region could write again, so the table does not show when all "
+                        + "regions had recovered. Clients in the region that the fault hit may have waited much longer "
+                        + "than the table shows.",
                 healing());
     }
 

@@ -50,7 +50,8 @@ record SplitBrainSection(Configurations run) {
                         + (clocks.isEmpty()
                                 ? ""
                                 : " The nodes’ timestamps are accurate to ± " + Numbers.duration(clocks.getAsLong())
-                                        + ". A period shorter than twice this error may be a measurement artifact."),
+                                        + ". Two leaders can therefore appear to overlap by up to twice this error, "
+                                        + "even if they never did."),
                 periods());
     }
 

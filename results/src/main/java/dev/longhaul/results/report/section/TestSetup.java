@@ -123,7 +123,7 @@ record TestSetup(Facts facts, boolean service) {
                 + (overhead.isEmpty()
                         ? ""
                         : " Forwarding traffic takes some time, so Longhaul subtracts this overhead from the delay "
-                                + "that it adds. “Host, images and versions” lists the measured overhead."),
+                                + "that it adds. The measured overhead is listed under “Host, images and versions”."),
                 table);
     }
 

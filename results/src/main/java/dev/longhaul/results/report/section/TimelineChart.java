@@ -78,9 +78,9 @@ final class TimelineChart {
                         + (trial.cutOffClients().isEmpty() ? "" : " outside the isolated region"));
         String description = "The chart shows the clients’ writes during "
                 + "trial " + trial.trial().trial() + ". A dot is an acknowledged write and a cross is a write that "
-                + "failed or timed out. The strips show when each client region could write. The gap in the chart’s "
-                + "title starts at the last acknowledged write. Write downtime starts at the fault, so the two figures "
-                + "differ slightly.";
+                + "failed or timed out. The strips show when each client region could write. The chart’s title counts "
+                + "from the last write acknowledged before the outage. Write downtime counts from the fault, so it "
+                + "differs slightly from the title’s figure.";
         long healed = fault.healBegun() > 0 ? Math.min(timeline.to(), fault.healBegun()) : timeline.to();
         return new Picture(id, title, description,
                 Timeline.draw(id, title, description, clients, timeline.from(), timeline.to(), fault.inEffect(),

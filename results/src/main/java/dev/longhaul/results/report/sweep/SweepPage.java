@@ -157,23 +157,24 @@ public final class SweepPage {
                 "Each configuration runs the built-in node’s Raft code on simulated clocks, disks and links. The "
                         + "simulation injects the same faults and takes the same measurements as a run on real nodes. "
                         + "The simulation omits the overhead of a real host.",
-                "Heat maps show the 95% CI below each value. For a p99, the two numbers are one-sided bounds: a 95% "
-                        + "lower bound and a 95% upper bound.",
+                "Heat maps show the 95% CI below each value. For a p99, each end of the interval holds with 95% "
+                        + "confidence, so the whole interval is a 90% CI.",
                 "A dash marks a value that was not measured or had too few trials. Estimating a p99 takes at least "
                         + Sample.MIN_FOR_P99 + " trials.",
                 "In a heat map, " + Status.FAIL.symbol() + " marks a configuration that fails and "
                         + Status.UNSAFE.symbol() + " marks one that violated safety. These marks judge the whole "
                         + "configuration, so they can appear beside a value that looks good.",
                 "Write downtime is the median over all trials, for the client region that waited longest.",
-                "Some faults may or may not cause a failover. For such a fault, Longhaul reports the total time "
-                        + "without a leader, from the start of the fault to the end of the trial. Each trial continues "
-                        + "for a while after its fault is healed.",
+                "Some faults, such as a short pause, do not always cause a failover. For such a fault, Longhaul "
+                        + "reports the total time without a leader, from the start of the fault to the end of the "
+                        + "trial. Each trial continues for a while after its fault is healed.",
                 "Longhaul estimates how much time per year the cluster has no leader. The CI of this estimate uses Fay "
                         + "and Feuer’s method, which assumes that outages occur at random times. A simulation without "
-                        + "outages may just have been too short. For a simulation without outages, the upper limit of "
-                        + "the CI assumes 3.69 outages (the Poisson bound for zero events). Each assumed outage lasts "
-                        + "as long as the slowest failover. If no failover time is known, the estimate has no CI. The "
-                        + "estimate also has no CI if a single outage took more than 5% of the simulated time.")
+                        + "outages may just have been too short. Seeing no outage is statistically consistent with an "
+                        + "average of up to 3.69 outages per simulation. The upper limit of the CI therefore assumes "
+                        + "3.69 outages. Each assumed outage lasts as long as the slowest failover. If no failover "
+                        + "time is known, the estimate has no CI. The estimate also has no CI if a single outage took "
+                        + "more than 5% of the simulated time.")
                 .map(Prose::of).toList());
     }
 
