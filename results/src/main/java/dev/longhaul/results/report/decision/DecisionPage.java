@@ -79,20 +79,20 @@ public final class DecisionPage {
         }
         downtime.grid(figures("downtime")).details("", DEFINITIONS)
                 .text("Downtime is the longest time that a client waited for an "
-                        + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. The table shows "
-                        + "the median downtime over all trials. If the downtimes are bimodal, the table shows their range "
-                        + "instead, because a median would mislead. The RTO applies to the longest write or read downtime, not "
-                        + "to the median.");
+                        + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. The table "
+                        + "shows the median downtime over all trials. If the downtimes are bimodal, the table shows "
+                        + "their range instead, because a median would mislead. The RTO applies to the longest write "
+                        + "or read downtime, not to the median.");
         new Differences(facts, products).write(downtime);
         LeaderRegions.write(downtime, facts, products, references);
         recovery(page.section("recovery", "Recovery"));
         new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
         page.section("safety", "Safety").grid(figures("safety")).details("", DEFINITIONS)
                 .text("Revocation delay is how long any region still "
-                        + "accepted a revoked token or served the old value of a rotated secret. A local read is answered by "
-                        + "one node from its own copy of the data. The revocation objective does not apply to local reads, "
-                        + "because they are allowed to be stale. Split-brain is the longest period in which two nodes both "
-                        + "claimed to be leader.");
+                        + "accepted a revoked token or served the old value of a rotated secret. A local read is "
+                        + "answered by one node from its own copy of the data. The revocation objective does not apply "
+                        + "to local reads, because they are allowed to be stale. Split-brain is the longest period in "
+                        + "which two nodes both claimed to be leader.");
         page.section("cost", "Latency and operations").grid(figures("cost")).note("Write latency depends on the "
                 + "regions of the client and the leader. The table gives the median write latency for the slowest "
                 + "combination of client region and leader region. “Manual steps” is the largest number of recovery "
