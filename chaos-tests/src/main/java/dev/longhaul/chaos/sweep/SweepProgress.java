@@ -75,8 +75,9 @@ final class SweepProgress {
         cost += own;
         left -= own;
         double seconds = (System.nanoTime() - begun) / SECOND;
-        say(String.format(Locale.ROOT, "[%s] %d/%d, %s left  %-36s %s", clock(seconds), done, all,
-                clock(seconds * Math.max(0, left) / cost), twin.cell().label(), told(twin)));
+        String progress = String.format(Locale.ROOT, "[%s] %d/%d, %s left", clock(seconds), done, all,
+                clock(seconds * Math.max(0, left) / cost));
+        say(String.format(Locale.ROOT, "%-26s %-32s %s", progress, twin.cell().label(), told(twin)));
     }
 
     private static String clock(double seconds) {

@@ -7,6 +7,7 @@ import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.report.page.Status;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,6 +68,11 @@ final class Sweep {
     List<SweepFigures> tested(String topology) {
         String protection = protections().get(0);
         return timeouts().stream().flatMap(timeouts -> at(topology, timeouts, protection).stream()).toList();
+    }
+
+    /** Returns whether any configuration has a verdict. A sweep that measures only failovers often has none. */
+    boolean judged() {
+        return figures.values().stream().anyMatch(one -> Status.of(one.result()) != Status.UNKNOWN);
     }
 
     /** Returns the best usable setting of a topology, by the same rule as the report of a run. */

@@ -43,7 +43,9 @@ public final class SweepPage {
         page = new Document("Longhaul sweep · " + sweep.header().title() + " · "
                 + Words.count(sweep.header().cells().size(), "configuration", "configurations"), summary.title());
         summary.addTo(page.top());
-        verdicts(page.section("verdicts", "Verdicts"));
+        if (sweep.judged()) {
+            verdicts(page.section("verdicts", "Verdicts"));
+        }
         maps("failover", "Failover", "Time to leader runs from the fault until a quorum follows a new leader.",
                 Metric.MEDIAN_TIME_TO_LEADER, Metric.P99_TIME_TO_LEADER, Metric.FAILED_TERMS, Metric.WRITES_STOPPED);
         maps("faults", "Other faults",
@@ -157,24 +159,22 @@ public final class SweepPage {
                 "Each configuration runs the built-in node’s Raft code on simulated clocks, disks and links. The "
                         + "simulation injects the same faults and takes the same measurements as a run on real nodes. "
                         + "The simulation omits the overhead of a real host.",
-                "Heat maps show the 95% CI below each value. For a p99, each end of the interval holds with 95% "
-                        + "confidence, so the whole interval is a 90% CI.",
+                "Heat maps show the 95% CI below each value. The exception is a p99, which has a 90% CI.",
                 "A dash marks a value that was not measured or had too few trials. Estimating a p99 takes at least "
                         + Sample.MIN_FOR_P99 + " trials.",
                 "In a heat map, " + Status.FAIL.symbol() + " marks a configuration that fails and "
-                        + Status.UNSAFE.symbol() + " marks one that violated safety. These marks judge the whole "
-                        + "configuration, so they can appear beside a value that looks good.",
+                        + Status.UNSAFE.symbol() + " marks one that violated safety. A configuration can fail on "
+                        + "a figure that the heat map does not show, so a good value can still have a mark.",
                 "Write downtime is the median over all trials, for the client region that waited longest.",
                 "Some faults, such as a short pause, do not always cause a failover. For such a fault, Longhaul "
                         + "reports the total time without a leader, from the start of the fault to the end of the "
                         + "trial. Each trial continues for a while after its fault is healed.",
-                "Longhaul estimates how much time per year the cluster has no leader. The CI of this estimate uses Fay "
-                        + "and Feuer’s method, which assumes that outages occur at random times. A simulation without "
-                        + "outages may just have been too short. Seeing no outage is statistically consistent with an "
-                        + "average of up to 3.69 outages per simulation. The upper limit of the CI therefore assumes "
-                        + "3.69 outages. Each assumed outage lasts as long as the slowest failover. If no failover "
-                        + "time is known, the estimate has no CI. The estimate also has no CI if a single outage took "
-                        + "more than 5% of the simulated time.")
+                "Longhaul estimates how much time per year the cluster has no leader. The CI of this estimate assumes "
+                        + "that outages occur at random times (Fay and Feuer’s method). A simulation can miss rare "
+                        + "outages, so the upper limit of the CI is above zero even if no outage occurred. Longhaul "
+                        + "assumes that a missed outage lasts as long as the slowest failover. If no failover time is "
+                        + "known, the estimate has no CI. The estimate also has no CI if a single outage took more "
+                        + "than 5% of the simulated time.")
                 .map(Prose::of).toList());
     }
 

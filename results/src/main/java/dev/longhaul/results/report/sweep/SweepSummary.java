@@ -17,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,6 +28,7 @@ final class SweepSummary {
     private static final int ROWS = 8;
     private static final int DETAILED_ROWS = 5;
     private static final int VIOLATIONS = 3;
+    private static final Pattern SYNTHETIC = Pattern.compile("(\\d+)@([\\d.]+)ms");
 
     private record Figure(Value head, Function<SweepFigures, Optional<Value>> value) {}
 
@@ -92,21 +95,41 @@ final class SweepSummary {
         if (shown.isEmpty()) {
             return;
         }
-        boolean chosen = sweep.timeouts().size() > 1
-                && shown.stream().map(sweep::recommended).allMatch(Optional::isPresent);
-        top.heading(chosen ? "Best setting for each topology" : "Results by topology");
-        top.grid(grid());
         String protection = sweep.protections().get(0);
-        top.note("All results are simulated with the built-in Raft node"
-                + (protection.equals("all") ? "" : " (protection " + protection + ")")
-                + ". Times are medians of n measurements; CI is the 95% confidence interval."
-                + (shown.size() < sweep.topologies().size()
-                        ? " The table shows " + shown.size() + " of " + sweep.topologies().size() + " topologies."
-                        : ""));
+        String basis = "All results are simulated with the built-in Raft node"
+                + (protection.equals("all") ? "" : " (protection " + protection + ")") + ". " + syntheticName();
+        // Without verdicts, the table would show an arbitrary setting, so the page opens with its first heat map.
+        if (sweep.judged() || sweep.timeouts().size() == 1) {
+            boolean chosen = sweep.timeouts().size() > 1
+                    && shown.stream().map(sweep::recommended).allMatch(Optional::isPresent);
+            top.heading(chosen ? "Best setting for each topology" : "Results by topology").grid(grid());
+            basis += "Times are medians of n measurements; CI is the 95% confidence interval."
+                    + (shown.size() < sweep.topologies().size()
+                            ? " The table shows " + shown.size() + " of " + sweep.topologies().size() + " topologies."
+                            : "");
+        } else {
+            basis += "The columns of each heat map are election timeouts in ms.";
+        }
+        top.note(basis.strip());
+        addGaps(top);
+    }
+
+    /** Explains a generated name such as "3@20ms", if the sweep has one. */
+    private String syntheticName() {
+        return shown.stream().map(SYNTHETIC::matcher).filter(Matcher::matches).findFirst()
+                .map(name -> "The topology " + name.group() + " has " + name.group(1) + " nodes with an RTT of "
+                        + name.group(2) + " ms. ")
+                .orElse("");
+    }
+
+    /** Names what the sweep did not measure, and the line of the sweep file that would measure it. */
+    private void addGaps(Section top) {
+        if (sweep.finished().stream().noneMatch(SweepFigures::steadyStateObserved)) {
+            top.note(Prose.of("The sweep did not check whether the cluster keeps its leader without faults. To check "
+                    + "that, add ").code("steady-state: {most: 4 d}").text(" to the sweep file."));
+        }
         if (sweep.finished().stream().noneMatch(figures -> figures.writesStopped().measured())) {
-            top.note(Prose
-                    .of("No client wrote during a failover, so the verdicts do not show whether writes resume. To test "
-                            + "whether writes resume, add the line ")
+            top.note(Prose.of("The sweep did not check whether writes resume after a failover. To check that, add ")
                     .code("clients: working").text(" to the sweep file."));
         }
     }

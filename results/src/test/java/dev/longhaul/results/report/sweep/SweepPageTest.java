@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.measure.summary.SweepFigures;
 import dev.longhaul.results.record.SimulatedCell;
+import dev.longhaul.results.record.SimulatedCell.QuietTotals;
 import dev.longhaul.results.record.SweepDirectory;
 import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.record.TrialKind;
@@ -47,6 +48,21 @@ class SweepPageTest {
             assertTrue(screen.contains("incomplete: " + finished + " of 2"), screen);
             assertTrue(screen.contains("configurations " + sweep.header().title()), screen);
         }
+    }
+
+    @Test
+    void aSweepWithoutVerdictsOpensWithItsHeatMapAndSaysWhatIsMissing() throws Exception {
+        SweepRecord sweep = golden();
+        QuietTotals none = new QuietTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        List<SimulatedCell> cells = sweep.cells().stream().map(cell -> new SimulatedCell(cell.cell(), cell.seed(),
+                cell.span(), cell.events(), cell.kinds(), List.of(), List.of(), none, List.of(), List.of())).toList();
+
+        String screen = firstScreen(sweep, cells);
+        assertTrue(screen.contains("steady-state: {most: 4 d}"), screen);
+        assertFalse(screen.contains("Not enough data"), screen);
+        String html = SweepPage.files(new SweepRecord(sweep.directory(), sweep.header(), cells), "page").get("page");
+        assertTrue(html.startsWith("<section id=\"failover\"", html.indexOf("<section")));
+        assertFalse(firstScreen(sweep, sweep.cells()).contains("steady-state:"));
     }
 
     @Test
