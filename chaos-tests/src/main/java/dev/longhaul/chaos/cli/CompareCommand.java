@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.cli;
 
-import dev.longhaul.chaos.experiment.Agreement;
 import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.measure.Analysis;
@@ -39,10 +38,11 @@ final class CompareCommand implements Callable<Integer> {
         Writable.file("--out", file);
         Comparison comparison = Comparison.of(Analysis.of(before), Analysis.of(after));
         Path page = ComparisonReport.write(comparison, file);
-        System.out.println(Agreement.told(comparison));
+        ComparisonPage figures = new ComparisonPage(comparison);
+        System.out.print(figures.text());
         LinkNotes.difference(before.header(), after.header()).map(TerminalText::paragraph)
                 .ifPresent(System.out::println);
-        System.out.println(new ComparisonPage(comparison).title());
+        System.out.println("Result: " + figures.title());
         System.out.println("comparison: " + page.toAbsolutePath().normalize());
         return (unsafe(comparison.before()) || unsafe(comparison.after()) ? ExitCode.UNSAFE : ExitCode.AS_WANTED)
                 .code();

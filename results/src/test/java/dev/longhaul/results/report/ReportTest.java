@@ -12,6 +12,7 @@ import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Comparison;
+import dev.longhaul.results.measure.summary.Change;
 import dev.longhaul.results.measure.Verdict.Metric;
 import dev.longhaul.results.measure.Verdict.Status;
 import dev.longhaul.results.record.Run;
@@ -25,6 +26,7 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TwinRecord;
 import dev.longhaul.results.report.export.MetricsJson;
 import dev.longhaul.results.report.export.SummaryCsv;
+import dev.longhaul.results.report.compare.ComparisonPage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -206,6 +208,13 @@ class ReportTest {
         DecisionPageTest.assertHas(DecisionPageTest.firstScreen(html), "No difference found", "Different: 0 figures",
                 "Too few trials");
         assertTrue(html.contains("<figure"));
+
+        Comparison comparison = compared(first, first);
+        List<String> lines = new ComparisonPage(comparison).text().lines().toList();
+        assertTrue(lines.get(0).matches("Figure +First run +Second run .* Result"), lines.get(0));
+        assertTrue(lines.stream().allMatch(line -> line.length() <= 120 && !line.contains("cut_off")));
+        assertEquals(Change.of(comparison).size(),
+                lines.stream().filter(line -> line.matches(".* n=\\d+ .* n=\\d+ .*")).count());
     }
 
     @Tag("long")

@@ -25,6 +25,7 @@ import dev.longhaul.results.report.page.LinkNotes;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
@@ -44,6 +45,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ComparisonPage {
     private static final int FIRST_SCREEN_ROWS = 8;
+    private static final String CHANCE = "CI is the 95% confidence interval. About 1 figure in 20 is marked Different "
+            + "by chance alone.";
     private static final Set<Figure> DRAWN = Set.of(Figure.TIME_TO_LEADER, Figure.MEAN_TIME_TO_LEADER,
             Figure.ELECTIONS);
 
@@ -75,6 +78,32 @@ public final class ComparisonPage {
         return count(Answer.SAME) == 0 ? "Too few trials to compare " + runs : "No difference found between " + runs;
     }
 
+    /** Returns all figures as a table for the terminal, grouped by configuration. */
+    public String text() {
+        List<List<String>> rows = new ArrayList<>(List.of(
+                List.of("Figure", "First run", "Second run", "Second / first (CI)", "Result")));
+        for (CellComparison cell : comparison.cells()) {
+            if (!cell.differences().isEmpty()) {
+                rows.add(List.of(first.label(cell.cell()), "", "", "", ""));
+            }
+            for (Difference one : cell.differences()) {
+                Change change = new Change(cell.cell(), one);
+                rows.add(List.of("  " + name(one), brief(first, change, one.before(), one.nBefore()),
+                        brief(second, change, one.after(), one.nAfter()),
+                        ratio(change) + (one.ratio().bounded() ? " (" + interval(one) + ")" : ""),
+                        answer(one.answer())));
+            }
+        }
+        return changes.isEmpty()
+                ? ""
+                : TerminalText.table(rows, TerminalText.WIDTH).replace('\u00a0', ' ') + CHANCE + System.lineSeparator();
+    }
+
+    /** The page spells out a time of 0, which would widen the terminal's columns. */
+    private static String brief(Facts run, Change change, double value, long n) {
+        return (value == 0 ? "0" : value(run, change, value).text()) + " n=" + n;
+    }
+
     public Document document() {
         Document page = new Document("Longhaul run comparison · first run " + first.header().id() + " · second run "
                 + second.header().id(), title());
@@ -92,8 +121,8 @@ public final class ComparisonPage {
                 "Each ratio has a 95% confidence interval (CI): a bootstrap CI for times, and an exact CI for rates.",
                 "Real trials on the same cluster tend to give similar times, so Longhaul widens the CI for them. "
                         + "If a run used only one cluster, its CI leaves out the variation between clusters.",
-                "Two figures are marked “Same” if the CI shows that they differ by at most 10%. If the CI includes 1 "
-                        + "(no difference), that limit is 20% instead.",
+                "Two figures are marked “Same” if the whole CI of their ratio is between 0.9 and 1.1. They are also "
+                        + "marked “Same” if the CI includes 1 and is between 0.8 and 1.2.",
                 "Otherwise, two figures are marked “Different” if the CI does not include a ratio of 1.",
                 "Figures that are neither “Different” nor “Same” are marked “Too few trials”. "
                         + "A median needs " + Difference.LEAST_FOR_MEDIAN
@@ -124,8 +153,7 @@ public final class ComparisonPage {
                     change.differs() ? Value.of(answer(one.answer())) : Value.missing(answer(one.answer()))));
         }
         top.heading(changes.get(0).differs() ? "Largest differences" : "Main figures");
-        top.grid(grid).note("CI is the 95% confidence interval. About 1 figure in 20 is marked Different by chance "
-                + "alone.");
+        top.grid(grid).note(CHANCE);
     }
 
     private void verdicts(Section section) {
