@@ -31,8 +31,8 @@ final class SiblingLogs {
         for (Path other : files) {
             if (!other.equals(file) && !processes(other).isEmpty() && !processes(file).isEmpty()
                     && Collections.disjoint(processes(file), processes(other)) && supplies(other, history)) {
-                return Optional.of("This file reads what the clients of " + other + " wrote. If both belong to one"
-                        + " test, join them with cat. Otherwise, check this file alone.");
+                return Optional.of("This file has reads of values that the clients of " + other + " wrote. If both "
+                        + "files belong to one test, join them with cat. Otherwise, check this file alone.");
             }
         }
         return Optional.empty();

@@ -85,7 +85,8 @@ public final class Hazards {
     /** Returns a likely reason why the service does not find its peers. The name alone proves nothing. */
     public static Optional<String> usesHost(ComposeService service) {
         return HOST_NAME.matcher(service.definition().toString()).results().findFirst()
-                .map(name -> service.name() + " refers to the host as " + name.group() + ". Services cannot meet"
-                        + " through the host's ports, because that would bypass the links. Use service names.");
+                .map(name -> service.name() + " refers to the host as " + name.group() + ". Services cannot connect "
+                        + "to each other through the host's ports, because that would bypass the links. Use service "
+                        + "names.");
     }
 }

@@ -35,7 +35,7 @@ final class ScenarioTables {
                 .forEach(fault -> rows.add(List.of(Numbers.duration(fault.inEffect() - trial.phases().from()),
                         fault.activeAt(trial.phases().to())
                                 ? "to the end"
-                                : Numbers.duration(fault.healBegun() - fault.inEffect()),
+                                : FaultText.duration(fault).orElse("-"),
                         FaultText.of(fault, topology, run.header().services(trial.cell())))));
         if (faults.size() > MOST_FAULTS) {
             rows.add(List.of("", "", (faults.size() - MOST_FAULTS) + " more in faults.ndjson"));

@@ -248,7 +248,7 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
         return ClusterFailure.ofEngine(() -> IntStream.range(0, wiring.size())
                 .filter(node -> !wiring.get(node).equals(pods.wiring(node)))
                 .mapToObj(node -> stack.names().get(node) + " has changed its addresses, routes or packet filter, so"
-                        + " its traffic may bypass the links. Leave the service out under 'without'.")
+                        + " its traffic may bypass the links. To run without the service, list it under 'without'.")
                 .findFirst().or(() -> sharedStorage(period)));
     }
 

@@ -24,8 +24,8 @@ public final class SiteHelp {
                     .collect(Collectors.joining(" ", "  ", ""))));
         });
         lines.addAll(List.of("", "* has RTTs only to the other regions of its own cloud.",
-                "There is no RTT between any two of these: the regions in mainland China, tencent:ap-singapore and"
-                        + " gcp:europe-west2."));
+                "Longhaul has no RTT data between any two of these sites:",
+                "  the regions in mainland China, tencent:ap-singapore and gcp:europe-west2."));
         return String.join(System.lineSeparator(), lines);
     }
 }

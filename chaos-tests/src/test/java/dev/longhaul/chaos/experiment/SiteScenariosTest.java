@@ -6,6 +6,7 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.page.FaultText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -62,6 +63,16 @@ class SiteScenariosTest {
         assertThat(downtimeSeconds(analysis)).containsExactly(0L, 0L, 60L);
         assertThat(Summary.of(analysis)).containsPattern("dc3 +(59\\.\\d|60) s");
         assertThat(markdown(analysis)).containsPattern("Longest write downtime (59\\.\\d|60) s, in dc3");
+    }
+
+    @Test
+    void theConsoleAndThePageAgreeOnARestartAndTheChartCoversTheSchedule() throws IOException {
+        Analysis analysis = run("three-sites", "fault: restart, target: leader");
+        String duration = FaultText.duration(analysis.run().faults().get(0)).orElseThrow();
+        assertThat(Summary.of(analysis)).contains(duration + "  Kill: ");
+        assertThat(markdown(analysis).replace('\u00a0', ' ')).contains("healed after " + duration);
+        assertThat(analysis.run().directory().resolve("pictures/timeline-schedule.svg")).content()
+                .contains("seconds into the schedule", ">kill<", ">dc1<", ">dc3<");
     }
 
     @Test

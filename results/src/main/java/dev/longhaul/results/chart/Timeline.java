@@ -25,13 +25,19 @@ public final class Timeline {
      */
     public static String draw(String id, String title, String alternative, List<Client> clients, long from, long to,
             long zero, long window, List<SwimLanes.Stretch> faults) {
+        return draw(id, title, alternative, clients, from, to, zero, window, faults, "seconds since the fault");
+    }
+
+    /** The same, with another title for the time axis. */
+    public static String draw(String id, String title, String alternative, List<Client> clients, long from, long to,
+            long zero, long window, List<SwimLanes.Stretch> faults, String axis) {
         double[] latencies = clients.stream().flatMap(c -> c.dots.stream()).mapToDouble(d -> d.latency / MILLISECOND)
                 .filter(v -> v > 0).sorted().toArray();
         double names = clients.stream().mapToDouble(c -> ChartFrame.textWidth(c.region)).max().orElse(40) + 14;
         double strips = clients.size() * (STRIP + 4) + 12;
         ChartFrame frame = new ChartFrame(ChartFrame.WIDE, 264 + strips, Math.max(names, 56), 12, 44, 44 + strips);
         Axis x = new Axis((from - zero) / SECOND, Math.max(to - zero, from - zero + 1) / SECOND, false,
-                "seconds since the fault", Numbers::significant);
+                axis, Numbers::significant);
         Axis y = Axis.suiting(latencies.length == 0 ? 1 : latencies[0],
                 latencies.length == 0 ? 10 : latencies[latencies.length - 1], "write latency, ms");
         for (SwimLanes.Stretch fault : faults) {

@@ -147,7 +147,7 @@ public final class ManualRun {
                 }
                 String crash = cluster.lastWords(node);
                 if (!crash.equals(crashes.set(node, crash))) {
-                    log(nodes.name(node) + " stopped by itself with " + crash);
+                    log(nodes.name(node) + " exited unexpectedly with " + crash);
                 }
             }
         }

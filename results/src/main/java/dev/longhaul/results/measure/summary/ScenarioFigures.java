@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure.summary;
 
+import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.Sample;
@@ -9,10 +10,12 @@ import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -84,6 +87,15 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions) {
         Operation last = acknowledged.get(acknowledged.size() - 1);
         long patience = Math.max(IN_FLIGHT, 2 * (last.end() - last.t()));
         return writes.stream().anyMatch(write -> write.t() > last.t() && end - write.t() >= patience);
+    }
+
+    /** Returns the first unsafe trial, or else the valid trial with the longest write downtime. */
+    public static ScenarioFigures worst(Analysis analysis, List<ScenarioFigures> trials) {
+        Set<String> unsafe = analysis.safety().violations().stream().map(Violation::trial).collect(Collectors.toSet());
+        return trials.stream().filter(one -> unsafe.contains(one.trial().trial().trial())).findFirst()
+                .orElseGet(() -> Collections.max(trials,
+                        Comparator.comparing((ScenarioFigures one) -> one.trial().trial().valid())
+                                .thenComparingLong(ScenarioFigures::longestDowntime)));
     }
 
     /** Returns the region with the longest write downtime. */

@@ -8,6 +8,7 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.WriteOutage;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,17 +41,18 @@ public record WriteTimeline(long from, long to, List<Client> clients) {
         }
     }
 
-    /** Returns the timeline, or nothing if the trial had no fault or no writes. */
+    /** Returns the timeline, or nothing if the trial had no fault or no writes. A schedule is covered whole. */
     public static Optional<WriteTimeline> of(Run run, TrialResult trial) {
         List<Operation> cluster = run.operations().stream()
                 .filter(op -> op.cluster().equals(trial.trial().cluster()) && op.writes())
                 .sorted(Comparator.comparingLong(Operation::t)).toList();
         List<Operation> writes = cluster.stream().filter(op -> op.trial().equals(trial.trial().trial())).toList();
-        if (writes.isEmpty() || trial.fault().isEmpty()) {
+        boolean schedule = trial.trial().kind() == TrialKind.SCHEDULE;
+        if (writes.isEmpty() || (schedule ? trial.trial().phases().from() == 0 : trial.fault().isEmpty())) {
             return Optional.empty();
         }
-        long fault = trial.fault().get().inEffect();
-        long lead = Math.max(0, Math.min(BEFORE_FAULT, fault - writes.get(0).t()));
+        long fault = schedule ? trial.trial().phases().from() : trial.fault().get().inEffect();
+        long lead = schedule ? 0 : Math.max(0, Math.min(BEFORE_FAULT, fault - writes.get(0).t()));
         long from = fault - lead / Availability.WINDOW * Availability.WINDOW;
         long to = trial.trial().phases().to() > fault ? trial.trial().phases().to() : from + 2 * BEFORE_FAULT;
         Lateness lateness = Lateness.of(run);

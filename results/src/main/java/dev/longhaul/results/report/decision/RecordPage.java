@@ -142,7 +142,7 @@ public final class RecordPage {
         return Value.of(claim.trials() == 0 ? "–" : switch (claim.status()) {
             case MET -> "Confirmed: " + bound;
             case OPEN -> "Not confirmed: " + bound;
-            case MISSED -> "Refuted: more than 5% miss";
+            case MISSED -> "Disproved: miss rate above 5%";
         });
     }
 
@@ -151,8 +151,8 @@ public final class RecordPage {
         if (!measured.isEmpty()) {
             section.text("The figures cover the clients in the surviving regions. “During the failover” runs from the "
                     + "fault until a write has succeeded in every surviving region. “Before the fault” covers the time "
-                    + "before each fault, plus the trials that had no fault. The figures for that period therefore mix "
-                    + "all leader locations. Latency covers successful requests only, and includes the time spent on "
+                    + "before each fault, plus the trials that had no fault. The leader may have been in any region "
+                    + "during that time. Latency covers successful requests only, and includes the time spent on "
                     + "retries. A p99 needs at least "
                     + Sample.MIN_FOR_P99 + " requests; with fewer, the table shows the maximum latency instead. An "
                     + "error is a request that was refused or timed out. The test’s own load can cause errors even "
@@ -205,8 +205,8 @@ public final class RecordPage {
                     .filter(status -> status != FindingList.Status.OPEN)
                     .map(status -> findings.count(status) + " " + status.label()).collect(Collectors.joining(", "))
                     + ". A finding is new if the baseline did not have it, even if the baseline did not test for it. "
-                    + "It is fixed only if at least as many trials, and at least three, no longer show it under the "
-                    + "same conditions.");
+                    + "A finding is fixed only if a retest under the same conditions no longer shows it. The retest "
+                    + "needs at least three trials, and no fewer than the baseline had.");
         }
         Grid grid = Grid.plain("Finding", "Evidence", "Remedy", "Owner", "Due date").styled("findings");
         for (FindingList.Entry entry : findings.entries()) {

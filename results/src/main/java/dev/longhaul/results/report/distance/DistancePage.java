@@ -129,8 +129,9 @@ public final class DistancePage {
                         + "The simulation follows the same rule.",
                 "When no fault is injected, elections are caused by latency spikes. The frequency of latency spikes is "
                         + "assumed, not measured, so your network may give different results.",
-                "A lost packet blocks its connection until TCP retransmits it, after one RTT plus 0.2 s at most. "
-                        + "TCP’s retransmission delay doubles each time the same packet is lost again.",
+                "A lost packet blocks its connection until TCP retransmits it. The first retransmission comes within "
+                        + "one RTT plus 0.2 s. TCP’s retransmission delay doubles each time the same packet is lost "
+                        + "again.",
                 "In the packet-loss trials, nodes send only heartbeats. A busy cluster would recover from a lost "
                         + "packet sooner, because TCP detects loss faster when more packets follow.",
                 "A latency spike raises a link to 1.2 to 4 times its usual latency, for 10 s on average.",

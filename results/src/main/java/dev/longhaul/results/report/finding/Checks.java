@@ -267,7 +267,7 @@ final class Checks {
                             + Words.count(served.writes(), "write", "writes") + " and "
                             + Words.count(served.reads(), "linearizable read", "linearizable reads") + " in "
                             + trials(split.trials()) + ". Two nodes claimed leadership for up to "
-                            + Words.longest(split.windows()) + ". This alone is no safety violation.",
+                            + Words.longest(split.windows()) + ". A stale leader is not in itself a safety violation.",
                     "Make the leader confirm its quorum before it answers, or fence it sooner than a successor can "
                             + "be elected."));
         } else if (choice.seenToLead()) {
@@ -306,10 +306,10 @@ final class Checks {
                 : name("slow-recovery", times.kind()), slower.n());
         if (slower.longest() >= SlowRecovery.SLOW) {
             all.add(check.found("Slow recovery: " + fault,
-                    "After the heal, the returned region waited " + Words.longest(times.service())
+                    "After the heal, the affected region waited " + Words.longest(times.service())
                             + " for service, and the cluster needed " + Words.longest(times.redundancy())
                             + " to regain redundancy (worst of " + trials(slower.n())
-                            + "). No objective covers recovery.",
+                            + "). The objectives set no limit on recovery time.",
                     times.kind() == TrialKind.RECOVERY || times.kind() == TrialKind.CUT_OFF
                             ? "Make the nodes drop dead connections sooner. Test a shorter TCP back-off with "
                                     + "-Dsysctls=tcp_retries2=5, and check the product’s reconnect interval."

@@ -116,7 +116,7 @@ public record FindingList(List<Entry> entries) {
         List<Checked> tested = same.stream().filter(one -> one.check.trials() > 0).toList();
         return tested.stream().filter(one -> objection(earlier, one).isEmpty()).findFirst()
                 .map(one -> new Entry(earlier, Status.FIXED, earlier.trials() == 0
-                        ? "This run closes the gap."
+                        ? "This run provides the missing evidence."
                         : "Not found in " + one.check.trials() + " trials of " + one.subject.name() + "."))
                 .orElseGet(() -> new Entry(earlier, Status.NOT_RETESTED,
                         tested.isEmpty() ? "No trial of this run tested it." : objection(earlier, tested.get(0))));

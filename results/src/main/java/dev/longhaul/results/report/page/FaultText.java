@@ -6,6 +6,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,7 +40,14 @@ public final class FaultText {
                 : "");
     }
 
-    private static String name(FaultRecord fault) {
+    /** Returns how long the fault lasted, including the time to heal it, or nothing if it was never healed. */
+    public static Optional<String> duration(FaultRecord fault) {
+        return Optional.of(fault.healed() - fault.inEffect()).filter(length -> fault.healed() > 0 && length > 0)
+                .map(length -> Numbers.duration(length));
+    }
+
+    /** Returns the kind of fault, such as "network partition". */
+    public static String name(FaultRecord fault) {
         return switch (fault.nature()) {
             case CUT_OFF -> "network partition";
             case DEAF -> "inbound partition";

@@ -58,8 +58,7 @@ final class EventLog {
     }
 
     private void add(FaultRecord fault, long scheduleEnd) {
-        long length = fault.healed() - fault.inEffect();
-        String healing = fault.healed() > 0 && length > 0 ? "; healed after " + Numbers.duration(length) : "";
+        String healing = FaultText.duration(fault).map(length -> "; healed after " + length).orElse("");
         entries.add(new Entry(fault.inEffect(),
                 FaultText.of(fault, topology, services)
                         + (fault.activeAt(scheduleEnd) ? "; lasts to the end" : healing)));

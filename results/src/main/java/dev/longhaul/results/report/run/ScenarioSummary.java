@@ -3,7 +3,6 @@ package dev.longhaul.results.report.run;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Schedules;
@@ -15,11 +14,7 @@ import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The first screen of a run that executed schedules of faults: what happened, not which setting to choose. */
 final class ScenarioSummary {
@@ -31,18 +26,8 @@ final class ScenarioSummary {
         trials = ScenarioFigures.of(facts.analysis);
     }
 
-    /** Returns the trial to show: the first unsafe one, or else the valid one with the longest write downtime. */
-    private ScenarioFigures shown() {
-        Set<String> unsafe = facts.analysis.safety().violations().stream().map(Violation::trial)
-                .collect(Collectors.toSet());
-        return trials.stream().filter(one -> unsafe.contains(one.trial().trial().trial())).findFirst()
-                .orElseGet(() -> Collections.max(trials,
-                        Comparator.comparing((ScenarioFigures one) -> one.trial().trial().valid())
-                                .thenComparingLong(ScenarioFigures::longestDowntime)));
-    }
-
     String title() {
-        ScenarioFigures shown = shown();
+        ScenarioFigures shown = ScenarioFigures.worst(facts.analysis, trials);
         TrialRecord trial = shown.trial().trial();
         if (!trial.valid()) {
             return "The schedule did not run as planned";
@@ -65,7 +50,7 @@ final class ScenarioSummary {
     }
 
     void addTo(Section top) {
-        ScenarioFigures shown = shown();
+        ScenarioFigures shown = ScenarioFigures.worst(facts.analysis, trials);
         TrialRecord trial = shown.trial().trial();
         if (!trial.valid() || trial.outcome() != TrialRecord.Outcome.OK) {
             top.warning(Prose.of(

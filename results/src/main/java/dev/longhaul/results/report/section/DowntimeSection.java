@@ -31,7 +31,7 @@ record DowntimeSection(Configurations run) {
     void write(Section section) {
         List<Picture> timelines = run.widestFirst().stream()
                 .flatMap(topology -> TimelineChart.typical(run, topology).stream()).toList();
-        timelines.stream().findFirst().ifPresent(section::chart);
+        timelines.stream().findFirst().or(() -> TimelineChart.schedule(run)).ifPresent(section::chart);
         Grid grid = grid();
         if (!grid.isEmpty()) {
             section.text("Write downtime is the longest time that a region’s clients are unable to write after a "
@@ -57,9 +57,9 @@ record DowntimeSection(Configurations run) {
                 + "first one after it.", availability());
         Tables.collapsed(section, "healing-table",
                 RecoveryText.marked("First write after the heal", run.facts().header()),
-                "These trials ended as soon as one region could write again, so the table does not show when all "
-                        + "regions had recovered. Clients in the region that the fault hit may have waited much longer "
-                        + "than the table shows.",
+                "After the heal, each trial ended as soon as one region could write again. The table therefore does "
+                        + "not show when all regions had recovered. Clients in the region that the fault hit may have "
+                        + "waited much longer than the table shows.",
                 healing());
     }
 

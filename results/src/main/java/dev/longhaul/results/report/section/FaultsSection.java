@@ -49,9 +49,10 @@ record FaultsSection(Configurations run) {
 
     private void details(Section section, CellResult result, ServiceFaults project, ServiceFault worst) {
         String id = Facts.slug(result.cell().world()) + "-" + run.facts().projects().indexOf(result);
-        section.chart(chart("faults-" + id, project)).text("Each row is one trial. Downtime and failed requests cover "
-                + "the fault’s duration, without isolated clients. Clients never retry. Recovery runs from the heal "
-                + "until the regions of the returned services can write. “Over” marks a lower bound."
+        section.chart(chart("faults-" + id, project)).text("Each row is one trial. Downtime and failed requests are "
+                + "measured while the fault is active. They exclude clients that the fault isolated. Clients never "
+                + "retry. Recovery is the time from the heal until clients can write in every region that the fault "
+                + "hit. “Over” marks a lower bound."
                 + (project.leaderSeen()
                         ? " Leaders were polled every 100 ms. Split-brain is the longest time for which two services "
                                 + "both claimed leadership."

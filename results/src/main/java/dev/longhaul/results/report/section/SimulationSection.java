@@ -42,8 +42,8 @@ record SimulationSection(Configurations run) {
         }
         Tables.collapsed(section, "simulation-agreement", "Real and simulated figures compared", "Longhaul divides "
                 + "each simulated figure by the real one and computes the 95% CI of this ratio. The figures match if "
-                + "the whole CI is between 0.9 and 1.1. If the CI includes 1 (no difference), it may be wider: from "
-                + "0.8 to 1.2. The figures differ if the CI excludes 1 and reaches below 0.9 or above 1.1. Even with "
+                + "the whole CI is between 0.9 and 1.1. The figures also match if the CI includes 1 and is between "
+                + "0.8 and 1.2. The figures differ if the CI excludes 1 and reaches below 0.9 or above 1.1. Even with "
                 + "an accurate simulation, about one comparison in 20 shows a difference by chance. To allow for "
                 + "chance, Longhaul widens each CI according to the number of comparisons (Bonferroni correction). If "
                 + "a widened CI still shows a difference, the verdict uses only the real "

@@ -5,25 +5,32 @@ import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.SwimLanes;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.chart.Timeline;
+import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Availability;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.WriteOutage;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.measure.summary.WriteTimeline;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FaultText;
 import dev.longhaul.results.report.page.Words;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The writes of one trial around its fault. */
+/** The writes of one trial, around its fault or during its schedule. */
 final class TimelineChart {
+    /** More dots would add megabytes to the page. */
+    private static final int MOST_DOTS = 20_000;
+    /** More fault labels would overlap. */
+    private static final int MOST_LABELS = 6;
+
     private TimelineChart() {
     }
 
@@ -58,17 +65,33 @@ final class TimelineChart {
                 .map(timeline -> draw(run, trial, timeline, id, kind));
     }
 
-    private static Picture draw(Configurations run, TrialResult trial, WriteTimeline timeline, String id, String kind) {
-        Table data = new Table("Client region", "Writes", "Acknowledged", "Longest write gap");
-        List<Timeline.Client> clients = new ArrayList<>();
-        for (WriteTimeline.Client client : timeline.clients()) {
-            String name = client.region() + (client.isolated() ? " (isolated)" : "");
-            data.row(name, Tables.count(client.writes().size()), Tables.count(client.acknowledged()),
-                    client.gap().map(gap -> Table.Cell.of(length(gap), gap.length())).orElse(Tables.NONE));
-            clients.add(new Timeline.Client(name, client.writes().stream()
-                    .map(op -> new Timeline.Dot(op.t(), op.end() - op.t(), op.outcome() == Operation.Outcome.OK))
-                    .toList(), client.available()));
+    /** Returns the chart of a scenario's whole schedule: the one that the first screen describes. */
+    static Optional<Picture> schedule(Configurations run) {
+        Analysis analysis = run.facts().analysis;
+        if (!ScenarioFigures.onlySchedules(analysis)) {
+            return Optional.empty();
         }
+        TrialResult trial = ScenarioFigures.worst(analysis, ScenarioFigures.of(analysis)).trial();
+        return WriteTimeline.of(analysis.run(), trial)
+                .filter(timeline -> timeline.clients().stream().mapToInt(one -> one.writes().size()).sum() <= MOST_DOTS)
+                .map(timeline -> drawSchedule(analysis, trial.trial().trial(), timeline));
+    }
+
+    private static Picture drawSchedule(Analysis analysis, String trial, WriteTimeline timeline) {
+        List<FaultRecord> faults = analysis.run().faults().stream()
+                .filter(fault -> fault.trial().equals(trial) && fault.inEffect() >= timeline.from()).toList();
+        List<SwimLanes.Stretch> stretches = faults.stream().map(fault -> new SwimLanes.Stretch(fault.inEffect(),
+                fault.healed() > 0 ? Math.min(timeline.to(), fault.healed()) : timeline.to(),
+                faults.size() <= MOST_LABELS ? FaultText.name(fault) : "")).toList();
+        String id = "timeline-schedule";
+        String title = "Writes during the schedule";
+        String description = legend(trial) + " Shading marks each fault.";
+        return new Picture(id, title, description, Timeline.draw(id, title, description, clients(timeline),
+                timeline.from(), timeline.to(), timeline.from(), Availability.WINDOW, stretches,
+                "seconds into the schedule"), true, data(timeline));
+    }
+
+    private static Picture draw(Configurations run, TrialResult trial, WriteTimeline timeline, String id, String kind) {
         Cell cell = trial.trial().cell();
         FaultRecord fault = trial.fault().orElseThrow();
         String title = "One " + kind + " (" + run.name(cell) + "): " + timeline.worst()
@@ -76,16 +99,38 @@ final class TimelineChart {
                         + length(client.gap().orElseThrow()) + ", in " + client.region())
                 .orElse("no write gap filled a 100 ms window"
                         + (trial.cutOffClients().isEmpty() ? "" : " outside the isolated region"));
-        String description = "The chart shows the clients’ writes during "
-                + "trial " + trial.trial().trial() + ". A dot is an acknowledged write and a cross is a write that "
-                + "failed or timed out. The strips show when each client region could write. The chart’s title counts "
-                + "from the last write acknowledged before the outage. Write downtime counts from the fault, so it "
-                + "differs slightly from the title’s figure.";
+        String description = legend(trial.trial().trial()) + " The time in the chart’s title is measured from the last "
+                + "acknowledged write. Write downtime is measured from the fault, so the two times differ slightly.";
         long healed = fault.healBegun() > 0 ? Math.min(timeline.to(), fault.healBegun()) : timeline.to();
         return new Picture(id, title, description,
-                Timeline.draw(id, title, description, clients, timeline.from(), timeline.to(), fault.inEffect(),
-                        Availability.WINDOW, List.of(new SwimLanes.Stretch(fault.inEffect(), healed, kind))),
-                true, data, trial.trial().trial());
+                Timeline.draw(id, title, description, clients(timeline), timeline.from(), timeline.to(),
+                        fault.inEffect(), Availability.WINDOW,
+                        List.of(new SwimLanes.Stretch(fault.inEffect(), healed, kind))),
+                true, data(timeline), trial.trial().trial());
+    }
+
+    private static String legend(String trial) {
+        return "The chart shows the clients’ writes during trial " + trial + ". A dot is an acknowledged write and a "
+                + "cross is a write that failed or timed out. The strips show when each client region could write.";
+    }
+
+    private static List<Timeline.Client> clients(WriteTimeline timeline) {
+        return timeline.clients().stream().map(client -> new Timeline.Client(name(client), client.writes().stream()
+                .map(op -> new Timeline.Dot(op.t(), op.end() - op.t(), op.outcome() == Operation.Outcome.OK))
+                .toList(), client.available())).toList();
+    }
+
+    private static Table data(WriteTimeline timeline) {
+        Table data = new Table("Client region", "Writes", "Acknowledged", "Longest write gap");
+        for (WriteTimeline.Client client : timeline.clients()) {
+            data.row(name(client), Tables.count(client.writes().size()), Tables.count(client.acknowledged()),
+                    client.gap().map(gap -> Table.Cell.of(length(gap), gap.length())).orElse(Tables.NONE));
+        }
+        return data;
+    }
+
+    private static String name(WriteTimeline.Client client) {
+        return client.region() + (client.isolated() ? " (isolated)" : "");
     }
 
     private static String length(WriteOutage gap) {

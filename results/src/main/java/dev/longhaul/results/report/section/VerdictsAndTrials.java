@@ -65,8 +65,9 @@ record VerdictsAndTrials(Configurations run) {
         }
         if (!run.facts().projects().isEmpty()) {
             section.text("A Compose project fails if it has a single point of failure: a service or region whose "
-                    + "fault kept a client that was not isolated from writing until the heal, for at least the "
-                    + "project’s failover estimate. It can pass only if every service and region was tested.");
+                    + "fault stopped writes until the heal. Longhaul ignores isolated clients, and outages shorter "
+                    + "than the project’s expected failover time. A project can pass only if every service and region "
+                    + "was tested.");
         }
         if (run.all().stream().anyMatch(one -> one.leaderless() && one.project().isEmpty())) {
             section.text("A leaderless system has no election timeout. It fails if some region cannot write after "
@@ -111,9 +112,9 @@ record VerdictsAndTrials(Configurations run) {
         Section section = method.details("invalid", "Excluded trials (" + Numbers.count(table.rows().size()) + ")");
         if (!table.rows().isEmpty()) {
             section.text("A trial’s measurement error has three sources: the time taken to inject the fault, freezes "
-                    + "of the test machine, and inaccurate emulated RTTs. An RTT error counts three times, because a "
-                    + "failover takes three round trips. Longhaul excludes a trial from a metric if the trial’s "
-                    + "measurement error exceeds " + Numbers.percent(TrialError.SMALL)
+                    + "of the test machine, and inaccurate emulated RTTs. The RTT error is multiplied by three, "
+                    + "because a failover takes three round trips. Longhaul excludes a trial from a metric if the "
+                    + "trial’s measurement error exceeds " + Numbers.percent(TrialError.SMALL)
                     + " of that metric’s median. A steady-state "
                     + "measurement is discarded if the emulated RTT differed from its target by more than "
                     + Numbers.percent(TrialError.SMALL) + " of the minimum election timeout.")
