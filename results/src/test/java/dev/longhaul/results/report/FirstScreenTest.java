@@ -52,6 +52,14 @@ class FirstScreenTest {
     }
 
     @Test
+    void aMissingWriteLatencyIsTakenFromOtherTimeoutsAndLabeled() {
+        String screen = screen(Runs.ended("complete", 0,
+                trial -> trial.kind() != TrialKind.WRITES || !trial.cell().timeouts().label().equals("800-1200")));
+        assertTrue(screen.contains("Use 800-1200 ms") && screen.contains("with 150-300 ms timeouts"), screen);
+        assertFalse(screen(Runs.WHOLE).contains("with 150-300 ms timeouts"));
+    }
+
+    @Test
     void oneTopologyIsNamedInTheTitleAndAMissedObjectiveIsNoRecommendation() {
         String screen = screen(Runs.oneWorld("One zone", Map.of("timeToLeader", 1_000_000L)));
         assertTrue(screen.contains("800-1200 ms election timeouts are best but miss an objective in single-zone"),

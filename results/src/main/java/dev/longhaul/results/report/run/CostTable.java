@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -80,8 +81,7 @@ final class CostTable {
                         .map(value -> value.link(DataSizeSection.ID))));
         columns.add(new Column(Value.of("Write latency").note(partial ? "slowest region measured" : "slowest region")
                 .note(WorldWrites.leadersDiffer(rows) ? Words.LEADERS_DIFFER : ""),
-                figures -> median(figures, figures.writeLatency(), false, "write-latency")
-                        .map(value -> value.link(figures.result().project().isPresent() ? "faults" : "latency"))));
+                figures -> writeLatency(figures).or(() -> writeLatencyWithOtherTimeouts(figures.result().cell()))));
         if (!facts.products()) {
             columns.add(new Column(Value.of("Spurious elections"), this::spuriousElections));
         }
@@ -116,6 +116,20 @@ final class CostTable {
                 .orElse("");
         return median(figures, figures.timeToLeader(), true, "time-to-leader")
                 .map(value -> value.note(tail).link("failover"));
+    }
+
+    private Optional<Value> writeLatency(KeyFigures figures) {
+        return median(figures, figures.writeLatency(), false, "write-latency")
+                .map(value -> value.link(figures.result().project().isPresent() ? "faults" : "latency"));
+    }
+
+    /** Timeouts do not affect write latency, so another setting's figure can fill a gap. */
+    private Optional<Value> writeLatencyWithOtherTimeouts(Cell cell) {
+        return facts.usual(cell.world()).stream().map(CellResult::cell)
+                .filter(other -> other.system().equals(cell.system()))
+                .flatMap(other -> writeLatency(facts.figures(other))
+                        .map(value -> value.note("with " + other.timeouts().text() + " timeouts")).stream())
+                .reduce((shorter, longer) -> longer);
     }
 
     private Optional<Value> recovery(KeyFigures figures, Stage stage, boolean withFault) {
