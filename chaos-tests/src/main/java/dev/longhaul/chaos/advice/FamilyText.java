@@ -87,7 +87,8 @@ final class FamilyText {
                 + ". Fix the links first."));
         List<String> limits = family.exceededLimits(advice.rtt());
         if (!limits.isEmpty()) {
-            warnings.add("An RTT of " + Numbers.duration(advice.rtt()) + " exceeds a vendor's documented limit. "
+            warnings.add("An RTT of " + Numbers.duration(advice.rtt()) + " is higher than at least one of these "
+                    + "vendors supports. "
                     + String.join(" ", limits));
         }
         return warnings;

@@ -29,7 +29,7 @@ record PlacementText(World world) {
                         : "With two more voters, it would tolerate " + (tolerated + 1) + "."));
         if (layout.criticalSites().isEmpty() && !world.hasRoles() && world.nodes().size() <= MOST_NODES) {
             Places.withTwoMore(world).filter(Placed::survives).ifPresent(placed -> texts.add(other(
-                    "A layout with two more voters than yours", placed)));
+                    "A larger layout with two more voters", placed)));
             Places.withOneLess(world).values().stream()
                     .filter(placed -> placed.survives() && placed.best().mean() < leaders.get(0).mean())
                     .min((one, other) -> Long.compare(one.best().mean(), other.best().mean()))

@@ -225,9 +225,9 @@ record SurvivalText(Survival survival) {
     /** Returns how the figures came about, and what a large topology leaves out. */
     List<String> method() {
         List<String> texts = new ArrayList<>(List.of("Write downtime lasts from the failure until every client site "
-                + "can write again. Clients that are in the lost site or cannot reach the leader are excluded. If the "
-                + "lost site held all of your clients, the simulation adds a client next to the new leader. A downtime "
-                + "of \"none\" means that the failure causes no failover.",
+                + "can write again. Clients that are in the lost site or cannot reach the leader are excluded. If all "
+                + "of your clients were in the lost site, downtime is measured with an extra client in the new "
+                + "leader's site. A downtime of \"none\" means that the failure causes no failover.",
                 "The simulation does not run the products themselves. It runs Longhaul's own Raft node with each "
                         + "product's election timers. A real product may need extra time after an election before it "
                         + "serves writes. Each write latency includes an assumed "

@@ -36,7 +36,8 @@ final class AdviseCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final Setting<Long> SEED = Setting.of("Simulation", "seed", "N", Settings.SEED.parser())
             .byDefault("1").help("Seed for every random choice.");
     private static final Setting<Boolean> AGGRESSIVE = Setting.flag("Simulation", "aggressive")
-            .help("Also recommends etcd timeouts below the default and below etcd's rule of 10 RTTs.");
+            .help("Allows etcd election timeouts that are shorter than the default, and shorter than the 10 RTTs that "
+                    + "etcd's tuning guide recommends.");
     private static final String RUNS = "results/advice";
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
             .withZone(ZoneOffset.UTC);

@@ -50,8 +50,9 @@ final class CheckCommand implements Callable<Integer> {
     private String initial;
 
     @Option(names = "--assume", paramLabel = "QUESTION=ANSWER", description = "Tells the checker how to interpret an "
-            + "ambiguous history file, such as write-value=invoked. Repeatable. If an ambiguity makes the verdict "
-            + "UNKNOWN, the output lists the --assume values that resolve it.")
+            + "ambiguous history file. For example, write-value=invoked says that each write stored the value in its "
+            + "invocation. Repeatable. If an ambiguity makes the verdict UNKNOWN, the output lists the --assume "
+            + "values that resolve it.")
     private List<String> assume = new ArrayList<>();
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "60s", description = "Time limit per file, after which the verdict is UNKNOWN. Default: ${DEFAULT-VALUE}")

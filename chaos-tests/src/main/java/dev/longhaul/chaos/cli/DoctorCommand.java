@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code longhaul doctor}: whether this machine is ready for a run. */
 @Command(name = "doctor", mixinStandardHelpOptions = true, description = {
-        "Checks Java, the container engine, images, packet links, permissions, ports and host load.",
+        "Checks Java, the container engine, images, network emulation, permissions, ports and host load.",
         "The exit code is 2 if a check fails. Warnings alone give exit code 0."}, footer = {
                 "  longhaul doctor"})
 final class DoctorCommand implements Callable<Integer> {

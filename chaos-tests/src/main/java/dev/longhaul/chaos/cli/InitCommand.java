@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code longhaul init}: drafts the file that stretches a Compose project. */
 @Command(name = "init", mixinStandardHelpOptions = true, description = {
-        "Writes longhaul.yaml, which stretches a Docker Compose project across regions.",
+        "Writes longhaul.yaml, which assigns the services of a Docker Compose project to regions.",
         "The command places the services, and fills in the requests for products that it knows. It starts no"
                 + " container."}, footer = {
                         "  longhaul init",

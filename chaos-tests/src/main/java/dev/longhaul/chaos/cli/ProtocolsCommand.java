@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code longhaul protocols DIR1 DIR2}: systems with a leader beside such without one, for both uses of keys. */
 @Command(name = "protocols", mixinStandardHelpOptions = true, description = {
-        "Compares leader-based and leaderless systems from two earlier runs."}, footer = {
+        "Compares the latency and downtime of leader-based and leaderless systems."}, footer = {
                 "  longhaul protocols results/runs/SHARED-KEYS results/runs/OWN-KEYS"})
 final class ProtocolsCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "DIR1", description = "A run in which all regions use the same keys.")

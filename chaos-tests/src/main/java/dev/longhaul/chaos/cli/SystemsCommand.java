@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code longhaul systems}: what can stand in the nodes' place, and whether it can run here. Pulls and starts nothing, unless it is to try one. */
 @Command(name = "systems", mixinStandardHelpOptions = true, description = {
-        "Lists the supported systems, or validates your own descriptor.",
+        "Lists the supported systems, or validates a YAML file that describes your own system.",
         "Shows whether each system can run on this host. Without --try, it pulls no image and starts no "
                 + "container."}, footer = {
                         "  longhaul systems",

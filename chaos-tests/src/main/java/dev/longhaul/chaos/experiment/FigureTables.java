@@ -44,7 +44,8 @@ final class FigureTables {
                             + "writes are slowest.",
                     figures -> median(figures.writeLatency())),
             new Column("Spurious\nelections", "", FigureTables::spurious),
-            new Column("Split-\nbrain", "Split-brain: longest time for which a stale leader kept its role.",
+            new Column("Split-\nbrain", "Split-brain: longest time for which an old leader kept its role after a new "
+                    + "leader was elected.",
                     FigureTables::twoLeaders),
             new Column("Lost\nwrites", "", FigureTables::lostWrites));
 

@@ -130,8 +130,9 @@ public final class Settings {
             .refusedIn(CHAOS, "chaos mode starts with empty clusters. Use 'longhaul run'.")
             .refusedIn(Mode.SIMULATED, "the simulation holds no real data. Use -Dcluster=containers.")
             .help("How much [data to load](../guides/data-size.md) before the trials, such as `100MB`, or `10000x1KB` "
-                    + "for 10,000 keys of 1 KB. To compare sizes, list several: `100MB,1GB`. By default, a run with "
-                    + "data also measures catch-up, node replacement and restore, and has no time limit."));
+                    + "for 10,000 keys of 1 KB. To compare sizes, list several: `100MB,1GB`. If you set this "
+                    + "property, the run by default also measures catch-up, node replacement and restore, and has no "
+                    + "time limit."));
 
     public static final Setting<Long> BANDWIDTH = add(Setting.of(SUBJECT, "bandwidth", "RATE", FillChoices::bandwidth)
             .shownDefault(FillChoices.DEFAULT_BANDWIDTH).refusedIn(CHAOS, "chaos mode does not use this property.")
@@ -185,15 +186,16 @@ public final class Settings {
             .help("Duration of `longhaul chaos`."));
     public static final Setting<Long> SEED = add(Setting
             .of(TRIAL, "seed", "N", Parsers.whole(Long.MIN_VALUE, Long.MAX_VALUE)).shownDefault("random")
-            .help("Seed for every random choice. On real nodes, the same faults can have different outcomes."));
+            .help("Seed for every random choice. On real nodes, two runs with the same seed can still have different "
+                    + "results."));
     /** The value is the length of the simulated steady state; 0 turns the simulations off. */
     public static final Setting<Long> TWIN = add(Setting.of(TRIAL, "twin", "MODE", Settings::simulatedTime)
             .spelled("simulation", "twin").byDefault("on").defaultIn(DECISION, "off").defaultIn(CHAOS, "off")
             .defaultIn(Mode.COMPOSE, "off").defaultIn(SCENARIO, "off").defaultIn(EXISTING_CLUSTER, "off")
             .ignoredIn(EXISTING_CLUSTER)
             .help("Whether to [simulate each configuration](../guides/simulate.md#add-simulations-to-a-real-run) after "
-                    + "the real trials: `on`, `month` or `off`. To find rare elections, `on` simulates 4 days of "
-                    + "normal operation, and `month` simulates 30 days."));
+                    + "the real trials: `on`, `month` or `off`. To find rare spurious elections, `on` simulates 4 "
+                    + "days of normal operation, and `month` simulates 30 days."));
 
     public static final Setting<Workload.Kind> WORKLOAD = add(Setting
             .of(CLIENT, "workload", "NAME", ClientChoices::kind).byDefault("mixed").listing(Workload.Kind::names)
@@ -276,10 +278,12 @@ public final class Settings {
             .shownDefault("toxiproxy").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("How to emulate the network between containers. `packets` delays and drops IP packets. `toxiproxy` "
                     + "uses Toxiproxy, and `longhaul` uses Longhaul's [own TCP proxy](proxy.md). `none` adds no "
-                    + "latency and allows no network faults. By default, Longhaul [picks a method](systems.md#links) "
-                    + "that supports the run's products and faults."));
+                    + "latency and allows no network faults. Unless you set this property, Longhaul [switches from "
+                    + "Toxiproxy to another method](systems.md#links) when the run's products or faults call for "
+                    + "one."));
     public static final Setting<String> IMAGE_NODE = add(image("node", ImageNames.NODE)
-            .help("[Image](../guides/install.md#images) of the built-in node. Longhaul builds the default image."));
+            .help("[Image](../guides/install.md#images) of the built-in node. If the default image is missing, "
+                    + "Longhaul builds it."));
     public static final Setting<String> IMAGE_TOXIPROXY = add(
             image("toxiproxy", ImageNames.TOXIPROXY).help("Image of Toxiproxy."));
     public static final Setting<String> IMAGE_JRE = add(
@@ -295,7 +299,8 @@ public final class Settings {
             .help("Prints one line per trial."));
     public static final Setting<Path> ADD = add(Setting.of(OUTPUT, "add", "DIR", Parsers::path)
             .refusedIn(CHAOS, "chaos mode" + NO_EARLIER_RUN).refusedIn(SCENARIO, "a scenario" + NO_EARLIER_RUN)
-            .help("[Adds the trials](../guides/compare-systems.md#add-more-trials) of an earlier run to this run."));
+            .help("[Merges the results](../guides/compare-systems.md#add-more-trials) of an earlier run into this "
+                    + "run's report."));
     public static final Setting<List<Documented>> DOCUMENTED = add(Setting
             .of(OUTPUT, "documented", "FILE", (name, text) -> DocumentedFile.read(Parsers.path(name, text)))
             .ignoredIn(CHAOS, SCENARIO)

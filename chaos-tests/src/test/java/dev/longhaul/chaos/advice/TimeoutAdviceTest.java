@@ -59,7 +59,7 @@ class TimeoutAdviceTest {
         assertInOrder(text(advice), "no jitter and no latency spikes",
                 "Default --heartbeat-interval=100 --election-timeout=1000 1.", "Recommended: keep the default.",
                 "Source: https://etcd.io/", "Default multiplier 5 ", "Vendor multiplier 1 ",
-                "exceeds a vendor's documented limit. Vault's", "storage \"raft\" {", "performance_multiplier = 1 }",
+                "vendors supports. Vault's", "storage \"raft\" {", "performance_multiplier = 1 }",
                 "performance { raft_multiplier = 1 }", "below the default (1 s instead of 5 s)", "Disk stalls");
         assertFalse(text(advice).contains("Consul requires") || text(advice).contains("packet loss"));
         Document page = new Document("", "");
@@ -143,7 +143,7 @@ class TimeoutAdviceTest {
                 9_000_000_000L, false);
 
         String text = text(new TimeoutAdvice(world, List.of(advice)));
-        assertInOrder(text, "The default fails.", "exceeds a vendor's documented limit", "No setting passes");
+        assertInOrder(text, "The default fails.", "vendors supports", "No setting passes");
         assertFalse(text.contains("multiplier 10") || text.contains("_multiplier") || text.contains("packet"), text);
     }
 }

@@ -45,8 +45,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ComparisonPage {
     private static final int FIRST_SCREEN_ROWS = 8;
-    private static final String CHANCE = "CI is the 95% confidence interval. About 1 figure in 20 is marked Different "
-            + "by chance alone.";
+    private static final String CHANCE = "CI is the 95% confidence interval. Even equal figures are marked Different "
+            + "about 5% of the time.";
     private static final Set<Figure> DRAWN = Set.of(Figure.TIME_TO_LEADER, Figure.MEAN_TIME_TO_LEADER,
             Figure.ELECTIONS);
 
@@ -119,8 +119,8 @@ public final class ComparisonPage {
         Section method = page.section("method", "Method");
         method.details("rules", "When two figures count as different").list(Stream.of(
                 "Each ratio has a 95% confidence interval (CI): a bootstrap CI for times, and an exact CI for rates.",
-                "Real trials on the same cluster tend to give similar times, so Longhaul widens the CI for them. "
-                        + "If a run used only one cluster, its CI leaves out the variation between clusters.",
+                "Trials that share a real cluster are not independent, so Longhaul widens their CI. If a run started "
+                        + "only one cluster, the CI cannot show how much a newly started cluster might differ.",
                 "Two figures are marked “Same” if the whole CI of their ratio is between 0.9 and 1.1. They are also "
                         + "marked “Same” if the CI includes 1 and is between 0.8 and 1.2.",
                 "Otherwise, two figures are marked “Different” if the CI does not include a ratio of 1.",

@@ -78,11 +78,11 @@ public final class DecisionPage {
             DowntimeChart.of(facts, "write-downtime-all", products).ifPresent(downtime::chart);
         }
         downtime.grid(figures("downtime")).details("", DEFINITIONS)
-                .text("Downtime is the longest time that a client waited for an "
-                        + "acknowledgment after a fault. Clients that could not reach a quorum are excluded. The table "
-                        + "shows the median downtime over all trials. If the downtimes are bimodal, the table shows "
-                        + "their range instead, because a median would mislead. The RTO applies to the longest write "
-                        + "or read downtime, not to the median.");
+                .text("Downtime is the longest period after a fault in which a client had no successful request. "
+                        + "Clients that could not reach a quorum are excluded. The table shows the median downtime "
+                        + "over all trials. If the downtimes are bimodal, the table shows their range instead, "
+                        + "because a median would mislead. The RTO applies to the longest write or read downtime, not "
+                        + "to the median.");
         new Differences(facts, products).write(downtime);
         LeaderRegions.write(downtime, facts, products, references);
         recovery(page.section("recovery", "Recovery"));

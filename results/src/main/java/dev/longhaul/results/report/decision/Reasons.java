@@ -45,8 +45,8 @@ final class Reasons {
         }
         reasons.addAll(DataSizeText.unfinished(product.facts(), product.cell()));
         SlowRecovery.of(product.facts(), Stream.of(product.cell())).ifPresent(
-                slow -> reasons.add("Recovery took " + slow.text() + ". The RTO applies only to downtime, not to "
-                        + "recovery after the heal."));
+                slow -> reasons.add("Recovery took " + slow.text() + ". The RTO limits downtime after a failure, not "
+                        + "the time that nodes take to rejoin."));
         if (!manual.isEmpty()) {
             reasons.add("An operator must act " + Words.list(manual.stream().map(product::after).toList()) + ".");
         }

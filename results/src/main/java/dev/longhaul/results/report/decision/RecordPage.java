@@ -151,9 +151,9 @@ public final class RecordPage {
         if (!measured.isEmpty()) {
             section.text("The figures cover the clients in the surviving regions. “During the failover” runs from the "
                     + "fault until a write has succeeded in every surviving region. “Before the fault” covers the time "
-                    + "before each fault, plus the trials that had no fault. The leader may have been in any region "
-                    + "during that time. Latency covers successful requests only, and includes the time spent on "
-                    + "retries. A p99 needs at least "
+                    + "before each fault, plus the trials that had no fault. The figures for “Before the fault” are "
+                    + "not limited to one leader region. Latency covers successful requests only, and includes the "
+                    + "time spent on retries. A p99 needs at least "
                     + Sample.MIN_FOR_P99 + " requests; with fewer, the table shows the maximum latency instead. An "
                     + "error is a request that was refused or timed out. The test’s own load can cause errors even "
                     + "without a fault.");

@@ -309,7 +309,7 @@ final class Checks {
                     "After the heal, the affected region waited " + Words.longest(times.service())
                             + " for service, and the cluster needed " + Words.longest(times.redundancy())
                             + " to regain redundancy (worst of " + trials(slower.n())
-                            + "). The objectives set no limit on recovery time.",
+                            + "). The RTO limits downtime after a failure, not the time that nodes take to rejoin.",
                     times.kind() == TrialKind.RECOVERY || times.kind() == TrialKind.CUT_OFF
                             ? "Make the nodes drop dead connections sooner. Test a shorter TCP back-off with "
                                     + "-Dsysctls=tcp_retries2=5, and check the product’s reconnect interval."
@@ -351,8 +351,8 @@ final class Checks {
                 : certain.found("Objectives not yet confirmed",
                         "No trial missed these objectives, but the trials are too few for 95% confidence: "
                                 + objectives(open) + ".",
-                        "Add trials with -Dadd and --until-confident. If no trial misses it, an objective is confirmed "
-                                + "after at most another "
+                        "Add trials with -Dadd and --until-confident. If there are no misses, confirming an objective "
+                                + "takes at most another "
                                 + trials(open.stream().mapToInt(Claim::moreTrials).max().orElseThrow()) + "."));
         choice.cell().project().ifPresent(project -> {
             Check covered = Check.of("untested-services", ServiceText.untested(project).isEmpty() ? 1 : 0);

@@ -51,8 +51,8 @@ public record RecoverySection(Facts facts) {
             boolean alone = lengths.rows().isEmpty();
             (alone ? section : section.details("recovery-table", "Recovery after the other faults"))
                     .text("In these trials, Longhaul removed the fault as soon as the cluster had failed over. "
-                            + "Failover times vary, so the faults differ in duration. Recovery can be much slower "
-                            + "after a longer partition."
+                            + "The fault therefore lasted longer in some trials than in others. Recovery can be much "
+                            + "slower after a longer partition."
                             + (alone ? " To test longer partitions, use -Dsuites=Recovery." : ""))
                     .table("Recovery by fault", others);
         }
@@ -83,10 +83,10 @@ public record RecoverySection(Facts facts) {
         String id = "recovery-" + RecoveryText.key(stage) + "-" + facts.worlds().indexOf(topology);
         String title = RecoveryText.marked(
                 RecoveryText.name(stage) + (facts.worlds().size() > 1 ? " in " + topology : ""), facts.header());
-        String description = "Each mark is one trial. A line connects the medians of one configuration. Do not use "
-                + "the line to estimate recovery for other partition lengths: TCP doubles its retransmission interval, "
-                + "so recovery time changes in jumps. If a trial ended before the cluster recovered, the true median "
-                + "may be higher than shown.";
+        String description = "Each mark is one trial. Each configuration has a line that connects its median recovery "
+                + "times at the tested partition lengths. Do not use the line to estimate recovery for other "
+                + "partition lengths: TCP doubles its retransmission interval, so recovery time changes in jumps. If "
+                + "a trial ended before the cluster recovered, the true median may be higher than shown.";
         return Stream.of(new Picture(id, title, description, RecoveryChart.draw(id, title, description,
                 RecoveryText.marked("Time after the heal, s", facts.header()), series), false,
                 table(cells, RecoveryTimes::fixedLength, stage)));

@@ -89,7 +89,7 @@ final class Summary {
         top.text(new Prose().strong("Confidence:").text(" " + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
                 + Words.count(n.getMax(), simulated ? "simulated failover" : "real failover",
                         simulated ? "simulated failovers" : "real failovers")
-                + (n.getCount() > 1 ? " per topology. " : ". ") + confirmation()));
+                + (n.getCount() > 1 ? " per topology. " : ". ")).figure(confirmation(), "objectives"));
     }
 
     private String confirmation() {

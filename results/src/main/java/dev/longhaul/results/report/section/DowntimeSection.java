@@ -47,14 +47,14 @@ record DowntimeSection(Configurations run) {
         String victim = run.facts().nobodyLeads() ? "the failed node" : "the leader";
         Tables.collapsed(section, "first-writes", "Time to first write", "Time to first write runs from the fault "
                 + "until a write sent after the fault is acknowledged. A partition can isolate both a client and "
-                + victim + " from the quorum. No cluster could accept that client’s writes, so the table and the "
-                + "verdicts leave out isolated clients.", firstWrites());
+                + victim + " from the quorum. An isolated client cannot write however well the cluster works, so the "
+                + "table and the verdicts leave it out.", firstWrites());
         Tables.collapsed(section, "availability-table", "Availability", "Longhaul splits the time from the fault to "
-                + "the end of the measurement into 100 ms windows. A window counts as unavailable if clients were "
-                + "stuck: no write succeeded, and a pending write was slow or later failed. A write is slow if it "
-                + "takes over 100 ms longer than the client’s median write. Availability is the percentage of windows "
-                + "that were available. A write gap runs from the last acknowledged write before an outage to the "
-                + "first one after it.", availability());
+                + "the end of the measurement into 100 ms windows. A write is stuck if it eventually fails, or takes "
+                + "over 100 ms longer than the client’s median write. A window is unavailable if it has a stuck write "
+                + "and no successful write. Availability is the percentage of windows that were available. A write "
+                + "gap runs from the last acknowledged write before an outage to the first one after "
+                + "it.", availability());
         Tables.collapsed(section, "healing-table",
                 RecoveryText.marked("First write after the heal", run.facts().header()),
                 "After the heal, each trial ended as soon as one region could write again. The table therefore does "

@@ -37,9 +37,9 @@ record ElectionsSection(Configurations run) {
         Tables.collapsed(section, "steady-state", "Steady state in the trials", "An election counts as “Necessary” if "
                 + "the leader was down or had lost its quorum. The election rates exclude elections that happened "
                 + "because the test machine itself stalled. A “campaign” is a Raft term in which at least one node "
-                + "became a candidate. A failed campaign is a term in which no candidate won the vote. A cluster "
-                + "fails if it had no leader for more than " + Numbers.percent(Quiet.LEADERLESS_LIMIT) + " of the "
-                + "time, whatever its election rate.", table);
+                + "became a candidate. A failed campaign is a term in which no candidate won the vote. A "
+                + "configuration gets the verdict Fail if it had no leader for more "
+                + "than " + Numbers.percent(Quiet.LEADERLESS_LIMIT) + " of its steady state.", table);
         section.details("traffic", "Traffic between nodes in steady state").table("Traffic", traffic());
     }
 

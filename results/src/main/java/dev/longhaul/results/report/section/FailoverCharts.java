@@ -106,7 +106,7 @@ record FailoverCharts(Configurations run, String topology) {
         String title = "Phases of failover in " + topology + ", one bar per trial" + numbered(number);
         String description = "The detection phase runs from the fault until a node starts an election. The election "
                 + "phase then lasts until a candidate wins. The recognition phase runs from that win until a quorum "
-                + "follows the new leader. The last phase of a failover ends when the first write is acknowledged. An "
+                + "follows the new leader. A fourth phase then lasts until the first write is acknowledged. An "
                 + "arrow marks a trial that ended without a leader or without a write.";
         return new Picture(id, title, description, StackChart.draw(id, title, description, AXIS,
                 List.of("detection", "election", "recognition", "first write"), groups), false, data);

@@ -43,11 +43,11 @@ record SimulationSection(Configurations run) {
         Tables.collapsed(section, "simulation-agreement", "Real and simulated figures compared", "Longhaul divides "
                 + "each simulated figure by the real one and computes the 95% CI of this ratio. The figures match if "
                 + "the whole CI is between 0.9 and 1.1. The figures also match if the CI includes 1 and is between "
-                + "0.8 and 1.2. The figures differ if the CI excludes 1 and reaches below 0.9 or above 1.1. Even with "
-                + "an accurate simulation, about one comparison in 20 shows a difference by chance. To allow for "
-                + "chance, Longhaul widens each CI according to the number of comparisons (Bonferroni correction). If "
-                + "a widened CI still shows a difference, the verdict uses only the real "
-                + "trials.", agreement(simulated));
+                + "0.8 and 1.2. Otherwise, the figures differ if the CI excludes 1. Even with "
+                + "an accurate simulation, about one comparison in 20 shows a difference by chance. Longhaul "
+                + "therefore checks each difference again with a wider CI (Bonferroni correction). If the difference "
+                + "remains, Longhaul ignores the simulation when it decides whether that configuration "
+                + "passes.", agreement(simulated));
         section.details("simulated-failover", "Simulated failover").table("Simulated failover", failovers(simulated))
                 .table("Simulated node failures", nodeFailures(simulated));
         section.details("simulated-steady-state", "Simulated steady state").table("Simulated steady state",
@@ -71,8 +71,8 @@ record SimulationSection(Configurations run) {
                 .filter(part -> !part.startsWith("0 ")).toList();
         return parts.isEmpty()
                 ? "No real trial measured a figure that the simulation could be compared with."
-                : "Longhaul checks the simulated figures against the real trials. Of those "
-                        + "figures, " + Words.list(parts) + ".";
+                : "Longhaul checks the simulated figures against the real trials. Of all "
+                        + "comparisons, " + Words.list(parts) + ".";
     }
 
     private static Optional<Difference> afterKill(CellResult one) {

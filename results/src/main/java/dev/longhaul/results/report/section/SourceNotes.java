@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /** Says which of a topology's parameters are measured, which are assumed, and which its measurements do not show. */
 final class SourceNotes {
     private static final Map<String, String> LABELS = Map.of("episodes", "latency spikes", "matrix", "RTTs", "loss",
-            "packet loss", "local", "the RTT within a site", "profile", "the values in the topology file");
+            "packet loss", "local", "the RTT within a site", "profile", "the RTTs given in its file");
 
     private SourceNotes() {
     }

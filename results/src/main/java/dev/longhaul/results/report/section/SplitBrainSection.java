@@ -41,7 +41,8 @@ record SplitBrainSection(Configurations run) {
                     + Words.count(partitions, "partition trial", "partition trials") + ".");
         }
         Tables.collapsed(section, "split-brain-table", "Split-brain by fault", "The last six columns count client "
-                + "operations by outcome. They cover requests to all nodes while two nodes claimed leadership.",
+                + "operations by outcome. The counts include every request that was sent during a split-brain, "
+                + "whichever node received it.",
                 byFault());
         OptionalLong clocks = run.facts().analysis.clockError();
         Tables.collapsed(section, "split-brain-windows", "The longest periods with two leaders",

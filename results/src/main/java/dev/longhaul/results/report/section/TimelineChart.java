@@ -99,8 +99,9 @@ final class TimelineChart {
                         + length(client.gap().orElseThrow()) + ", in " + client.region())
                 .orElse("no write gap filled a 100 ms window"
                         + (trial.cutOffClients().isEmpty() ? "" : " outside the isolated region"));
-        String description = legend(trial.trial().trial()) + " The time in the chart’s title is measured from the last "
-                + "acknowledged write. Write downtime is measured from the fault, so the two times differ slightly.";
+        String description = legend(trial.trial().trial()) + " A gap between acknowledged writes usually begins just "
+                + "before the fault, so it is slightly longer than the write downtime, which is measured from the "
+                + "fault.";
         long healed = fault.healBegun() > 0 ? Math.min(timeline.to(), fault.healBegun()) : timeline.to();
         return new Picture(id, title, description,
                 Timeline.draw(id, title, description, clients(timeline), timeline.from(), timeline.to(),

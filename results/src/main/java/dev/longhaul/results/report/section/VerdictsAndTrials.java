@@ -49,8 +49,8 @@ record VerdictsAndTrials(Configurations run) {
         }
         if (run.facts().products()) {
             section.text("This table judges each configuration by its failover, elections and write latency. "
-                    + "The verdicts at the top of this report and on the decision page judge it by the RTO and RPO "
-                    + "instead, so they can differ. Use those verdicts to choose a product.");
+                    + "To choose a product, use the verdicts on the decision page instead, which are based on the RTO "
+                    + "and RPO. Those verdicts also appear at the top of this report.");
         } else {
             section.text("A paused leader keeps its role if the pause is shorter than the minimum election timeout "
                     + "minus the heartbeat interval. "

@@ -165,16 +165,16 @@ public final class SweepPage {
                 "In a heat map, " + Status.FAIL.symbol() + " marks a configuration that fails and "
                         + Status.UNSAFE.symbol() + " marks one that violated safety. A configuration can fail on "
                         + "a figure that the heat map does not show, so a good value can still have a mark.",
-                "Write downtime is the median over all trials, for the client region that waited longest.",
+                "Write downtime is shown for the slowest client region, as the median over all trials.",
                 "Some faults, such as a short pause, do not always cause a failover. For such a fault, Longhaul "
                         + "reports the total time without a leader, from the start of the fault to the end of the "
                         + "trial. Each trial continues for a while after its fault is healed.",
                 "Longhaul estimates how much time per year the cluster has no leader. The CI of this estimate assumes "
-                        + "that outages occur at random times (Fay and Feuer’s method). A simulation can miss rare "
-                        + "outages, so the upper limit of the CI is above zero even if no outage occurred. Longhaul "
-                        + "assumes that a missed outage lasts as long as the slowest failover. If no failover time is "
-                        + "known, the estimate has no CI. The estimate also has no CI if a single outage took more "
-                        + "than 5% of the simulated time.")
+                        + "that outages occur at random times. Even if no outage occurred, the upper limit of the CI "
+                        + "is above zero, because a longer simulation might have had one. Longhaul assumes that such "
+                        + "an outage would last as long as the slowest failover. If no failover time is known, the "
+                        + "estimate has no CI. The estimate also has no CI if any one outage took more than 5% of the "
+                        + "simulated time.")
                 .map(Prose::of).toList());
     }
 
