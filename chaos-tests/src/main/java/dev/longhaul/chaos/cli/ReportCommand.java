@@ -29,7 +29,8 @@ final class ReportCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "A run directory.")
     private Path directory;
 
-    @Option(names = "--documented", paramLabel = "FILE", description = "A YAML file of vendor-documented figures to add to the decision page.")
+    @Option(names = "--documented", paramLabel = "FILE", description = "A YAML file of vendor-documented figures to "
+            + "show in the comparison of products (decision.html).")
     private Optional<Path> documented = Optional.empty();
 
     @Option(names = "--author", paramLabel = "TEXT", description = "The author that the test record names.")

@@ -313,8 +313,8 @@ public final class Settings {
                     + "record](../guides/test-record.md)."));
     public static final Setting<Baseline> BASELINE = add(Setting.of(OUTPUT, "baseline", "DIR", BaselineRun::read)
             .ignoredIn(CHAOS, SCENARIO)
-            .help("An earlier run to compare with. The [test record](../guides/test-record.md) marks each finding as"
-                    + " new, unchanged or fixed."));
+            .help("An earlier run to compare with. This run's [test record](../guides/test-record.md) (`record.html`) "
+                    + "marks each finding as new, unchanged or fixed."));
 
     /** Lets schedule files and scenario files accept the same timeouts and protection as the properties. */
     public static final ScheduleReader.Settings IN_FILES = new ScheduleReader.Settings(

@@ -127,8 +127,7 @@ public final class ComparisonPage {
                 "Figures that are neither “Different” nor “Same” are marked “Too few trials”. "
                         + "A median needs " + Difference.LEAST_FOR_MEDIAN
                         + " trials in each run, and a mean needs " + Difference.LEAST_FOR_MEAN + ".",
-                "Small samples cause more false alarms. In simulations with only a few trials, about 1 in 12 "
-                        + "comparisons was wrongly marked “Different”.",
+                "With only a few trials, about 1 in 12 comparisons of equal figures is wrongly marked “Different”.",
                 "The Kolmogorov-Smirnov distance compares two whole distributions, on a scale from 0 to 1. The table "
                         + "shows the range of distances that chance alone can explain (95% level). A distance above "
                         + "that range suggests that the distributions differ.")

@@ -45,8 +45,8 @@ record DowntimeSection(Configurations run) {
         Tables.collapsed(section, "downtime-by-region", "Write and read downtime by client region",
                 "“Over” marks a lower bound: the trial ended before the clients were served.", byRegion());
         String victim = run.facts().nobodyLeads() ? "the failed node" : "the leader";
-        Tables.collapsed(section, "first-writes", "Time to first write", "Time to first write runs from the fault "
-                + "until a write sent after the fault is acknowledged. A partition can isolate both a client and "
+        Tables.collapsed(section, "first-writes", "Time to first write", "Time to first write starts at the fault, "
+                + "and ends when the cluster first acknowledges a new write. A partition can isolate both a client and "
                 + victim + " from the quorum. An isolated client cannot write however well the cluster works, so the "
                 + "table and the verdicts leave it out.", firstWrites());
         Tables.collapsed(section, "availability-table", "Availability", "Longhaul splits the time from the fault to "
@@ -57,9 +57,9 @@ record DowntimeSection(Configurations run) {
                 + "it.", availability());
         Tables.collapsed(section, "healing-table",
                 RecoveryText.marked("First write after the heal", run.facts().header()),
-                "After the heal, each trial ended as soon as one region could write again. The table therefore does "
-                        + "not show when all regions had recovered. Clients in the region that the fault hit may have "
-                        + "waited much longer than the table shows.",
+                "After the heal, each trial ended as soon as a client in any region completed a write. The table "
+                        + "therefore does not show when all regions had recovered. Clients in the region that the "
+                        + "fault hit may have waited much longer than the table shows.",
                 healing());
     }
 

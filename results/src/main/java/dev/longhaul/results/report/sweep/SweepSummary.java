@@ -126,7 +126,7 @@ final class SweepSummary {
     private void addGaps(Section top) {
         if (sweep.finished().stream().noneMatch(SweepFigures::steadyStateObserved)) {
             top.note(Prose.of("The sweep did not check whether the cluster keeps its leader without faults. To check "
-                    + "that, add ").code("steady-state: {most: 4 d}").text(" to the sweep file."));
+                    + "that, add ").code("steady-state: {most: 4 d}").text(" (up to 4 days) to the sweep file."));
         }
         if (sweep.finished().stream().noneMatch(figures -> figures.writesStopped().measured())) {
             top.note(Prose.of("The sweep did not check whether writes resume after a failover. To check that, add ")
