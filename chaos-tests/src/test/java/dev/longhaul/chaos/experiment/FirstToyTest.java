@@ -53,7 +53,7 @@ class FirstToyTest {
                 + longestWithTwoLeaders(cured));
         String report = report(finished);
         says(report, "# Longhaul: 800-1200 ms election timeouts work in us-eu-ap");
-        says(report, "| None (");
+        says(report, "| None |");
         assertFalse(report.contains("✕ Fail"), report);
     }
 
