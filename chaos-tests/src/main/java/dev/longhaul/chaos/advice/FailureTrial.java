@@ -7,7 +7,9 @@ import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.measure.Downtime;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.Wait;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Timeouts;
@@ -129,7 +131,8 @@ final class FailureTrial {
             latency.put(client, Sample.of(writes.stream()
                     .filter(write -> write.t() >= resumed && write.outcome() == Operation.Outcome.OK)
                     .mapToLong(write -> write.end() - write.t())));
-            Sample wait = Wait.longest(writes, from, cluster.now(), (since, until) -> 0).sample();
+            Sample wait = Downtime.within(new Span(from, cluster.now())).of(writes).map(Wait::sample)
+                    .orElse(Sample.EMPTY);
             downtime = wait.longest() > downtime.longest() ? wait : downtime;
         }
         return new Result(interrupted, downtime, leader, latency);

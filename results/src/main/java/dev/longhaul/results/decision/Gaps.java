@@ -1,5 +1,6 @@
 package dev.longhaul.results.decision;
 
+import dev.longhaul.results.measure.Downtime;
 import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
@@ -17,8 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds the {@link Gap}s of a cell in what its clients did. */
@@ -52,7 +51,9 @@ final class Gaps {
     List<Interruption> of(WorldRecord world, List<TrialResult> trials) {
         return each(trials, (trial, fault) -> new Interruption(trial.trial().kind(), fault.nodes(),
                 fault.nodes().isEmpty() ? "" : world.nodes().get(fault.nodes().get(0)),
-                between(world, trial, fault, fault.inEffect(), end(trial, fault.inEffect())))).stream()
+                between(world, trial, fault,
+                        Downtime.ofFailover(header, trial.trial(), fault, requests(trial), lateness))))
+                .stream()
                 .filter(found -> !found.gaps().isEmpty()).toList();
     }
 
@@ -61,7 +62,7 @@ final class Gaps {
         return pooled(each(trials.stream().filter(trial -> trial.trial().kind() == TrialKind.REGION_LOSS).toList(),
                 (trial, fault) -> fault.healBegun() == 0
                         ? List.of()
-                        : between(world, trial, fault, fault.healBegun(), trial.trial().phases().end()).stream()
+                        : between(world, trial, fault, Downtime.afterHeal(trial.trial(), fault, lateness)).stream()
                                 .filter(Gap::apart).toList()));
     }
 
@@ -85,24 +86,21 @@ final class Gaps {
     }
 
     private boolean tells(TrialResult trial, long fault) {
-        List<Operation> done = byTrial.getOrDefault(trial.trial().trial(), List.of()).stream()
+        List<Operation> done = requests(trial).stream()
                 .filter(o -> o.outcome() == Operation.Outcome.OK).toList();
         return done.stream().anyMatch(Operation::writes)
                 && done.stream().anyMatch(o -> o.op().equals("get") && o.end() > fault);
     }
 
-    private List<Gap> between(WorldRecord world, TrialResult trial, FaultRecord fault, long from, long to) {
-        if (to <= from) {
-            return List.of();
-        }
-        Set<String> clients = new TreeSet<>();
-        for (Operation operation : byTrial.getOrDefault(trial.trial().trial(), List.of())) {
-            if (operation.t() >= from && operation.t() < to) {
-                clients.add(operation.client());
+    private List<Gap> between(WorldRecord world, TrialResult trial, FaultRecord fault, Downtime downtime) {
+        List<Gap> gaps = new ArrayList<>();
+        Downtime.byClient(requests(trial).stream()).forEach((client, own) -> {
+            if (own.stream().anyMatch(downtime::covers)) {
+                gaps.add(gap(trial.trial(), client, fault.cutsOff(client, world.nodes()),
+                        downtime.of(select(own, true)), downtime.of(select(own, false))));
             }
-        }
-        return clients.stream().map(client -> gap(trial.trial(), client, fault.cutsOff(client, world.nodes()),
-                longest(trial, client, from, to, true), longest(trial, client, from, to, false))).toList();
+        });
+        return gaps;
     }
 
     private Gap gap(TrialRecord trial, String client, boolean apart, Optional<Wait> writes, Optional<Wait> reads) {
@@ -124,33 +122,14 @@ final class Gaps {
                 .sum();
     }
 
-    /**
-     * Until when to look. Healing would help a cluster that serves nobody; where somebody was served before it began, others may be waited for
-     * until the trial is over.
-     */
-    private long end(TrialResult trial, long from) {
-        long healing = trial.trial().phases().to();
-        boolean served = byTrial.getOrDefault(trial.trial().trial(), List.of()).stream()
-                .anyMatch(o -> o.t() >= from && o.end() <= healing && o.writes()
-                        && o.outcome() == Operation.Outcome.OK);
-        // A Compose trial has already waited for every client, so an outage that the heal ends stays a lower bound.
-        return served && !header.compose(trial.trial().cell())
-                ? Math.max(healing, trial.trial().phases().end())
-                : healing;
+    /** Returns the writes of one client region, or those of its reads that count as service. */
+    static List<Operation> select(List<Operation> inOrder, boolean writes) {
+        boolean local = !writes && readsOwnStateAlone(inOrder);
+        return inOrder.stream().filter(o -> writes ? o.writes() : local ? !o.writes() : o.op().equals("get")).toList();
     }
 
-    /** The longest wait of one trial; empty where the region meant to do nothing of the kind. */
-    private Optional<Wait> longest(TrialResult trial, String client, long from, long to, boolean writes) {
-        List<Operation> all = byTrial.get(trial.trial().trial()).stream().filter(o -> o.client().equals(client))
-                .sorted(Comparator.comparingLong(Operation::t)).toList();
-        boolean local = !writes && readsOwnStateAlone(all);
-        List<Operation> meant = all.stream().filter(o -> o.t() >= from && o.t() < to)
-                .filter(o -> writes ? o.writes() : local ? !o.writes() : o.op().equals("get")).toList();
-        String cluster = trial.trial().cluster();
-        return meant.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Wait.longest(meant, from, to,
-                        (since, until) -> lateness.of(cluster, client, since, until)));
+    private List<Operation> requests(TrialResult trial) {
+        return byTrial.getOrDefault(trial.trial().trial(), List.of());
     }
 
     /**

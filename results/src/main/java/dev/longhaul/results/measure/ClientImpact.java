@@ -1,12 +1,10 @@
 package dev.longhaul.results.measure;
 
 import dev.longhaul.results.record.Operation;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
@@ -30,31 +28,13 @@ public record ClientImpact(Sample downtime, Map<String, Sample> latencies, Propo
                 .filter(write -> write.t() >= period.from() && write.t() < period.to() && !lateness.excuses(write))
                 .toList();
         Map<String, Sample> latencies = new TreeMap<>();
-        byClient(due.stream().filter(ClientImpact::acknowledged).toList()).forEach((client, own) -> latencies
+        Downtime.byClient(due.stream().filter(ClientImpact::acknowledged)).forEach((client, own) -> latencies
                 .put(client, Sample.of(own.stream().mapToLong(write -> write.end() - write.t()))));
-        Sample downtime = byClient(writes.stream().filter(write -> write.t() >= period.from()).toList()).values()
-                .stream().map(own -> longestWait(own, period, lateness))
+        Sample downtime = Downtime.byClient(writes.stream()).values().stream()
+                .flatMap(own -> Downtime.startingIn(period, lateness).of(own).stream()).map(Wait::sample)
                 .max(Comparator.comparingLong(Sample::longest)).orElse(Sample.EMPTY);
         return new ClientImpact(downtime, latencies,
                 Proportion.of(due.stream().filter(write -> !acknowledged(write)).count(), due.size()));
-    }
-
-    private static Sample longestWait(List<Operation> writes, Span period, Lateness lateness) {
-        int end = 0;
-        while (end < writes.size()
-                && (writes.get(end).t() < period.to() || end == 0 || !acknowledged(writes.get(end - 1)))) {
-            end++;
-        }
-        List<Operation> meant = writes.subList(0, end);
-        Operation first = meant.get(0);
-        // Clients write only a few times a second. If the first write succeeds, nobody waited before it was due.
-        long from = acknowledged(first) ? first.t() : period.from();
-        return Wait.longest(meant, from, meant.stream().mapToLong(Operation::end).max().orElseThrow(),
-                (since, until) -> lateness.of(first.cluster(), first.client(), since, until)).sample();
-    }
-
-    private static Map<String, List<Operation>> byClient(Collection<Operation> writes) {
-        return writes.stream().collect(Collectors.groupingBy(Operation::client, TreeMap::new, Collectors.toList()));
     }
 
     private static boolean acknowledged(Operation write) {

@@ -15,8 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -54,7 +52,7 @@ final class ServiceMeasures {
             return;
         }
         if (trial.kind() == TrialKind.WRITES) {
-            byClient(run.operations(window.get()), request -> !request.writes() && succeeded(request))
+            Downtime.byClient(run.operations(window.get()).stream().filter(one -> !one.writes() && succeeded(one)))
                     .forEach((client, reads) -> readLatency.merge(client,
                             Sample.of(reads.stream().mapToLong(read -> read.end() - read.t())), Sample::plus));
         } else if (ServiceFaults.KINDS.contains(trial.kind()) && !result.fault().orElseThrow().nodes().isEmpty()) {
@@ -69,7 +67,9 @@ final class ServiceMeasures {
         FaultRecord fault = result.fault().orElseThrow();
         List<Operation> requests = run.operations(window).stream()
                 .filter(request -> !fault.cutsOff(request.client(), world.nodes())).toList();
-        Map<String, Wait> writes = waits(run, byClient(requests, Operation::writes), window);
+        Downtime downtime = Downtime.untilHeal(trial, fault, run.lateness);
+        Map<String, Wait> writes = waits(downtime, requests.stream().filter(Operation::writes));
+        Map<String, Wait> reads = waits(downtime, requests.stream().filter(request -> !request.writes()));
         // An outage that began just before the heal, or that Longhaul's own errors may explain, proves nothing.
         List<String> stopped = writes.keySet().stream().filter(client -> !writes.get(client).over()
                 && writes.get(client).least() >= estimate && ExactTrials.waitedInVain(result)).toList();
@@ -79,8 +79,8 @@ final class ServiceMeasures {
         long lost = count(violations, Violation.Kind.LOST_WRITE);
         boolean checked = lost > 0
                 || run.operations(rest).stream().anyMatch(request -> request.op().equals("get") && succeeded(request));
-        return new ServiceFault(trial.trial(), trial.kind(), target(trial, fault), window.length(), longest(writes),
-                longest(waits(run, byClient(requests, request -> !request.writes()), window)), stopped, writes.size(),
+        return new ServiceFault(trial.trial(), trial.kind(), target(trial, fault), window.length(),
+                longest(writes).from(trial), longest(reads).from(trial), stopped, writes.size(),
                 resumed || !stopped.isEmpty(),
                 Proportion.of(counted.stream().filter(request -> !succeeded(request)).count(), counted.size()),
                 RecoveryTimes.sinceHeal(trial.recovery().stream().toList(), RecoveryRecord::served),
@@ -98,16 +98,11 @@ final class ServiceMeasures {
                 : first;
     }
 
-    private static Map<String, List<Operation>> byClient(List<Operation> requests, Predicate<Operation> wanted) {
-        return requests.stream().filter(wanted)
-                .collect(Collectors.groupingBy(Operation::client, TreeMap::new, Collectors.toList()));
-    }
-
     /** Leaves out the clients whose wait was mostly their own lateness. */
-    private static Map<String, Wait> waits(ClusterRun run, Map<String, List<Operation>> requests, Span window) {
+    private static Map<String, Wait> waits(Downtime downtime, Stream<Operation> requests) {
         Map<String, Wait> waits = new TreeMap<>();
-        requests.forEach((client, own) -> waits.put(client, Wait.longest(own, window.from(), window.to(),
-                (since, until) -> run.lateness.of(run.cluster, client, since, until))));
+        Downtime.byClient(requests)
+                .forEach((client, own) -> downtime.of(own).ifPresent(wait -> waits.put(client, wait)));
         waits.values().removeIf(Wait::untold);
         return waits;
     }

@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
 public record Wait(long least, long most, boolean over) {
     private static final Wait NONE = new Wait(-1, -1, true);
     /** What began so shortly before the end may just not have been answered yet. */
-    private static final long IN_FLIGHT = 1_000_000_000;
+    static final long IN_FLIGHT = 1_000_000_000;
 
     /**
      * From the begin, and from each later moment at which an operation was due, until one that was due then or later
@@ -26,7 +26,7 @@ public record Wait(long least, long most, boolean over) {
      * @param meant operations that were due between {@code from} and {@code to}, by that time; at least one
      * @param own what of a wait between two moments is the client's own
      */
-    public static Wait longest(List<Operation> meant, long from, long to, LongBinaryOperator own) {
+    static Wait longest(List<Operation> meant, long from, long to, LongBinaryOperator own) {
         long served = Long.MAX_VALUE;
         Wait observed = NONE;
         Wait censored = NONE;

@@ -2,6 +2,7 @@ package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Downtime;
 import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -28,9 +28,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record ScenarioFigures(TrialResult trial, List<Region> regions) {
-    /** A write that was due so shortly before the end may just be in flight. */
-    private static final long IN_FLIGHT = 1_000_000_000;
-
     /**
      * The writes of one client region.
      *
@@ -60,33 +57,19 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions) {
     }
 
     private static List<Region> regions(TrialRecord trial, List<Operation> writes, Lateness lateness) {
-        long from = trial.phases().from();
+        Downtime downtime = Downtime.ofSchedule(trial, lateness);
         long to = trial.phases().to();
-        Map<String, List<Operation>> byRegion = writes.stream().filter(write -> write.t() >= from && write.t() < to)
-                .sorted(Comparator.comparingLong(Operation::t))
-                .collect(Collectors.groupingBy(Operation::client, TreeMap::new, Collectors.toList()));
         List<Region> regions = new ArrayList<>();
-        byRegion.forEach((name, own) -> {
+        Downtime.byClient(writes.stream().filter(downtime::covers)).forEach((name, own) -> {
             List<Operation> acknowledged = own.stream()
                     .filter(write -> write.outcome() == Operation.Outcome.OK && write.end() <= to).toList();
-            Wait wait = Wait.longest(own, from, to,
-                    (since, until) -> lateness.of(trial.cluster(), name, since, until));
+            Wait wait = downtime.of(own).orElseThrow();
             regions.add(new Region(name, wait.sample(),
                     Sample.of(acknowledged.stream().mapToLong(write -> write.end() - write.t())),
                     own.stream().filter(write -> write.outcome() != Operation.Outcome.OK).count(),
-                    !wait.untold() && downAtEnd(own, acknowledged, to)));
+                    !wait.untold() && downtime.downAtEnd(own)));
         });
         return regions;
-    }
-
-    /** Whether a write after the last acknowledged one had waited much longer than that one took. */
-    private static boolean downAtEnd(List<Operation> writes, List<Operation> acknowledged, long end) {
-        if (acknowledged.isEmpty()) {
-            return end - writes.get(0).t() >= IN_FLIGHT;
-        }
-        Operation last = acknowledged.get(acknowledged.size() - 1);
-        long patience = Math.max(IN_FLIGHT, 2 * (last.end() - last.t()));
-        return writes.stream().anyMatch(write -> write.t() > last.t() && end - write.t() >= patience);
     }
 
     /** Returns the first unsafe trial, or else the valid trial with the longest write downtime. */
