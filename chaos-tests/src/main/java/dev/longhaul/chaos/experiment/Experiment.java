@@ -19,10 +19,11 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.TerminalText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -291,6 +292,7 @@ public final class Experiment {
     private boolean trials(Backend backend, HostMonitor host, ClusterLimit limit, RunSystems systems, RunWriter writer,
             Header header, int named, ShutdownHook stop) throws IOException {
         console.block(header.told(console.verbose()));
+        ObjectiveText.warnings(header.running()).stream().map(TerminalText::paragraph).forEach(console::block);
         config.systems().forEach(system -> system.warnings().forEach(console::line));
         boolean simulated = backend.description().simulated();
         long nanos = host.remaining(config.budget());

@@ -1,7 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
@@ -9,10 +9,8 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Prose;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.KernelAdvice;
@@ -53,13 +51,11 @@ final class FigureTables {
     private final List<KeyFigures> all;
     private final List<Column> main;
 
-    FigureTables(Analysis analysis) {
-        facts = new Facts(analysis);
-        all = analysis.cells().stream().filter(result -> result.project().isEmpty())
+    FigureTables(Facts facts) {
+        this.facts = facts;
+        all = facts.analysis.cells().stream().filter(result -> result.project().isEmpty())
                 .map(result -> facts.figures(result.cell())).toList();
-        // As on the pages, a product is judged against the RTO and RPO, and a timeout setting against its objectives.
-        Column verdict = new Column("Verdict", "", figures -> verdict(
-                facts.products() ? DecisionTitle.status(facts, figures.result().cell()) : Status.of(figures.result())));
+        Column verdict = new Column("Verdict", "", figures -> verdict(facts.status(figures.result())));
         main = Stream.concat(FIGURES.stream(), Stream.of(verdict)).toList();
     }
 

@@ -7,7 +7,6 @@ import dev.longhaul.results.measure.ServiceFault.Target;
 import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.TerminalText;
@@ -42,7 +41,7 @@ final class ServiceTable {
                                 + ServiceText.staleReads(figures) + ".",
                         (Words.sentence(ServiceText.singlePoints(project)) + ". " + ServiceText.lowerBound(project))
                                 .strip(),
-                        "Verdict: " + FigureTables.verdict(DecisionTitle.status(facts, result.cell())))
+                        "Verdict: " + FigureTables.verdict(facts.status(result)))
                 .filter(line -> !line.isEmpty()).map(line -> TerminalText.paragraph(line) + System.lineSeparator())
                 .collect(Collectors.joining());
     }

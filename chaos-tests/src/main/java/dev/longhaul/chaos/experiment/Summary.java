@@ -1,17 +1,22 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.Report;
-import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.TerminalText;
+import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.run.Headline;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,34 +34,39 @@ public final class Summary {
 
     /** The tables of a run: key figures, and where they apply, write downtime by fault and fault schedules. */
     public static String of(Analysis analysis) {
-        FigureTables figures = new FigureTables(analysis);
-        // Schedules measure no setting, so its verdict would always be "Not enough data".
+        return of(new Facts(analysis));
+    }
+
+    private static String of(Facts facts) {
+        Analysis analysis = facts.analysis;
+        FigureTables figures = new FigureTables(facts);
         String main = ScenarioFigures.onlySchedules(analysis) ? "" : figures.main() + missingLeaders(analysis);
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
         return Stream.of(main, figures.downtime(), figures.recovery(), figures.dataSize(),
                 ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
                 schedules(analysis.run().header(), Schedules.of(analysis)),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), table(ServedTable.of(analysis.run())),
-                table(ScenarioTables.clientRegions(analysis.run(), scenarios)))
+                table(ScenarioTables.clientRegions(analysis.run(), scenarios)), objectives(facts))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE));
     }
 
-    /** The time to leader and the verdict of these configurations. */
+    /** The time to leader of these configurations, and their verdict by the tuning criteria alone. */
     public static String of(List<CellResult> cells) {
         List<List<String>> rows = new ArrayList<>(
                 List.of(List.of("Configuration", "Median time to leader", "Verdict")));
         cells.forEach(cell -> rows
                 .add(List.of(cell.cell().label(), FigureTables.median(cell.timeToLeader()),
-                        FigureTables.verdict(Status.of(cell)))));
+                        FigureTables.verdict(Evaluation.tuning(cell).status()))));
         return table(rows);
     }
 
     /** The end of a command's output: tables, problems, the recommendation, and last the line that scripts read. */
     @API(status = API.Status.INTERNAL)
     public static String ending(Analysis analysis, Path report) {
-        List<String> lines = new ArrayList<>(List.of(of(analysis)));
-        String headline = Report.headline(analysis);
+        Facts facts = new Facts(analysis);
+        List<String> lines = new ArrayList<>(List.of(of(facts)));
+        String headline = ascii(Headline.of(facts));
         HarnessFailure.summary(analysis.run().header()).or(() -> Unmeasured.told(analysis))
                 .filter(problem -> !headline.contains(problem)).map(TerminalText::paragraph).ifPresent(lines::add);
         Path decision = report.resolveSibling(Report.DECISION);
@@ -70,6 +80,26 @@ public final class Summary {
         lines.add(TerminalText.paragraph("Result: " + headline));
         lines.add("report: " + report.toAbsolutePath().normalize());
         return String.join(NEWLINE, lines);
+    }
+
+    private static String objectives(Facts facts) {
+        List<Cell> shown = facts.featured().stream().map(CellResult::cell).toList();
+        List<String> lines = new ArrayList<>(ObjectiveText.lines(facts, shown));
+        if (!lines.isEmpty()) {
+            lines.add(0, "Objectives" + (facts.comparesTimeouts() && facts.settings().size() > 1
+                    ? " with " + Words.list(shown.stream().map(facts::text).distinct().toList()) + " timeouts"
+                    : ""));
+        }
+        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+            facts.analysis.cells().forEach(one -> lines
+                    .add(facts.header().label(one.cell()) + ": " + FigureTables.verdict(facts.status(one))));
+        }
+        return lines.stream().map(line -> TerminalText.paragraph(ascii(line)) + NEWLINE).collect(Collectors.joining());
+    }
+
+    /** Many CI logs cannot encode these signs. */
+    private static String ascii(String text) {
+        return text.replace("≤", "<=").replace('×', 'x');
     }
 
     private static String missingLeaders(Analysis analysis) {

@@ -2,10 +2,13 @@ package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.TrialTypes;
 import dev.longhaul.chaos.scenario.Trials;
-import dev.longhaul.results.decision.Assessment;
-import dev.longhaul.results.decision.Confidence;
-import dev.longhaul.results.decision.Confidence.Claim;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Confidence;
+import dev.longhaul.results.evaluation.Confidence.Claim;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
@@ -17,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Queues further trials for each objective that the trials so far neither prove nor disprove. */
 final class UntilConfident {
@@ -26,7 +30,7 @@ final class UntilConfident {
     private static final int MAX_TRIALS = 1000;
 
     /** One objective of one configuration. */
-    private record Question(Cell cell, Confidence.Objective objective, List<TrialKind> kinds) {}
+    private record Question(Cell cell, Criterion objective, List<TrialKind> kinds) {}
 
     private final List<TrialQueue> queues;
     private final RunWriter writer;
@@ -44,7 +48,8 @@ final class UntilConfident {
     /** Reads the trials so far, and sets the pending trials of each configuration that has any. */
     void look() throws IOException {
         writer.flush();
-        results = Confidence.of(Analysis.of(RunReader.readOwn(writer.directory())));
+        results = new RunEvaluation(Analysis.of(RunReader.readOwn(writer.directory()))).assessments().stream()
+                .collect(Collectors.toMap(Assessment::cell, Assessment::confidence));
         for (TrialQueue queue : queues) {
             List<Claim> claims = claims(queue);
             if (queue.finished() > 0 || claims.stream().anyMatch(claim -> claim.trials() > 0)) {
@@ -77,11 +82,11 @@ final class UntilConfident {
     private List<Claim> claims(TrialQueue queue) {
         List<Claim> untested = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF, TrialKind.WITHDRAWAL)
                 .stream().map(kind -> new Claim(kind == TrialKind.WITHDRAWAL
-                        ? Confidence.Objective.REVOCATION
-                        : Confidence.Objective.RTO, List.of(kind), 0, 0, 0))
+                        ? Criterion.REVOCATION
+                        : Criterion.RTO, List.of(kind), 0, 0, 0, Sample.EMPTY))
                 .toList();
         return results.getOrDefault(queue.plan().cell(), new Confidence(untested)).claims().stream()
-                .filter(claim -> !repeatable(queue, claim.kinds()).isEmpty()).toList();
+                .filter(claim -> claim.needsConfidence() && !repeatable(queue, claim.kinds()).isEmpty()).toList();
     }
 
     private static List<TrialKind> repeatable(TrialQueue queue, List<TrialKind> kinds) {

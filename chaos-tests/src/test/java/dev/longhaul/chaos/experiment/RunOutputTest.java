@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Comparison;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.report.Report;
-import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import java.io.ByteArrayOutputStream;
@@ -49,7 +50,8 @@ class RunOutputTest {
                 line -> assertThat(line).contains("2/2 three-az 800-1200: 2 trials"));
         KeyFigures.of(run.analysis()).forEach((cell, figures) -> assertThat(lines)
                 .filteredOn(line -> line.startsWith("  " + cell.timeouts().label())).singleElement().asString()
-                .contains(Words.middle(figures.timeToLeader()) + " n=2", Status.of(figures.result()).label()));
+                .contains(Words.middle(figures.timeToLeader()) + " n=2",
+                        new Facts(run.analysis()).status(figures.result()).label()));
         assertThat(String.join(" ", lines)).doesNotContain("\u001b").endsWith(
                 "Result: " + Report.headline(run.analysis()) + " report: " + run.report().toAbsolutePath());
         assertThat(lines.subList(0, lines.size() - 1)).allMatch(line -> line.length() <= 120);

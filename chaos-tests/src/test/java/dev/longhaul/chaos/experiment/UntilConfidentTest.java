@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.scenario.RunProperties;
-import dev.longhaul.results.decision.Confidence;
-import dev.longhaul.results.decision.Confidence.Objective;
-import dev.longhaul.results.decision.Confidence.Status;
+import dev.longhaul.results.evaluation.Confidence;
+import dev.longhaul.results.evaluation.Confidence.Status;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.record.TrialKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,7 +44,7 @@ class UntilConfidentTest {
     }
 
     private static Confidence.Claim rto(Finished run) {
-        return Confidence.of(run.analysis()).values().iterator().next().claim(Objective.RTO, TrialKind.KILL)
+        return new RunEvaluation(run.analysis()).assessments().get(0).confidence().claim(Criterion.RTO, TrialKind.KILL)
                 .orElseThrow();
     }
 

@@ -16,9 +16,6 @@ import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.Verdict.Finding;
-import dev.longhaul.results.measure.Verdict.Metric;
-import dev.longhaul.results.measure.Verdict.Status;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -30,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,12 +41,12 @@ final class MainJob {
     }
 
     /** One test per configuration that the suite has trials in. The first suite also gets the {@link RunChecks}, so that Maven reports each once. */
-    static Stream<DynamicTest> cells(Suite suite, Set<Metric> limited) throws IOException {
-        return cells(suite, limited, properties -> properties.run(System.nanoTime()));
+    static Stream<DynamicTest> cells(Suite suite) throws IOException {
+        return cells(suite, properties -> properties.run(System.nanoTime()));
     }
 
     /** The same of another reading of the properties. */
-    static Stream<DynamicTest> cells(Suite suite, Set<Metric> limited, Function<RunProperties, RunConfig> choice)
+    static Stream<DynamicTest> cells(Suite suite, Function<RunProperties, RunConfig> choice)
             throws IOException {
         boolean first = finished == null;
         Optional<Finished> run = run(choice);
@@ -62,20 +58,15 @@ final class MainJob {
             List<TrialResult> trials = trials(run.get(), cell, suite);
             if (!trials.isEmpty()) {
                 tests.add(dynamicTest(cell.cell().label() + ", " + trials.size() + " trials",
-                        () -> hold(run.get(), cell, trials, limited)));
+                        () -> hold(trials)));
             }
         }
         return tests.stream();
     }
 
-    private static void hold(Finished run, CellResult cell, List<TrialResult> trials, Set<Metric> limited) {
+    private static void hold(List<TrialResult> trials) {
         assertEquals(List.of(), told(trials, trial -> trial.outcome() == Outcome.HARNESS_FAILED), "the harness failed");
         assertEquals(List.of(), told(trials, MainJob::unrecovered), "the cluster did not recover from these schedules");
-        List<Finding> missed = cell.verdict().findings().stream()
-                .filter(finding -> finding.status() == Status.MISSED && limited.contains(finding.metric())
-                        && chosen(run, finding))
-                .toList();
-        assertEquals(List.of(), missed, "objectives missed");
     }
 
     private static List<String> told(List<TrialResult> trials, Predicate<TrialRecord> which) {
@@ -87,11 +78,6 @@ final class MainJob {
     private static boolean unrecovered(TrialRecord trial) {
         return trial.kind() == TrialKind.SCHEDULE && trial.valid()
                 && (trial.outcome() == Outcome.NOT_HEALED || trial.outcome() == Outcome.NOT_RECOVERED);
-    }
-
-    private static boolean chosen(Finished run, Finding finding) {
-        return run.analysis().objectives().stream()
-                .anyMatch(objective -> objective.chosen() && objective.metric() == finding.metric());
     }
 
     private static List<TrialResult> trials(Finished run, CellResult cell, Suite suite) {

@@ -6,10 +6,11 @@ import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.experiment.Experiment.Finished;
 import dev.longhaul.chaos.experiment.OutputDirectory;
 import dev.longhaul.chaos.experiment.Unmeasured;
-import dev.longhaul.results.decision.Decision;
+import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
+import dev.longhaul.results.report.page.ObjectiveText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ final class RunChecks {
                     .forEach(planned -> tests.add(
                             check(planned.cell().label() + " could be measured", run, () -> unmeasured(run, planned))));
             tests.add(check("limits that are enforced are kept", run,
-                    () -> only(Decision.of(run.analysis()).fails(), "An enforced objective was missed")));
+                    () -> unmetObjectives(run)));
         }
         return tests;
     }
@@ -75,5 +76,11 @@ final class RunChecks {
         return only(run.analysis().trials().stream().noneMatch(trial -> trial.trial().cell().equals(planned.cell())),
                 planned.cell().label() + " was not measured: "
                         + planned.leftOut().stream().map(LeftOut::why).distinct().collect(Collectors.joining("; ")));
+    }
+
+    private static Optional<String> unmetObjectives(Finished run) {
+        return new RunEvaluation(run.analysis()).unmet().stream().filter(one -> one.result().limit().enforced())
+                .map(one -> ObjectiveText.sentence(run.analysis().run().header(), one))
+                .reduce((first, next) -> first + " " + next);
     }
 }

@@ -2,7 +2,6 @@ package dev.longhaul.chaos.suite;
 
 import dev.longhaul.chaos.scenario.Suite;
 import java.io.IOException;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -11,6 +10,6 @@ import org.junit.jupiter.api.TestFactory;
 class SafetySuite {
     @TestFactory
     Stream<DynamicTest> cells() throws IOException {
-        return MainJob.cells(Suite.SAFETY, Set.of());
+        return MainJob.cells(Suite.SAFETY);
     }
 }

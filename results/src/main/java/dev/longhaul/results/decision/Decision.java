@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * A run as somebody needs it who has to choose.
@@ -33,6 +34,13 @@ public record Decision(Goals goals, List<Choice> choices) {
 
     /** Of a measured run. */
     public static Decision of(Analysis analysis) {
+        return new Decision(Goals.of(analysis.run().header().objectives()), everyChoice(analysis).stream()
+                .filter(choice -> !choice.cell().cell().protection().equals("none")).toList());
+    }
+
+    /** Returns the figures of each configuration, including the unprotected ones. */
+    @API(status = API.Status.INTERNAL)
+    public static List<Choice> everyChoice(Analysis analysis) {
         Run run = analysis.run();
         Map<String, TrialResult> trials = new HashMap<>();
         analysis.trials().forEach(trial -> trials.put(trial.trial().trial(), trial));
@@ -41,11 +49,11 @@ public record Decision(Goals goals, List<Choice> choices) {
         for (CellResult cell : analysis.cells()) {
             Optional<WorldRecord> world = run.header().worlds().stream()
                     .filter(w -> w.name().equals(cell.cell().world())).findFirst();
-            if (world.isPresent() && !cell.cell().protection().equals("none")) {
+            if (world.isPresent()) {
                 choices.add(choice(analysis, cell, world.get(), gaps, trials));
             }
         }
-        return new Decision(Goals.of(run.header().objectives()), choices);
+        return choices;
     }
 
     private static Choice choice(Analysis analysis, CellResult cell, WorldRecord world, Gaps gaps,
@@ -79,7 +87,7 @@ public record Decision(Goals goals, List<Choice> choices) {
                 && trials.get(a.trial()).trial().cell().equals(cell)).toList();
     }
 
-    /** Whether the run is to fail: the limits are enforced, and a choice misses one. */
+    /** Whether the limits are enforced, and a choice misses one. {@link Analysis#exitCode()} also covers schedules. */
     public boolean fails() {
         return goals.enforced() && choices.stream().anyMatch(choice -> choice.misses(goals));
     }

@@ -79,9 +79,11 @@ final class Gaps {
         return gaps.values().stream().sorted(ORDER).toList();
     }
 
-    /** Trials that lost the active node, and had writes acknowledged and reads answered after that: a loss would have been seen. */
+    /** Trials with a failover or a schedule that had writes acknowledged and reads answered after that: a loss would have been seen. */
     int failures(List<TrialResult> trials) {
-        return (int) trials.stream().filter(trial -> trial.trial().valid() && trial.trial().kind().takesTheLeader())
+        return (int) trials.stream().filter(trial -> trial.trial().valid())
+                .filter(trial -> trial.trial().kind().takesTheLeader()
+                        || ScheduleOutages.measures(trial.trial().kind()))
                 .filter(trial -> trial.fault().filter(fault -> tells(trial, fault.inEffect())).isPresent()).count();
     }
 

@@ -1,5 +1,12 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.check.Safety;
+import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.evaluation.RunEvaluation;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,14 +17,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
-
-import dev.longhaul.results.check.CheckResult;
-import dev.longhaul.results.check.Safety;
-import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.Run;
-import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.TrialRecord;
 
 /**
  * A run, measured: all that a report may say.
@@ -144,18 +143,11 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
         return cells.stream().filter(c -> c.cell().equals(cell)).findFirst();
     }
 
-    /** Objectives that the user chose and the real trials of a cell miss; the defaults, and a twin, shape verdicts and fail nothing. */
+    /** Objectives that the user chose and the real trials of a cell miss, without the RTO, RPO and revocation. */
     public List<Missed> missed() {
-        List<Missed> missed = new ArrayList<>();
-        for (CellResult cell : cells) {
-            for (Objective objective : objectives) {
-                cell.verdict().findings().stream()
-                        .filter(f -> objective.chosen() && f.metric() == objective.metric()
-                                && f.status() == Verdict.Status.MISSED && !f.simulated())
-                        .forEach(f -> missed.add(new Missed(cell.cell(), f)));
-            }
-        }
-        return missed;
+        return new RunEvaluation(this).unmet().stream().filter(one -> one.result().failsRun())
+                .flatMap(one -> one.result().finding().map(finding -> new Missed(one.cell(), finding)).stream())
+                .toList();
     }
 
     /** Largest error of a node's clock in the run, ns; empty where the nodes' clock is the harness's. */
@@ -170,10 +162,7 @@ public record Analysis(Run run, List<Objective> objectives, List<CellResult> cel
 
     /** What the data come to as the command line's exit code: 0 as wanted, 1 unsafe, 2 unknown, 3 objective missed. */
     public int exitCode() {
-        if (safety.answer() != CheckResult.Answer.OK) {
-            return safety.answer() == CheckResult.Answer.ILLEGAL ? 1 : 2;
-        }
-        return missed().isEmpty() ? 0 : 3;
+        return new RunEvaluation(this).exitCode();
     }
 
     private static CellMeasures cells(Map<Cell, CellMeasures> cells, RunHeader header, Cell cell) {

@@ -1,16 +1,15 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.measure.Verdict.Metric;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-
-import dev.longhaul.results.measure.Verdict.Metric;
 
 /** The limits behind the verdicts. Violations of safety are no objective: there is no limit to change. */
 public final class Objectives {
     /** Names as the user writes them. */
     private static final Map<String, Metric> NAMES = names();
-    /** Limits of the decision page, which shape no verdict. */
+    /** The service objectives and their switch. They do not affect a {@link Verdict}. */
     public static final List<String> OF_THE_DECISION = List.of("rto", "rpo", "revocation", "enforce");
     private static final double DAY_SPURIOUS = 1;
     private static final double FIRST_WRITE = 10e9;

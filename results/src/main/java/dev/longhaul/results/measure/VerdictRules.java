@@ -1,5 +1,7 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.measure.Verdict.Finding;
 import dev.longhaul.results.measure.Verdict.Kind;
 import dev.longhaul.results.measure.Verdict.Metric;
@@ -9,23 +11,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
- * From the figures of a cell to its verdict: the first of these that applies.
- * <ol>
- * <li>unsafe: a violation, in the twin too;
- * <li>unfit: more than 5 % of the fault-free time without a leader; or a leader found in fewer than half of the trials that needed one, of all
- * together or of those with a leader that cannot hear, or cannot be heard; or writes that went on after fewer than half of the losses of the
- * leader in some region;
- * <li>not enough data: it is not known that it is none of these;
- * <li>at a cost: an objective is missed;
- * <li>fits: all objectives met, and a twin of at least four days (or 400 elections), or simulated trials only and as many days of them;
- * <li>nothing against it.
- * </ol>
- * Where nobody ever leads, neither a leader nor quiet time without elections is asked for: it is unfit if clients were not served again after more than
- * half of the losses of a node, of all or of one region's, and not enough data if that is not known. In the place of days its twin needs as many
- * losses as a p99 has a bound with.
+ * Collects the findings of a configuration for the tuning criteria, and has {@link Evaluation} combine them. A
+ * leaderless system needs no steady state. Its simulation needs enough node failures for a p99 instead.
  * <p>
  * What is known is a matter of {@link Evidence}. The twin speaks where the real trials do not decide, and, but for a violation, only where they do not
  * tell it from themselves.
@@ -61,7 +50,8 @@ final class VerdictRules {
 
     Verdict verdict() {
         if (cell.project().isPresent()) {
-            return ServiceVerdict.of(cell.project().get(), objectives, violations());
+            List<Finding> findings = ServiceFindings.of(cell.project().get(), objectives, violations());
+            return verdict(findings, false, findings.get(findings.size() - 1));
         }
         Optional<Twin> heard = cell.twin()
                 .filter(twin -> !twin.disagrees() && !(cell.leaderless() && real.areLaterThan(twin)));
@@ -74,8 +64,6 @@ final class VerdictRules {
             Finding held = real.held(objective);
             findings.add(twin.map(t -> t.decided(held)).orElse(held));
         }
-        Optional<Finding> missed = missed(findings);
-        boolean allMet = findings.stream().allMatch(f -> f.status() == Status.MET);
         Finding safe = violations();
         List<Finding> usable = cell.leaderless()
                 ? List.of(twin.map(t -> t.servedAgain(fitness.servedAgain())).orElseGet(fitness::servedAgain))
@@ -91,40 +79,21 @@ final class VerdictRules {
         if (!cell.leaderless()) {
             findings.add(enough);
         }
-        if (safe.status() == Status.MISSED) {
-            return new Verdict(Kind.UNSAFE, safe, findings);
-        }
-        if (missed(usable).isPresent()) {
-            return new Verdict(Kind.UNFIT, missed(usable).get(), findings);
-        }
-        Optional<Finding> unknown = Stream.concat(Stream.of(enough), usable.stream()).filter(VerdictRules::open)
-                .findFirst();
-        if (unknown.isPresent()) {
-            return new Verdict(Kind.NOT_ENOUGH_DATA, unknown.get(), findings);
-        }
-        if (missed.isPresent()) {
-            return new Verdict(Kind.AT_A_COST, missed.get(), findings);
-        }
-        if (allMet && heard.filter(this::saysEnough).isPresent()) {
-            return new Verdict(Kind.FITS, findings.stream().filter(Finding::simulated).findFirst().orElse(enough),
-                    findings);
-        }
-        boolean fits = simulated && allMet && enough.value() >= LEAST_FIT;
-        return new Verdict(fits ? Kind.FITS : Kind.NOTHING_AGAINST, enough, findings);
+        return verdict(findings, heard.filter(this::saysEnough).isPresent() || simulated && enough.value() >= LEAST_FIT,
+                enough);
+    }
+
+    /** @param extent the finding that says how much evidence there is */
+    private Verdict verdict(List<Finding> findings, boolean thorough, Finding extent) {
+        Evaluation evaluation = Evaluation.tuning(cell, findings, thorough);
+        Kind kind = evaluation.kind();
+        return new Verdict(kind, evaluation.deciding().flatMap(CriterionResult::finding)
+                .or(() -> findings.stream().filter(one -> kind == Kind.FITS && one.simulated()).findFirst())
+                .orElse(extent), findings);
     }
 
     private boolean saysEnough(Twin twin) {
         return cell.leaderless() ? twin.lostNodes() >= Sample.MIN_FOR_P99 : twin.longEnough();
-    }
-
-    /** Not every run loses the leader of each region; where one did, and writes stopped, it has to be known what that was. */
-    private static boolean open(Finding finding) {
-        return finding.status() == Status.NOT_MEASURED
-                && (finding.metric() != Metric.WRITES_GO_ON || finding.value() < finding.limit());
-    }
-
-    private static Optional<Finding> missed(List<Finding> findings) {
-        return findings.stream().filter(f -> f.status() == Status.MISSED).findFirst();
     }
 
     private Finding violations() {

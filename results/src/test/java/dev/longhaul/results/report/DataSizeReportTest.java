@@ -8,10 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.decision.Assessment;
-import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Drill;
-import dev.longhaul.results.decision.Ranking;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Ranking;
+import dev.longhaul.results.evaluation.RunEvaluation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Comparison;
@@ -109,8 +110,8 @@ class DataSizeReportTest {
         Analysis analysis = Analysis.of(drill.run());
         assertEquals(1, analysis.exitCode());
         assertEquals(Verdict.Kind.UNSAFE, analysis.cells().get(0).verdict().kind());
-        assertEquals(Assessment.Grade.UNSAFE,
-                Ranking.of(analysis.run().header(), Decision.of(analysis)).get(0).products().get(0).grade());
+        assertEquals(Status.UNSAFE,
+                new RunEvaluation(analysis).rankings().get(0).products().get(0).status());
         Map<String, String> files = files(drill);
         assertHas(firstScreen(files.get(Report.PAGE)), "Unsafe (store (fill 1MB)): stored data lost",
                 "2 missing and 1 with a wrong value");
@@ -144,7 +145,7 @@ class DataSizeReportTest {
     @Test
     void fillsAreNotRivals() {
         Analysis analysis = Analysis.of(twoSystems().run());
-        Ranking ranking = Ranking.of(analysis.run().header(), Decision.of(analysis)).get(0);
+        Ranking ranking = new RunEvaluation(analysis).rankings().get(0);
         assertEquals(List.of("store+fill=1MB", "other+fill=1MB", "store+fill=100MB", "other+fill=100MB"),
                 systems(ranking.products()));
         assertTrue(systems(ranking.best()).containsAll(List.of("store+fill=1MB", "store+fill=100MB")));

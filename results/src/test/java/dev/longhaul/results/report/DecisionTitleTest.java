@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.Operation.Outcome;
@@ -19,7 +20,6 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.page.Status;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class DecisionTitleTest {
 
     private static List<Status> statuses(Drill drill) {
         Facts facts = new Facts(Analysis.of(drill.run()));
-        return facts.analysis.cells().stream().map(result -> DecisionTitle.status(facts, result.cell())).toList();
+        return facts.analysis.cells().stream().map(facts::status).toList();
     }
 
     /** Adds a product with a trial for each objective. */

@@ -47,8 +47,8 @@ class FirstScreenTest {
         assertEquals(3, screen.split("Recommended", -1).length - 1, screen);
         assertTrue(screen.contains("△ Fragile A 75 ms pause"), screen);
         assertTrue(screen.contains("simulated p99"), screen);
-        assertTrue(screen.contains("Confidence: 11 to 12 real failovers per topology."), screen);
-        assertTrue(screen.contains("Not yet confirmed: spurious elections."), screen);
+        assertTrue(screen.contains("✓ Time to first write ≤ 10 s met"), screen);
+        assertTrue(screen.contains("? Spurious elections ≤ 1 per day undecided in three-az"), screen);
     }
 
     @Test
@@ -65,7 +65,7 @@ class FirstScreenTest {
         assertTrue(screen.contains("800-1200 ms election timeouts are best but miss an objective in single-zone"),
                 screen);
         assertTrue(screen.contains("(limit 1 ms)"), screen);
-        assertFalse(screen.contains("Confidence:"), screen);
+        assertTrue(screen.contains("! Median time to leader ≤ 1 ms missed"), screen);
         assertFalse(screen.contains("Recommended") || screen.contains("simulated"), screen);
     }
 

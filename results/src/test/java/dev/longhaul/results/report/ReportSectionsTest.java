@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.decision.Drill;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
@@ -16,7 +17,6 @@ import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.section.ReportSections;
 import java.util.List;

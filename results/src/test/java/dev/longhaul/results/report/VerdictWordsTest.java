@@ -2,6 +2,7 @@ package dev.longhaul.results.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Interval;
@@ -17,13 +18,18 @@ class VerdictWordsTest {
             .filter(result -> Pauses.outlived(result.cell().timeouts())).findFirst().orElseThrow();
 
     /** The same measures, had they been taken so. */
-    private static CellResult cell(String protection, Verdict.Kind verdict) {
+    private static Evaluation cell(String protection, Verdict.Kind verdict) {
         Cell cell = MEASURED.cell();
-        return new CellResult(new Cell(cell.world(), cell.system(), cell.timeouts(), protection), MEASURED.trials(),
-                MEASURED.quiet(), MEASURED.recoveries(), MEASURED.splitBrain(), MEASURED.writes(),
-                MEASURED.availability(), MEASURED.traffic(), MEASURED.lostRegions(), MEASURED.clockError(),
-                MEASURED.twin(),
-                new Verdict(verdict, MEASURED.verdict().deciding(), MEASURED.verdict().findings()));
+        Verdict.Finding finding = new Verdict.Finding(
+                verdict == Verdict.Kind.UNSAFE ? Verdict.Metric.VIOLATIONS : Verdict.Metric.WRITE_FACTOR,
+                verdict.compareTo(Verdict.Kind.AT_A_COST) < 0 ? Verdict.Status.MET : Verdict.Status.MISSED, 1, false,
+                Interval.UNKNOWN, 0, 1, "");
+        return Evaluation.tuning(
+                new CellResult(new Cell(cell.world(), cell.system(), cell.timeouts(), protection), MEASURED.trials(),
+                        MEASURED.quiet(), MEASURED.recoveries(), MEASURED.splitBrain(), MEASURED.writes(),
+                        MEASURED.availability(), MEASURED.traffic(), MEASURED.lostRegions(), MEASURED.clockError(),
+                        MEASURED.twin(),
+                        new Verdict(verdict, finding, List.of(finding))));
     }
 
     @Test

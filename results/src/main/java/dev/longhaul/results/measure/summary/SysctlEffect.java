@@ -1,6 +1,6 @@
 package dev.longhaul.results.measure.summary;
 
-import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.RankTest;
 import dev.longhaul.results.measure.RankTest.Pair;

@@ -4,6 +4,7 @@ import dev.longhaul.results.chart.BarChart;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Comparison;
 import dev.longhaul.results.measure.Comparison.CellComparison;
@@ -15,7 +16,6 @@ import dev.longhaul.results.measure.summary.Change;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.Backends;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
@@ -24,7 +24,6 @@ import dev.longhaul.results.report.page.ImitatedTimers;
 import dev.longhaul.results.report.page.LinkNotes;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
@@ -170,7 +169,7 @@ public final class ComparisonPage {
 
     private static Optional<Status> status(Facts run, Cell cell) {
         return run.analysis.cell(cell)
-                .map(result -> run.products() ? DecisionTitle.status(run, cell) : Status.of(result));
+                .map(run::status);
     }
 
     private static Value verdict(Optional<Status> status) {

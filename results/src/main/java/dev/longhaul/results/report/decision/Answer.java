@@ -1,10 +1,10 @@
 package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.longhaul.results.report.decision;
 
-import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Documented;
-import dev.longhaul.results.decision.Ranking;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.finding.RecordInputs;
@@ -11,6 +11,7 @@ import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
@@ -39,7 +40,7 @@ public final class DecisionPage {
     private DecisionPage(Facts facts, List<Documented> documented) {
         this.facts = facts;
         this.documented = documented;
-        rankings = Ranking.of(facts.header(), facts.decision());
+        rankings = facts.evaluation().rankings();
         for (Ranking ranking : rankings) {
             List<Product> ranked = products(ranking, ranking.products());
             products.addAll(ranked);
@@ -69,7 +70,8 @@ public final class DecisionPage {
 
     private Document document() {
         Document page = new Document(TestRecord.context(facts.header(), rankings),
-                HarnessNotes.title(facts.header()).orElseGet(() -> DecisionTitle.of(facts)));
+                ObjectiveText.append(HarnessNotes.title(facts.header()).orElseGet(() -> DecisionTitle.of(facts)),
+                        facts));
         new DataSizeSection(facts).addAlerts(page.top(), true);
         new FirstScreen(facts, shortlist).write(page.top(), products.size() - shortlist.size(), documented);
         verdicts(page.section("verdicts", "Verdicts"));

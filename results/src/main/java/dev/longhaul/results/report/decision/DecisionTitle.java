@@ -1,16 +1,15 @@
 package dev.longhaul.results.report.decision;
 
-import dev.longhaul.results.decision.Assessment;
-import dev.longhaul.results.decision.Assessment.Grade;
-import dev.longhaul.results.decision.Ranking;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Ranking;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ServiceFaults;
-import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ServiceText;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.recovery.SlowRecovery;
@@ -34,6 +33,12 @@ public final class DecisionTitle {
 
     /** Returns which product to choose and why, in one line. */
     public static String of(Facts facts) {
+        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+            DecisionTitle title = new DecisionTitle(facts.header());
+            List<Assessment> all = facts.evaluation().assessments();
+            List<Assessment> passing = all.stream().filter(Assessment::passes).toList();
+            return passing.isEmpty() ? title.none(all) : title.names(passing) + met(passing) + " in this scenario";
+        }
         Optional<ServiceFaults> sole = facts.soleProject().flatMap(CellResult::project);
         if (sole.isPresent() && facts.analysis.safety().violations().isEmpty()) {
             return ServiceText.headline(sole.get());
@@ -47,7 +52,7 @@ public final class DecisionTitle {
 
     private static String ranked(Facts facts) {
         DecisionTitle title = new DecisionTitle(facts.header());
-        List<Ranking> rankings = Ranking.of(facts.header(), facts.decision());
+        List<Ranking> rankings = facts.evaluation().rankings();
         return SlowRecovery.append(rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings), facts,
                 rankings.stream().flatMap(ranking -> ranking.best().stream()).map(one -> one.choice().cell().cell()))
                 + title.singlePoints(facts);
@@ -60,17 +65,6 @@ public final class DecisionTitle {
         return names.isEmpty()
                 ? ""
                 : ". " + Words.list(names) + (names.size() == 1 ? " has" : " each have") + " a single point of failure";
-    }
-
-    /** Returns whether a product meets the objectives. */
-    public static Status status(Facts facts, Cell cell) {
-        return facts.decision().choices().stream().filter(choice -> choice.cell().cell().equals(cell)).findFirst()
-                .map(choice -> status(Assessment.of(facts.header(), facts.decision().goals(), choice)))
-                .orElseGet(() -> facts.analysis.cell(cell).map(Status::of).orElse(Status.UNKNOWN));
-    }
-
-    static Status status(Assessment product) {
-        return Status.valueOf(product.grade().name());
     }
 
     private String of(Ranking ranking) {
@@ -124,7 +118,7 @@ public final class DecisionTitle {
         if (products.size() > 1) {
             return "No " + (unknown(products) > 0 ? "measured " : "") + "product met all objectives";
         }
-        return name(products.get(0)) + switch (products.get(0).grade()) {
+        return name(products.get(0)) + switch (products.get(0).status()) {
             case UNSAFE -> " failed a safety check";
             case FAIL -> " does not work in this topology";
             default -> " missed an objective";
@@ -132,12 +126,12 @@ public final class DecisionTitle {
     }
 
     private static long unknown(List<Assessment> products) {
-        return products.stream().filter(product -> product.grade() == Grade.UNKNOWN).count();
+        return products.stream().filter(product -> product.status() == Status.UNKNOWN).count();
     }
 
     /** Returns " provisionally met the objectives", which claims no more than the trials showed. */
     private static String met(List<Assessment> products) {
-        boolean provisional = products.stream().anyMatch(product -> status(product) == Status.PROVISIONAL);
+        boolean provisional = products.stream().anyMatch(product -> product.status() == Status.PROVISIONAL);
         return (provisional ? " provisionally met " : " met ")
                 + (products.stream().allMatch(Assessment::complete) ? "the objectives" : "the tested objectives");
     }

@@ -1,7 +1,7 @@
 package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.MedianDifference;
 import dev.longhaul.results.measure.Quantile;

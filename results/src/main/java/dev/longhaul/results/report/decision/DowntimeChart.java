@@ -4,8 +4,9 @@ import dev.longhaul.results.chart.DotChart;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
-import dev.longhaul.results.decision.Assessment;
+import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.Outage;
+import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Words;
@@ -40,7 +41,7 @@ final class DowntimeChart {
         if (data.rows().isEmpty()) {
             return Optional.empty();
         }
-        long rto = facts.decision().goals().service();
+        long rto = Goals.of(facts.header().objectives()).service();
         String title = "Write downtime, one mark per trial";
         String description = "Each row is a product. Each mark is the write downtime after one fault: the time during "
                 + "which clients could not write. The dashed line is the RTO.";

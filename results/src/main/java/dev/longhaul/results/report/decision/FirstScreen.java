@@ -1,19 +1,21 @@
 package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.decision.Assessment;
-import dev.longhaul.results.decision.Confidence;
 import dev.longhaul.results.decision.Documented;
-import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Confidence;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.KernelAdvice;
@@ -55,7 +57,8 @@ final class FirstScreen {
     /** @param more the number of products that only the sections show */
     void write(Section top, int more, List<Documented> documented) {
         RunNotes.addWarnings(top, facts);
-        top.text(objectives(facts.decision().goals())).warning(confidence());
+        ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), RecordPage.ID);
+        top.warning(confidence());
         new Differences(facts, products).ofBest().filter(any -> products.size() <= MOST_WITH_DIFFERENCE)
                 .ifPresent(top::text);
         new KernelAdvice(facts).findings().forEach(top::text);
@@ -101,20 +104,13 @@ final class FirstScreen {
                 && least.getMax() >= 2 * least.getMin();
     }
 
-    private Prose objectives(Goals goals) {
-        return new Prose().strong("Objectives:").text(" RTO " + Numbers.duration(goals.service()) + "; RPO "
-                + (goals.loss() == 0 ? "0 (no acknowledged write lost)" : Numbers.duration(goals.loss()))
-                + "; token revocation "
-                + (goals.revocation() == 0 ? "without delay" : "within " + Numbers.duration(goals.revocation())) + ".");
-    }
-
     private Prose confidence() {
         RunHeader run = facts.header();
         IntSummaryStatistics n = products.stream().flatMapToInt(product -> product.assessment().trials())
                 .summaryStatistics();
         OptionalDouble missRate = products.stream().map(Product::assessment).filter(Assessment::passes)
-                .flatMap(product -> Confidence.of(product).claims().stream())
-                .filter(claim -> claim.objective() == Confidence.Objective.RTO && claim.trials() > 0)
+                .flatMap(product -> product.confidence().claims().stream())
+                .filter(claim -> claim.objective() == Criterion.RTO && claim.needsConfidence() && claim.trials() > 0)
                 .mapToDouble(Confidence.Claim::upperBound).max();
         Prose text = new Prose();
         if (n.getCount() == 0) {

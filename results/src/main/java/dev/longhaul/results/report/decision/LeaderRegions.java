@@ -1,8 +1,8 @@
 package dev.longhaul.results.report.decision;
 
-import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Interruption;
 import dev.longhaul.results.decision.Interruptions;
+import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -62,7 +62,7 @@ final class LeaderRegions {
 
     /** A leaderless system, a Compose project and a single region give no choice of leader region. */
     private static Stream<String> regions(Product product) {
-        boolean led = product.assessment().multiRegion() && !product.choice().cell().leaderless()
+        boolean led = product.assessment().applies(TrialKind.REGION_LOSS) && !product.choice().cell().leaderless()
                 && product.choice().cell().project().isEmpty();
         return product.choice().interruptions().trials().stream().map(Interruption::region)
                 .filter(region -> led && !region.isEmpty()).distinct().sorted();

@@ -1,12 +1,15 @@
 package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Interruptions.OfNodes;
 import dev.longhaul.results.decision.Lost;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Confidence.Claim;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
@@ -20,8 +23,8 @@ import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
@@ -47,14 +50,17 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     }
 
     Status status() {
-        return DecisionTitle.status(assessment);
+        return assessment.status();
     }
 
     /** Returns "after a leader kill". */
     String after(TrialKind kind) {
         return kind == TrialKind.QUIET || kind == TrialKind.WRITES
                 ? "without a fault"
-                : "after a " + Words.kind(kind, facts.header(), cell());
+                : (kind == TrialKind.SCHEDULE
+                        ? "during a "
+                        : kind.label().matches("[aeiou].*") ? "after an " : "after a ")
+                        + Words.kind(kind, facts.header(), cell());
     }
 
     private KeyFigures figures() {
@@ -64,7 +70,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     Answer downtime(TrialKind fault) {
         Sample writes = figures().writeDowntime(fault);
         Sample reads = figures().readDowntime(fault);
-        Choice.Status rto = choice().service(fault, assessment.goals());
+        Optional<Claim> rto = assessment.confidence().claim(Criterion.RTO, fault);
         Answer answer = Answer.missing(assessment.applies(fault) ? Answer.NOT_MEASURED : "Single region");
         if (!writes.isEmpty()) {
             boolean range = Assessment.bimodal(writes);
@@ -74,7 +80,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             String max = project().isEmpty() && writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "";
             String interval = Words.interval(writes.median().orElseThrow());
             answer = Answer.of(Answer.typical(writes))
-                    .brief(n + (rto == Choice.Status.MISSED ? max : "")
+                    .brief(n + (missed(rto) ? max : "")
                             + (choice().cell().leaderless() && project().isEmpty() ? " · worst node" : ""))
                     .detail(n + max + (interval.isEmpty() ? "" : " · 95% CI " + interval))
                     .figure(range ? "" : "write-downtime-" + fault.name().toLowerCase(Locale.ROOT));
@@ -83,8 +89,8 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             answer.detail("Read downtime: " + Answer.typical(reads)
                     + (facts.ownState().contains(cell()) ? " (local reads, which may be stale)" : ""));
         }
-        answer.flag(rto == Choice.Status.MISSED, Status.MISSES_OBJECTIVE)
-                .detail(objective("RTO", rto, choice().outages(fault).size(), assessment.missedRto(fault)));
+        answer.flag(missed(rto), Status.MISSES_OBJECTIVE)
+                .detail(objective("RTO", rto));
         downtimeNotes(fault).forEach(answer::detail);
         return answer;
     }
@@ -134,15 +140,18 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         return lost.nodes().size() == 1 ? "node " + lost.nodes().get(0) + " in " + lost.region() : lost.region();
     }
 
-    /** Returns how an objective fared. {@code missed} is 0 where the misses are not counted by trial. */
-    private static String objective(String name, Choice.Status status, long trials, long missed) {
-        String all = Words.count(trials, "trial", "trials");
-        return switch (status) {
-            case KEPT -> (trials < Assessment.CONCLUSIVE_TRIALS ? Status.PROVISIONAL : Status.PASS).symbol() + " "
-                    + name + " met" + (trials == 0 ? "" : " in " + all);
-            case MISSED -> name + " missed" + (missed == 0 ? "" : " in " + missed + " of " + all);
-            case OPEN -> trials == 0 ? "" : name + " neither met nor missed: the observation was too short";
-        };
+    private static boolean missed(Optional<Claim> claim) {
+        return claim.filter(one -> one.misses() > 0).isPresent();
+    }
+
+    /** Returns how an objective fared, or nothing if it was not tested. */
+    private static String objective(String name, Optional<Claim> claim) {
+        return claim.filter(one -> one.trials() > 0).map(one -> switch (one.outcome()) {
+            case MISSED -> name + " missed in " + one.misses() + " of " + some(one.trials(), "trial");
+            case UNDECIDED -> name + " neither met nor missed: the observation was too short";
+            default -> ObjectiveText.symbol(one.outcome()).symbol() + " " + name + " met in "
+                    + some(one.trials() - one.undecided(), "trial");
+        }).orElse("");
     }
 
     Answer recovery(Stage stage) {
@@ -174,21 +183,21 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                     : Answer.missing(Answer.NOT_MEASURED);
         }
         Lost lost = choice().lost();
-        Choice.Status rpo = choice().loss(assessment.goals());
+        Optional<Claim> rpo = assessment.claims(Criterion.RPO).stream().findFirst();
         String checked = "of " + Numbers.count(writes.checked()) + " checked";
         Answer answer = Answer.of(Numbers.count(writes.lost())).figure("lost-writes").brief(checked).detail(checked)
-                .flag(rpo == Choice.Status.MISSED, Status.MISSES_OBJECTIVE)
+                .flag(missed(rpo), Status.MISSES_OBJECTIVE)
                 .detail(lost.failures() == 0 && writes.lost() == 0
                         ? "RPO not tested: no failure was measured"
-                        : objective("RPO", rpo, lost.failures(), 0));
+                        : objective("RPO", rpo));
         Stream.of(TrialKind.values()).filter(lost.after()::containsKey)
                 .forEach(kind -> answer.detail(Numbers.count(lost.after().get(kind)) + " lost " + after(kind)));
         return answer.detail(writes.lost() == 0 ? "" : "Oldest lost write: " + Numbers.duration(lost.reach()) + " old");
     }
 
     Answer revocation() {
-        Sample delay = assessment.revocationDelay();
-        Choice.Status status = choice().revocation(assessment.goals());
+        Optional<Claim> claim = assessment.claims(Criterion.REVOCATION).stream().findFirst();
+        Sample delay = claim.map(Claim::observed).orElse(Sample.EMPTY);
         Answer answer = delay.isEmpty() ? Answer.missing(Answer.NOT_MEASURED) : Answer.of(delay(delay));
         for (Withdrawn slowest : assessment.slowestRevocations()) {
             String when = slowest.honoured().longest() == 0 ? "" : switch (slowest.meanwhile()) {
@@ -210,8 +219,8 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                         : what + when);
             }
         }
-        return answer.flag(status == Choice.Status.MISSED, Status.MISSES_OBJECTIVE)
-                .detail(objective("Objective", status, choice().withdrawals(), 0));
+        return answer.flag(missed(claim), Status.MISSES_OBJECTIVE)
+                .detail(objective("Objective", claim));
     }
 
     private static String delay(Sample sample) {

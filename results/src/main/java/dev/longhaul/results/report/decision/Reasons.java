@@ -2,21 +2,22 @@ package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.page.ServiceText;
-import dev.longhaul.results.report.page.Status;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.SlowRecovery;
 import dev.longhaul.results.report.size.DataSizeText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The reasons for a product's verdict. */
@@ -34,12 +35,17 @@ final class Reasons {
         if (product.status() == Status.FAIL || product.status() == Status.UNSAFE && reasons.isEmpty()) {
             reasons.add(0, Words.sentence(VerdictWords.reason(product.facts(), choice.cell())) + ".");
         }
-        Assessment.FAULTS.stream().filter(fault -> choice.service(fault, goals) == Choice.Status.MISSED)
-                .forEach(fault -> reasons.add("Clients waited " + Words.longest(product.assessment().waits(fault)) + " "
-                        + product.after(fault) + "; the RTO is " + Numbers.duration(goals.service()) + "."));
+        product.assessment().claims(Criterion.RTO).stream().filter(claim -> claim.misses() > 0)
+                .forEach(claim -> reasons.add("Clients waited " + Words.longest(claim.observed()) + " "
+                        + product.after(claim.kinds().get(0)) + "; the RTO is " + Numbers.duration(goals.service())
+                        + "."));
         product.assessment().slowestRevocations().stream()
-                .filter(one -> choice.judged().contains(one) && one.honoured().longest() > goals.revocation())
+                .filter(one -> product.assessment().misses(one))
                 .forEach(one -> reasons.add(revocation(one)));
+        product.assessment().evaluation().objectives().stream()
+                .filter(one -> one.missed() && one.claims().isEmpty() || one.open() && one.limit().chosen())
+                .forEach(one -> reasons.add(Words.sentence(ObjectiveText.result(one)) + ": "
+                        + ObjectiveText.evidence(product.facts().header(), product.cell(), one) + "."));
         if (reasons.isEmpty()) {
             reasons.add(product.assessment().passes() ? "No trial missed an objective." : unknown(product));
         }
@@ -88,9 +94,10 @@ final class Reasons {
     /** A busy host, or a trial that was never planned, says nothing about a product or its descriptor. */
     private static String unknown(Product product) {
         Choice choice = product.choice();
-        Optional<String> untested = choice.cell().project().map(ServiceText::untested).filter(text -> !text.isEmpty());
-        if (untested.isPresent()) {
-            return untested.get() + ", so a single point of failure may have been missed.";
+        Evaluation evaluation = product.assessment().evaluation();
+        if (ScenarioFigures.onlySchedules(product.facts().analysis)
+                || evaluation.deciding().filter(one -> one.criterion() == Criterion.DOWNTIME_OBSERVED).isEmpty()) {
+            return Words.sentence(VerdictWords.decided(evaluation)) + ".";
         }
         String kill = Words.kind(TrialKind.KILL, product.facts().header(), product.cell());
         if (!choice.outages(TrialKind.KILL).isEmpty()) {

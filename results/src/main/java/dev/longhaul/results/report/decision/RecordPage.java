@@ -1,12 +1,13 @@
 package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.decision.Assessment;
-import dev.longhaul.results.decision.Confidence;
-import dev.longhaul.results.decision.Confidence.Claim;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.Lost;
 import dev.longhaul.results.decision.RegionAway;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Confidence.Claim;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.finding.Finding;
@@ -17,10 +18,10 @@ import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.List;
@@ -69,8 +70,12 @@ public final class RecordPage {
         RecordScope scope = new RecordScope(facts, inputs);
         Map<String, String> summary = scope.identity();
         summary.put("Result", subjects.stream()
-                .map(one -> one.name() + ": " + DecisionTitle.status(one.assessment()).label().toLowerCase(Locale.ROOT))
+                .map(one -> one.name() + ": " + one.assessment().status().label().toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining("; ")));
+        if (!facts.evaluation().unmet().isEmpty()) {
+            summary.put("Objectives not met", facts.evaluation().unmet().stream()
+                    .map(one -> ObjectiveText.sentence(facts.header(), one)).collect(Collectors.joining(" ")));
+        }
         summary.put("Open findings",
                 Numbers.count(findings.entries().size() - findings.count(FindingList.Status.FIXED)));
         section.facts(summary);
@@ -89,51 +94,64 @@ public final class RecordPage {
     }
 
     private void objectives(Section section) {
-        Goals goals = facts.decision().goals();
-        section.text("After a fault, the system must serve clients again "
-                + "within " + Numbers.duration(goals.service()) + " (RTO). "
-                + (goals.loss() == 0
-                        ? "No acknowledged write may be lost"
-                        : "Lost writes may be at most " + Numbers.duration(goals.loss()) + " old")
-                + " (RPO). A revocation must take effect in every region within "
-                + Numbers.duration(goals.revocation()) + ". An objective is confirmed if the trials show, at 95% "
-                + "confidence, that the system meets the objective at least 95% of the time.");
+        Goals goals = Goals.of(facts.header().objectives());
+        List<Criterion> used = subjects.stream().flatMap(one -> one.assessment().evaluation().objectives().stream())
+                .map(CriterionResult::criterion).filter(one -> one.role() == Criterion.Role.SERVICE_OBJECTIVE)
+                .distinct().toList();
+        section.text(used.isEmpty()
+                ? ""
+                : used.stream().map(one -> definition(one, goals)).collect(Collectors.joining(" "))
+                        + " An objective is confirmed if the trials show, at 95% confidence, that the system meets "
+                        + "the objective at least 95% of the time.");
         for (Subject subject : subjects) {
-            Grid grid = Grid.plain(subject.name() + ": " + DecisionTitle.status(subject.assessment()).text(), "Result",
+            Grid grid = Grid.plain(subject.name() + ": " + subject.assessment().status().text(), "Result",
                     "Worst case", "Confidence (95%)").styled("objectives");
-            Confidence.of(subject.assessment()).claims().forEach(claim -> grid.row(List.of(
-                    Value.of(subject.objective(claim)), result(claim), worst(subject.assessment(), claim),
-                    confidence(claim))));
+            for (CriterionResult objective : subject.assessment().evaluation().objectives()) {
+                objective.claims().forEach(claim -> grid.row(List.of(Value.of(subject.objective(claim)),
+                        result(claim), worst(subject.assessment(), claim), confidence(claim))));
+                if (objective.claims().isEmpty()) {
+                    grid.row(List.of(Value.of(Words.sentence(ObjectiveText.name(objective))),
+                            Value.of(Words.sentence(ObjectiveText.outcome(objective.outcome())))
+                                    .status(ObjectiveText.symbol(objective.outcome())),
+                            Value.of(Words.sentence(ObjectiveText.evidence(facts.header(), subject.cell(), objective))),
+                            Value.of("–")));
+                }
+            }
             section.grid(grid);
         }
-        if (subjects.size() < facts.decision().choices().size()) {
+        if (subjects.size() < facts.evaluation().assessments().size()) {
             section.note("The built-in node ran only as a reference, so this record does not assess it.");
         }
     }
 
+    private static String definition(Criterion objective, Goals goals) {
+        return switch (objective) {
+            case RTO -> "After a fault, the system must serve clients again within "
+                    + Numbers.duration(goals.service()) + " (RTO).";
+            case RPO -> goals.loss() == 0
+                    ? "No acknowledged write may be lost (RPO)."
+                    : "Lost writes may be at most " + Numbers.duration(goals.loss()) + " old (RPO).";
+            default -> "A revocation must take effect in every region within " + Numbers.duration(goals.revocation())
+                    + ".";
+        };
+    }
+
     private static Value result(Claim claim) {
-        String trials = Words.count(claim.trials(), "trial", "trials");
-        int met = claim.trials() - claim.undecided();
-        if (claim.misses() > 0) {
-            return Value.of("Missed in " + claim.misses() + " of " + trials).status(Status.MISSES_OBJECTIVE);
-        }
-        if (met == 0) {
-            return Value.of(claim.trials() == 0 ? "Not tested" : "Undecided in " + trials).status(Status.UNKNOWN);
-        }
-        return Value.of("Met in " + met + " of " + trials)
-                .status(claim.status() == Confidence.Status.MET ? Status.PASS : Status.PROVISIONAL)
-                .note(claim.undecided() == 0 ? "" : claim.undecided() + " undecided");
+        String trials = " of " + Words.count(claim.trials(), "trial", "trials");
+        return Value.of(switch (claim.outcome()) {
+            case MISSED -> "Missed in " + claim.misses() + trials;
+            case UNDECIDED -> "Undecided in " + claim.undecided() + trials;
+            case MET, CONFIRMED -> "Met in " + (claim.trials() - claim.undecided()) + trials;
+            default -> "Not tested";
+        }).status(ObjectiveText.symbol(claim.outcome()));
     }
 
     private static Value worst(Assessment product, Claim claim) {
         Lost lost = product.choice().lost();
         return Value.of(claim.trials() == 0 ? "–" : switch (claim.objective()) {
-            case RTO -> Words.longest(product.waits(claim.kinds().get(0)));
             case RPO -> Words.count(lost.writes(), "write", "writes") + " lost"
                     + (lost.writes() == 0 ? "" : ", up to " + Numbers.duration(lost.reach()) + " old");
-            case REVOCATION -> product.revocationDelay().longest() == 0
-                    ? "0 s"
-                    : Words.longest(product.revocationDelay());
+            default -> claim.observed().longest() == 0 ? "0 s" : Words.longest(claim.observed());
         });
     }
 

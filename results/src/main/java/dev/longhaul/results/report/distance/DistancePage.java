@@ -1,6 +1,7 @@
 package dev.longhaul.results.report.distance;
 
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.measure.summary.RttFigures;
@@ -16,7 +17,6 @@ import dev.longhaul.results.report.page.LinkNotes;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Setting;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.Collection;

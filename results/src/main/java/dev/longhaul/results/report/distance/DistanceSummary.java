@@ -1,13 +1,13 @@
 package dev.longhaul.results.report.distance;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.LinkTrouble.What;
 import dev.longhaul.results.measure.Pauses;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.RttFigures;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.Comparator;

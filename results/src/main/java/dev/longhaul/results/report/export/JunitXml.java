@@ -3,29 +3,43 @@ package dev.longhaul.results.report.export;
 import dev.longhaul.results.chart.Svg;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.Objective;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.page.VerdictWords;
+import dev.longhaul.results.report.page.ObjectiveText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * {@code junit.xml}: one test case for each suite and configuration, and one for each safety check. A violation or a
- * missed user objective is a failure, and a harness failure is an error. A case without a valid trial is skipped.
+ * {@code junit.xml}: one test case for each suite and configuration, and one for each service objective and safety
+ * check. A violation or a missed enforced objective is a failure. A harness failure or an enforced objective without a
+ * result is an error. A case without a valid trial is skipped.
  */
 @API(status = API.Status.INTERNAL)
 public final class JunitXml {
-    private record Case(String suite, String name, double seconds, String tag, String message) {}
+    private static final String OBJECTIVES = "Objectives";
+
+    private record Case(String suite, String name, double seconds, String tag, String message, String output) {
+        Case(String suite, String name, double seconds, String tag, String message) {
+            this(suite, name, seconds, tag, message, "");
+        }
+
+        Case with(Status verdict) {
+            return new Case(suite, name, seconds, tag, message, "Verdict: " + verdict.label());
+        }
+    }
 
     private JunitXml() {
     }
@@ -37,8 +51,10 @@ public final class JunitXml {
             facts.analysis.trials().stream().filter(t -> t.trial().cell().equals(cell.cell()))
                     .forEach(t -> t.trial().suites()
                             .forEach(suite -> trials.computeIfAbsent(suite, s -> new ArrayList<>()).add(t)));
-            trials.forEach((suite, own) -> suites.computeIfAbsent(suite, s -> new ArrayList<>())
-                    .add(test(facts, suite, cell, own)));
+            Stream.concat(trials.entrySet().stream().map(own -> test(facts, own.getKey(), cell, own.getValue())),
+                    otherObjectives(facts, cell, trials.keySet()))
+                    .forEach(one -> suites.computeIfAbsent(one.suite, s -> new ArrayList<>())
+                            .add(one.with(facts.status(cell))));
         }
         List<Case> checks = new ArrayList<>();
         facts.analysis.safety().checks().forEach(check -> checks.add(check(check)));
@@ -65,18 +81,25 @@ public final class JunitXml {
             return new Case(suite, name, seconds, "failure",
                     violations(violations));
         }
-        List<String> missed = cell.verdict().findings().stream()
-                .filter(f -> f.status() == Verdict.Status.MISSED && !f.simulated()
-                        && suite.equals(suite(f.metric())) && chosen(facts, f.metric()))
-                .map(f -> "Objective missed: " + objective(f))
-                .toList();
+        List<CriterionResult> objectives = facts.evaluation(cell).objectives().stream()
+                .filter(one -> suite.equals(suite(one.criterion()))).toList();
+        String missed = messages(facts, cell, objectives.stream().filter(CriterionResult::failsRun));
         if (!missed.isEmpty()) {
-            return new Case(suite, name, seconds, "failure", String.join("; ", missed));
+            return new Case(suite, name, seconds, "failure", missed);
         }
         if (trials.stream().anyMatch(t -> t.trial().outcome() == TrialRecord.Outcome.HARNESS_FAILED)) {
             String why = trials.stream().filter(t -> t.trial().outcome() == TrialRecord.Outcome.HARNESS_FAILED)
                     .findFirst().map(t -> t.trial().reason()).orElse("");
             return new Case(suite, name, seconds, "error", "Harness failure: " + why);
+        }
+        String open = messages(facts, cell, objectives.stream().filter(CriterionResult::leavesRunOpen));
+        if (!open.isEmpty()) {
+            return new Case(suite, name, seconds, "error", open);
+        }
+        if (trials.stream().anyMatch(t -> t.trial().kind() == TrialKind.SCHEDULE)
+                && !facts.evaluation(cell).result(Criterion.SCHEDULES).orElseThrow().met()) {
+            return new Case(suite, name, seconds, "error",
+                    "A schedule did not run as planned, or the cluster did not recover from it");
         }
         boolean none = trials.stream().noneMatch(t -> t.trial().valid() && !unmeasured(t.trial()));
         String skipped = none
@@ -98,15 +121,24 @@ public final class JunitXml {
             return "No trial was timed precisely enough to count"
                     + (facts.analysis.machine().busy() ? ", because the host was busy" : "");
         }
-        return cell.verdict().findings().stream()
-                .filter(f -> f.status() == Verdict.Status.NOT_MEASURED && suite.equals(suite(f.metric()))
-                        && chosen(facts, f.metric()))
-                .map(f -> "Too few trials to check the objective: " + objective(f))
-                .collect(Collectors.joining("; "));
+        return "";
     }
 
-    private static String objective(Verdict.Finding finding) {
-        return VerdictWords.limit(finding.metric(), finding.limit()) + ". Result: " + VerdictWords.finding(finding);
+    /** Returns a case for each objective that no suite's case covers. Only one that is met passes. */
+    private static Stream<Case> otherObjectives(Facts facts, CellResult cell, Set<String> suites) {
+        return facts.evaluation(cell).objectives().stream()
+                .filter(one -> !suites.contains(suite(one.criterion()))
+                        && (one.limit().chosen() || !one.claims().isEmpty()))
+                .map(one -> new Case(OBJECTIVES, cell.cell().label() + ": " + one.criterion().key(), 0,
+                        one.failsRun() ? "failure" : one.leavesRunOpen() ? "error" : one.met() ? "" : "skipped",
+                        messages(facts, cell, Stream.of(one)) + (one.limit().enforced() ? "" : " Not enforced.")));
+    }
+
+    private static String messages(Facts facts, CellResult cell, Stream<CriterionResult> objectives) {
+        return objectives
+                .map(one -> "Objective " + ObjectiveText.outcome(one.outcome()) + ": " + ObjectiveText.name(one)
+                        + ". Result: " + ObjectiveText.evidence(facts.header(), cell.cell(), one) + ".")
+                .collect(Collectors.joining(" "));
     }
 
     private static String violations(List<Violation> all) {
@@ -130,18 +162,13 @@ public final class JunitXml {
         };
     }
 
-    private static boolean chosen(Facts facts, Verdict.Metric metric) {
-        return facts.analysis.objectives().stream().filter(Objective::chosen).anyMatch(o -> o.metric() == metric);
-    }
-
     /** The suite whose test case an objective belongs to. */
-    private static String suite(Verdict.Metric metric) {
-        return switch (metric) {
-            case VIOLATIONS -> "SplitBrain";
-            case LEADERLESS_SHARE, SPURIOUS_PER_DAY, QUIET_TIME -> "ElectionFrequency";
-            case TIME_TO_LEADER, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, TIME_TO_FIRST_WRITE, SINGLE_POINTS ->
-                "TimeToLeader";
+    private static String suite(Criterion objective) {
+        return switch (objective) {
+            case SPURIOUS_ELECTIONS -> "ElectionFrequency";
+            case TIME_TO_LEADER, TIME_TO_FIRST_WRITE -> "TimeToLeader";
             case WRITE_FACTOR -> "WriteLatency";
+            default -> OBJECTIVES;
         };
     }
 
@@ -157,11 +184,13 @@ public final class JunitXml {
     private static String write(Case c) {
         String start = "    <testcase" + attribute("classname", "dev.longhaul." + c.suite) + attribute("name", c.name)
                 + attribute("time", seconds(c.seconds));
-        return c.tag.isEmpty()
-                ? start + "/>\n"
-                : start + ">\n      <" + c.tag + attribute("message", c.message) + ">" + Svg.escape(c.message) + "</"
-                        + c.tag
-                        + ">\n    </testcase>\n";
+        String body = (c.tag.isEmpty() ? "" : element(c.tag, attribute("message", c.message), c.message))
+                + (c.output.isEmpty() ? "" : element("system-out", "", c.output));
+        return start + (body.isEmpty() ? "/>\n" : ">\n" + body + "    </testcase>\n");
+    }
+
+    private static String element(String tag, String attributes, String text) {
+        return "      <" + tag + attributes + ">" + Svg.escape(text) + "</" + tag + ">\n";
     }
 
     private static String seconds(double seconds) {

@@ -90,6 +90,7 @@ public final class MetricsJson {
         node.put("toleratedPause", cell.toleratedPause());
         clock(node, cell.clockError());
         node.set("verdict", verdict(cell.verdict()));
+        EvaluationExport.addTo(node, facts, cell);
         ObjectNode trials = node.putObject("trials");
         cell.trials().forEach((kind, c) -> trials.putObject(kind.name()).put("planned", c.planned()).put("run", c.run())
                 .put("valid", c.valid()).put("censored", c.censored()).put("failedToStart", c.failedToStart())
@@ -115,8 +116,8 @@ public final class MetricsJson {
         RecoveryExport.addTo(node, facts, cell.cell());
         DataSizeExport.addTo(node, facts, cell.cell());
         if (facts.products()) {
-            facts.decision().choices().stream().filter(choice -> choice.cell().cell().equals(cell.cell()))
-                    .forEach(choice -> MetricsDecision.add(node, choice));
+            facts.evaluation().assessments().stream().filter(one -> one.cell().equals(cell.cell()))
+                    .forEach(one -> MetricsDecision.add(node, one.choice()));
         }
         if (cell.twin().isPresent()) {
             node.set("twin", MetricsTwin.of(cell.twin().get()));

@@ -36,7 +36,8 @@ public final class SummaryCsv {
             "same_term_leaders", "stale_reads", "lost_writes", "backend", "clock_error_ms", "clients_cut_off");
     public static final List<String> HEAD = Stream
             .of(REAL.stream(), SummaryTwin.HEAD.stream(), SummaryClients.HEAD.stream(), Stream.of("system"),
-                    SummaryDowntime.HEAD.stream(), RecoveryExport.HEAD.stream(), DataSizeExport.HEAD.stream())
+                    SummaryDowntime.HEAD.stream(), RecoveryExport.HEAD.stream(), DataSizeExport.HEAD.stream(),
+                    EvaluationExport.head())
             .flatMap(names -> names).toList();
 
     private SummaryCsv() {
@@ -61,6 +62,7 @@ public final class SummaryCsv {
             row.addAll(SummaryDowntime.of(facts, cell));
             row.addAll(RecoveryExport.row(facts, cell.cell()));
             row.addAll(DataSizeExport.row(facts, cell.cell()));
+            row.addAll(EvaluationExport.row(facts, cell));
             out.append(Csv.row(row));
         }
         return out.toString();

@@ -1,8 +1,8 @@
 package dev.longhaul.results.report.export;
 
-import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Interruption.Clients;
 import dev.longhaul.results.decision.Interruptions;
+import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.TrialKind;

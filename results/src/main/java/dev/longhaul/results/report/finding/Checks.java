@@ -5,11 +5,13 @@ import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.check.TrialCheck;
 import dev.longhaul.results.check.Violation;
-import dev.longhaul.results.decision.Assessment;
 import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Confidence;
-import dev.longhaul.results.decision.Confidence.Claim;
 import dev.longhaul.results.decision.Withdrawn;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Confidence;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
@@ -22,6 +24,7 @@ import dev.longhaul.results.record.TransferRecord.Keys;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
@@ -48,7 +51,7 @@ final class Checks {
         this.subject = subject;
         assessment = subject.assessment();
         choice = assessment.choice();
-        confidence = Confidence.of(assessment);
+        confidence = assessment.confidence();
         subject.facts().analysis.trials().stream().map(TrialResult::trial)
                 .filter(trial -> trial.cell().equals(subject.cell()))
                 .forEach(trial -> trials.put(trial.trial(), trial));
@@ -62,20 +65,14 @@ final class Checks {
         Stream.of(TrialKind.values()).filter(TrialKind::movesData).forEach(checks::lostKeys);
         checks.choice.cell().project().ifPresent(checks::singlePoints);
         checks.verdict();
-        Assessment.FAULTS.forEach(checks::rto);
+        Stream.concat(Assessment.FAULTS.stream(), Stream.of(TrialKind.values())).distinct().forEach(checks::rto);
+        checks.assessment.evaluation().objectives().forEach(checks::tuningObjective);
         Assessment.FAULTS.forEach(checks::unresumed);
         checks.revocation();
         checks.choice.cell().splitBrain().forEach(checks::staleLeader);
         checks.noRecovery();
         subject.facts().figures(subject.cell()).recoveries().forEach(checks::slowRecovery);
         Assessment.FAULTS.forEach(checks::manualSteps);
-        return checks.all;
-    }
-
-    /** Returns the checks of the evidence itself. */
-    static List<Check> gaps(Subject subject) {
-        Checks checks = new Checks(subject);
-        checks.gaps();
         return checks.all;
     }
 
@@ -97,9 +94,10 @@ final class Checks {
                 : lost.found("Lost writes: " + subject.kind(kind),
                         Words.count(lossy.stream().mapToLong(TrialCheck::violations).sum(), "acknowledged write was",
                                 "acknowledged writes were") + " lost" + where(lossy, lost)
-                                + (choice.loss(assessment.goals()) == Choice.Status.KEPT
-                                        ? " The loss is within the RPO."
-                                        : ""),
+                                + (assessment.evaluation().result(Criterion.RPO).filter(CriterionResult::met)
+                                        .isPresent()
+                                                ? " The loss is within the RPO."
+                                                : ""),
                         "Acknowledge a write only after a second region has stored it, by synchronous replication or "
                                 + "a quorum that spans regions. Never promote a replica that is behind."));
         List<CheckResult> others = safety.checks().stream().filter(one -> !one.name().equals(Safety.NOTHING_LOST))
@@ -173,30 +171,48 @@ final class Checks {
     /** Covers a failed verdict that no earlier check explains. */
     private void verdict() {
         long valid = trials.values().stream().filter(TrialRecord::valid).count();
-        boolean failed = assessment.grade() == Assessment.Grade.FAIL || assessment.grade() == Assessment.Grade.UNSAFE;
+        boolean failed = assessment.status().rejects();
         if (failed && all.stream().allMatch(check -> check.problem().isEmpty())) {
             all.add(Check.of("verdict", Math.max(1, valid)).found("The cluster does not work in this topology",
                     Words.sentence(VerdictWords.reason(subject.facts(), choice.cell())) + ".",
                     "Place the voters so that a quorum survives the loss of any region, and set the election timeout "
                             + "well above the longest RTT. “longhaul advise” recommends a timeout."));
-        } else if (!failed && assessment.grade() != Assessment.Grade.UNKNOWN) {
+        } else if (!failed && assessment.status() != Status.UNKNOWN) {
             all.add(Check.of("verdict", valid));
         }
     }
 
     private void rto(TrialKind fault) {
-        confidence.claim(Confidence.Objective.RTO, fault).ifPresent(claim -> {
-            Sample waits = assessment.waits(fault);
+        confidence.claim(Criterion.RTO, fault).ifPresent(claim -> {
+            Sample waits = claim.observed();
             long limit = assessment.goals().service();
             Check check = Check.of(name("rto", fault), claim.trials() - claim.undecided()).against(waits.longest(),
                     limit);
-            all.add(claim.misses() == 0
+            all.add(!missedRto(fault)
                     ? check
                     : check.found("RTO missed: " + subject.kind(fault),
                             "Clients waited longer than the RTO of " + Numbers.duration(limit) + " in " + claim.misses()
                                     + " of " + trials(claim.trials()) + ". Longest wait: " + Words.longest(waits) + ".",
                             rtoRemedy(fault, waits)));
         });
+    }
+
+    private boolean missedRto(TrialKind fault) {
+        return assessment.claims(Criterion.RTO).stream()
+                .anyMatch(one -> one.kinds().contains(fault) && one.misses() > 0);
+    }
+
+    /** The name includes the limit, so that a retest with a looser one does not fix the finding. */
+    private void tuningObjective(CriterionResult result) {
+        if (result.claims().isEmpty() && (result.met() || result.missed())) {
+            Check check = Check.of("objective-" + Facts.slug(ObjectiveText.name(result)),
+                    trials.values().stream().filter(TrialRecord::valid).count());
+            all.add(result.met()
+                    ? check
+                    : check.found(Words.sentence(ObjectiveText.result(result)),
+                            Words.sentence(VerdictWords.finding(result.finding().orElseThrow())) + ".",
+                            "Test other timeouts or a topology with shorter RTTs. “longhaul advise” compares them."));
+        }
     }
 
     /** A trial that ends before the RTO is no miss, but an outage that it never saw end must not go unmentioned. */
@@ -207,7 +223,7 @@ final class Checks {
         Check check = Check.of(name("no-failover", fault), waits.size());
         if (open.isEmpty()) {
             all.add(check);
-        } else if (times.longest() >= SlowRecovery.SLOW && assessment.missedRto(fault) == 0) {
+        } else if (times.longest() >= SlowRecovery.SLOW && !missedRto(fault)) {
             all.add(check.found("Writes did not resume: " + subject.kind(fault),
                     "Clients still could not write when the observation ended in " + open.size() + " of "
                             + trials(waits.size()) + ". Longest wait: " + Words.longest(times) + ".",
@@ -238,7 +254,7 @@ final class Checks {
                     boolean open = regions.stream().anyMatch(one -> one.honoured().censoredCount() > 0);
                     int n = regions.stream().mapToInt(one -> one.honoured().n()).max().orElseThrow();
                     Check check = Check.of(name, open && longest <= limit ? 0 : n).against(longest, limit);
-                    all.add(longest <= limit ? check : staleRevocation(check, worst));
+                    all.add(assessment.misses(worst) ? staleRevocation(check, worst) : check);
                 });
     }
 
@@ -331,40 +347,5 @@ final class Checks {
                         "Automate the steps. Otherwise, put them in a runbook, rehearse it, and add the on-call "
                                 + "response time to the downtime."))
                 .orElse(check));
-    }
-
-    /** A gap has no trials. A run that closes it counts as one, which is enough to fix the finding. */
-    private void gaps() {
-        List<Claim> untested = confidence.claims().stream().filter(claim -> claim.trials() == 0).toList();
-        List<Claim> open = confidence.claims().stream()
-                .filter(claim -> claim.trials() > 0 && claim.misses() == 0 && claim.status() == Confidence.Status.OPEN)
-                .toList();
-        Check tested = Check.of("untested", untested.isEmpty() ? 1 : 0);
-        all.add(untested.isEmpty()
-                ? tested
-                : tested.found("Objectives not tested", "No trial tested: " + objectives(untested) + ".",
-                        "Run the missing trials with -Dadd and a larger -Dbudget. If Longhaul cannot run them for "
-                                + "this system, test the objective by other means."));
-        Check certain = Check.of("uncertain", open.isEmpty() && untested.isEmpty() ? 1 : 0);
-        all.add(open.isEmpty()
-                ? certain
-                : certain.found("Objectives not yet confirmed",
-                        "No trial missed these objectives, but the trials are too few for 95% confidence: "
-                                + objectives(open) + ".",
-                        "Add trials with -Dadd and --until-confident. If there are no misses, confirming an objective "
-                                + "takes at most another "
-                                + trials(open.stream().mapToInt(Claim::moreTrials).max().orElseThrow()) + "."));
-        choice.cell().project().ifPresent(project -> {
-            Check covered = Check.of("untested-services", ServiceText.untested(project).isEmpty() ? 1 : 0);
-            all.add(ServiceText.untested(project).isEmpty()
-                    ? covered
-                    : covered.found("Faults not tested",
-                            ServiceText.untested(project) + ", so a single point of failure may have been missed.",
-                            "Repeat the run with every fault and a larger -Dbudget."));
-        });
-    }
-
-    private String objectives(List<Claim> claims) {
-        return claims.stream().map(subject::objective).collect(Collectors.joining("; "));
     }
 }

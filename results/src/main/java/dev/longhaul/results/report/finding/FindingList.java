@@ -87,7 +87,8 @@ public record FindingList(List<Entry> entries) {
     public static FindingList of(Facts facts, Optional<Baseline> baseline) {
         Map<String, List<Checked>> checks = new LinkedHashMap<>();
         List<Subject> subjects = Subject.of(facts);
-        for (Function<Subject, List<Check>> part : List.<Function<Subject, List<Check>>>of(Checks::of, Checks::gaps)) {
+        for (Function<Subject, List<Check>> part : List.<Function<Subject, List<Check>>>of(Checks::of,
+                EvidenceGaps::of)) {
             subjects.forEach(subject -> part.apply(subject).forEach(check -> checks
                     .computeIfAbsent(subject.id(check), id -> new ArrayList<>()).add(new Checked(subject, check))));
         }

@@ -1,8 +1,8 @@
 package dev.longhaul.results.report.finding;
 
-import dev.longhaul.results.decision.Assessment;
-import dev.longhaul.results.decision.Confidence;
-import dev.longhaul.results.decision.Ranking;
+import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.evaluation.Confidence;
+import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.RunHeader;
@@ -24,7 +24,7 @@ import org.apiguardian.api.API;
 public record Subject(Facts facts, Assessment assessment, String topology, String name) {
     /** Returns the products of a run, or the built-in node if the run has no products. */
     public static List<Subject> of(Facts facts) {
-        List<Ranking> rankings = Ranking.of(facts.header(), facts.decision());
+        List<Ranking> rankings = facts.evaluation().rankings();
         ChoiceNames names = new ChoiceNames(facts.header());
         return rankings.stream()
                 .flatMap(ranking -> (facts.products() ? ranking.products() : ranking.references()).stream()
@@ -60,7 +60,7 @@ public record Subject(Facts facts, Assessment assessment, String topology, Strin
         return switch (claim.objective()) {
             case RTO -> "RTO, " + kind(claim.kinds().get(0));
             case RPO -> "RPO";
-            case REVOCATION -> "Revocation";
+            default -> "Revocation";
         };
     }
 

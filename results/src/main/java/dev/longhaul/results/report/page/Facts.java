@@ -1,15 +1,16 @@
 package dev.longhaul.results.report.page;
 
-import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Interruptions;
 import dev.longhaul.results.decision.OwnState;
+import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.evaluation.RunEvaluation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.Recommendation;
 import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.measure.summary.KeyFigures;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
@@ -32,7 +33,7 @@ public final class Facts {
     private final List<Setting> settings;
     private final List<String> systems;
     private final List<String> protections;
-    private Decision decision;
+    private RunEvaluation evaluation;
     private Map<Cell, KeyFigures> figures;
     private Set<Cell> ownState;
 
@@ -79,10 +80,17 @@ public final class Facts {
         return systems;
     }
 
-    /** Returns the figures by which products are compared. */
-    public Decision decision() {
-        decision = decision == null ? Decision.of(analysis) : decision;
-        return decision;
+    public RunEvaluation evaluation() {
+        evaluation = evaluation == null ? new RunEvaluation(analysis) : evaluation;
+        return evaluation;
+    }
+
+    public Evaluation evaluation(CellResult configuration) {
+        return evaluation().of(configuration.cell());
+    }
+
+    public Status status(CellResult configuration) {
+        return evaluation(configuration).status();
     }
 
     /** Returns the downtime of each trial; empty if no trial had both a failure and clients. */
@@ -188,28 +196,44 @@ public final class Facts {
     public Optional<CellResult> recommended(String world) {
         return products() || severalFills()
                 ? Optional.empty()
-                : analysis.recommendations().stream().filter(r -> r.world().equals(world)).findFirst()
-                        .flatMap(Recommendation::cell).flatMap(analysis::cell);
+                : evaluation().best(world, any -> true).flatMap(analysis::cell);
+    }
+
+    /** Returns whether the run compares election timeouts of the built-in node. */
+    public boolean comparesTimeouts() {
+        return !products() && !severalFills() && !ScenarioFigures.onlySchedules(analysis);
+    }
+
+    /** Returns the configurations that a first screen is about: one setting for each topology, or all products. */
+    public List<CellResult> featured() {
+        if (comparesTimeouts()) {
+            return worlds.stream().flatMap(topology -> featured(topology).stream()).toList();
+        }
+        return evaluation().rankings().stream()
+                .flatMap(ranking -> (products() ? ranking.products() : ranking.references()).stream())
+                .map(one -> one.choice().cell()).toList();
+    }
+
+    /** Returns the recommended configuration, or else the one with the longest timeouts that did not fail. */
+    private Optional<CellResult> featured(String topology) {
+        List<CellResult> tested = usual(topology);
+        return recommended(topology)
+                .or(() -> tested.stream().filter(result -> !rejected(result)).reduce((shorter, longer) -> longer))
+                .or(() -> tested.stream().reduce((shorter, longer) -> longer));
     }
 
     public boolean isRecommended(Cell cell) {
         return recommended(cell.world()).filter(c -> c.cell().equals(cell)).isPresent();
     }
 
-    /** Returns whether the verdict allows the setting to be used. */
-    public static boolean usable(CellResult cell) {
-        return cell.verdict().kind().usable();
-    }
-
     /** Returns whether the verdict is Fail or Unsafe. */
-    public static boolean rejected(CellResult cell) {
-        Verdict.Kind kind = cell.verdict().kind();
-        return kind == Verdict.Kind.UNFIT || kind == Verdict.Kind.UNSAFE;
+    public boolean rejected(CellResult cell) {
+        return status(cell).rejects();
     }
 
     /** Returns whether every setting tested in a topology failed. A setting without a verdict has not failed. */
     public boolean allRejected(String world) {
-        return !usual(world).isEmpty() && usual(world).stream().allMatch(Facts::rejected);
+        return !usual(world).isEmpty() && usual(world).stream().allMatch(this::rejected);
     }
 
     /** Returns whether a topology has nodes in more than one region or zone. */

@@ -1,6 +1,7 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
@@ -107,7 +108,8 @@ public final class Value {
     }
 
     String cssClass() {
-        return ((status == null ? "" : status.cssClass()) + (highlighted ? " pick" : "") + (missing ? " missing" : "")
+        return ((status == null ? "" : status.key().replace('_', '-')) + (highlighted ? " pick" : "")
+                + (missing ? " missing" : "")
                 + (indented ? " sub" : ""))
                 .strip();
     }

@@ -1,6 +1,10 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Sample;
@@ -8,7 +12,6 @@ import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -20,19 +23,13 @@ public final class VerdictWords {
     }
 
     /** Returns the verdict with its symbol: "✓ Pass", "✕ Fail (simulated)". */
-    public static String signed(CellResult result) {
-        return Status.of(result).text() + simulated(result);
-    }
-
-    /** Returns the verdict for use inside a sentence: "provisional pass". */
-    public static String verdict(CellResult result) {
-        return Status.of(result).label().toLowerCase(Locale.ROOT) + simulated(result);
+    public static String signed(Evaluation evaluation) {
+        return evaluation.status().text() + simulated(evaluation);
     }
 
     /** Marks a verdict that the real trials alone could not give. */
-    public static String simulated(CellResult result) {
-        return result.verdict().simulated() && result.verdict().kind() != Verdict.Kind.NOT_ENOUGH_DATA
-                && result.verdict().kind() != Verdict.Kind.UNSAFE ? " (simulated)" : "";
+    public static String simulated(Evaluation evaluation) {
+        return evaluation.simulated() ? " (simulated)" : "";
     }
 
     /** Returns the name of a metric. */
@@ -50,14 +47,6 @@ public final class VerdictWords {
             case QUIET_TIME -> "steady state observed";
             case SINGLE_POINTS -> "single points of failure";
         };
-    }
-
-    /** Returns the names of the metrics for which a provisional pass has too little evidence. */
-    public static List<String> unconfirmed(CellResult result) {
-        return result.verdict().findings().stream()
-                .filter(finding -> result.verdict().kind() == Verdict.Kind.NOTHING_AGAINST
-                        && finding.status() == Verdict.Status.NOT_MEASURED)
-                .map(finding -> metric(finding.metric())).distinct().toList();
     }
 
     private static String value(Verdict.Metric metric, double value) {
@@ -136,16 +125,22 @@ public final class VerdictWords {
 
     /** Returns the reason for a verdict in a few words, for a tile. {@link #decided} gives the evidence. */
     public static String reason(Facts facts, CellResult result) {
-        Verdict.Finding finding = result.verdict().deciding();
-        if (finding.metric() == Verdict.Metric.SINGLE_POINTS) {
-            return decided(result);
+        Evaluation evaluation = facts.evaluation(result);
+        Status status = evaluation.status();
+        if (status == Status.FRAGILE) {
+            return "a " + Numbers.duration(result.toleratedPause()) + " pause risks an election";
         }
-        return switch (Status.of(result)) {
-            case FRAGILE -> "a " + Numbers.duration(result.toleratedPause())
-                    + " pause risks an election";
-            case PASS, PROVISIONAL, CONTROL -> result.timeToLeader().isEmpty()
+        if (status.passes() || status == Status.CONTROL) {
+            return result.timeToLeader().isEmpty()
                     ? "no objective missed"
                     : "new leader in " + Words.middle(result.timeToLeader());
+        }
+        CriterionResult deciding = evaluation.deciding().orElseThrow();
+        if (!explains(deciding)) {
+            return decided(evaluation);
+        }
+        Verdict.Finding finding = deciding.finding().orElseThrow();
+        return switch (status) {
             case UNKNOWN -> finding.metric() == Verdict.Metric.QUIET_TIME
                     || finding.metric() == Verdict.Metric.LEADERLESS_SHARE
                             ? "steady state too short"
@@ -155,7 +150,7 @@ public final class VerdictWords {
                     : metric(finding.metric())) + ": " + (finding.beyond() ? "over " : "")
                     + value(finding.metric(), finding.value()) + " (limit "
                     + value(finding.metric(), finding.limit()).replace(" per day", "") + ")";
-            case FAIL, UNSAFE -> failure(facts, result, finding);
+            default -> failure(facts, result, finding);
         };
     }
 
@@ -176,22 +171,41 @@ public final class VerdictWords {
     }
 
     /** Returns the evidence for a verdict. For a configuration that passes, that is the cost of a failover. */
-    public static String decided(CellResult result) {
-        Verdict.Kind kind = result.verdict().kind();
+    public static String decided(Evaluation evaluation) {
+        CellResult result = evaluation.configuration();
+        if (evaluation.deciding().isEmpty()) {
+            List<String> open = evaluation.objectives().stream().filter(CriterionResult::open).map(ObjectiveText::name)
+                    .toList();
+            return (evaluation.result(Criterion.STEADY_STATE).isPresent()
+                    ? failover(result)
+                    : evaluation.result(Criterion.REGIONS_SERVED).flatMap(CriterionResult::finding)
+                            .map(VerdictWords::finding).orElse("no objective missed"))
+                    + (open.isEmpty() ? "" : "; not confirmed: " + Words.list(open));
+        }
+        CriterionResult deciding = evaluation.deciding().get();
+        if (explains(deciding)) {
+            Verdict.Finding finding = deciding.finding().orElseThrow();
+            return finding(finding) + (deciding.missed()
+                    ? simulatedFailures(result, finding)
+                    : Double.isNaN(finding.value()) ? "" : ": too little for a verdict");
+        }
+        return switch (deciding.criterion()) {
+            case SAFETY -> "a safety check failed";
+            case SINGLE_POINTS -> ServiceText.singlePoints(result.project().orElseThrow());
+            case SCHEDULES -> deciding.missed() ? "no recovery after a schedule" : "a schedule did not run as planned";
+            case DOWNTIME_OBSERVED -> "too little downtime data to judge the RTO";
+            default -> ObjectiveText.result(deciding);
+        };
+    }
+
+    /** Returns whether a result's finding is all that a reader needs. */
+    private static boolean explains(CriterionResult result) {
+        return result.finding().isPresent() && result.criterion() != Criterion.SINGLE_POINTS
+                && !(result.open() && result.criterion().isObjective());
+    }
+
+    private static String failover(CellResult result) {
         Verdict.Finding finding = result.verdict().deciding();
-        if (finding.metric() == Verdict.Metric.SINGLE_POINTS) {
-            return ServiceText.singlePoints(result.project().orElseThrow());
-        }
-        if (kind == Verdict.Kind.NOT_ENOUGH_DATA) {
-            return finding(finding) + (Double.isNaN(finding.value()) ? "" : ": too little for a verdict");
-        }
-        if (kind != Verdict.Kind.FITS && kind != Verdict.Kind.NOTHING_AGAINST) {
-            return finding(finding) + simulatedFailures(result, finding);
-        }
-        if (result.leaderless()) {
-            return result.verdict().findings().stream().filter(one -> one.metric() == Verdict.Metric.SERVED_AGAIN)
-                    .map(VerdictWords::finding).findFirst().orElseThrow();
-        }
         Sample failovers = result.timeToLeader();
         return (failovers.isEmpty()
                 ? "time to leader was not measured"

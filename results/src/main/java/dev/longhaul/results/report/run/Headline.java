@@ -1,16 +1,16 @@
 package dev.longhaul.results.report.run;
 
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.Verdict;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.HarnessNotes;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Setting;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.recovery.SlowRecovery;
@@ -36,6 +36,10 @@ public final class Headline {
 
     /** Returns the title of the report, such as "Use 800-1200 ms election timeouts". */
     public static String of(Facts facts) {
+        return ObjectiveText.append(answer(facts), facts);
+    }
+
+    private static String answer(Facts facts) {
         Optional<String> violation = SafetySummary.worst(facts);
         Optional<String> failure = HarnessNotes.title(facts.header());
         if (facts.analysis.trials().isEmpty()) {
@@ -63,7 +67,7 @@ public final class Headline {
 
     private static String unsafeProducts(Facts facts) {
         List<String> names = facts.analysis.cells().stream()
-                .filter(result -> (facts.products() || facts.severalFills()) && Status.of(result) == Status.UNSAFE)
+                .filter(result -> (facts.products() || facts.severalFills()) && facts.status(result) == Status.UNSAFE)
                 .map(result -> new ChoiceNames(facts.header()).of(result.cell())).distinct().toList();
         return names.isEmpty() ? "" : " (" + Words.list(names) + ")";
     }
@@ -71,7 +75,7 @@ public final class Headline {
     /** Returns whether no configuration got a verdict from real trials, because of other programs. */
     private static boolean tooBusy(Facts facts) {
         return facts.analysis.machine().busy() && facts.analysis.cells().stream().allMatch(
-                result -> result.verdict().kind() == Verdict.Kind.NOT_ENOUGH_DATA || result.verdict().simulated());
+                result -> facts.status(result) == Status.UNKNOWN || facts.evaluation(result).simulated());
     }
 
     private static String settings(Facts facts) {
@@ -91,17 +95,21 @@ public final class Headline {
     private static String answer(Facts facts, String topology) {
         Optional<CellResult> best = facts.recommended(topology);
         if (best.isEmpty()) {
+            List<Status> tested = facts.usual(topology).stream().map(facts::status).toList();
+            if (tested.contains(Status.MISSES_OBJECTIVE) && !tested.contains(Status.UNKNOWN)) {
+                return "no tested setting meets the objectives%s";
+            }
             return facts.allRejected(topology)
                     ? "no tested setting works%s"
                     : tooBusy(facts) ? "" : "not enough data to recommend a setting%s";
         }
         String timeouts = timeouts(facts, best.get().cell()).replace("%", "%%");
         boolean alone = facts.usual(topology).size() == 1;
-        return switch (Status.of(best.get())) {
+        return switch (facts.status(best.get())) {
             case MISSES_OBJECTIVE -> timeouts + (alone ? "" : " are best but") + " miss an objective%s";
             case FRAGILE -> timeouts + (alone ? " work" : " are best") + "%s, but are fragile";
             default -> alone ? timeouts + " work%s" : "use " + timeouts + "%s";
-        } + (best.get().verdict().simulated() ? " (based on simulation only)" : "");
+        } + (facts.evaluation(best.get()).simulated() ? " (based on simulation only)" : "");
     }
 
     private static String timeouts(Facts facts, Cell cell) {
@@ -122,17 +130,17 @@ public final class Headline {
             return "";
         }
         List<String> decisive = facts.worlds().stream().filter(topology -> others(facts, topology).findAny().isPresent()
-                && others(facts, topology).allMatch(Facts::rejected)).toList();
+                && others(facts, topology).allMatch(facts::rejected)).toList();
         if (!decisive.isEmpty()) {
             return "Every other setting tested in " + Words.list(decisive) + " fails.";
         }
-        List<Status> others = facts.worlds().stream().flatMap(topology -> others(facts, topology)).map(Status::of)
+        List<Status> others = facts.worlds().stream().flatMap(topology -> others(facts, topology)).map(facts::status)
                 .toList();
         if (others.isEmpty() || others.contains(Status.UNKNOWN)) {
             return "";
         }
         return others.contains(Status.PASS) || others.contains(Status.PROVISIONAL)
-                || best.stream().map(Status::of).anyMatch(others::contains)
+                || best.stream().map(facts::status).anyMatch(others::contains)
                         ? "Longhaul ranks settings by objectives met, then tolerance of pauses, then failover speed."
                         : "Every other setting tested is fragile, misses an objective or fails.";
     }

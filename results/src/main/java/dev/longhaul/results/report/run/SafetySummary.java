@@ -2,12 +2,12 @@ package dev.longhaul.results.report.run;
 
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.summary.ViolationGroup;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.section.ViolationText;

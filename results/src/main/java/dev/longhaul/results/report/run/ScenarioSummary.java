@@ -3,6 +3,7 @@ package dev.longhaul.results.report.run;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Schedules;
@@ -10,6 +11,7 @@ import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
@@ -57,6 +59,7 @@ final class ScenarioSummary {
                     "Trial " + trial.trial() + (trial.valid() ? ": " + Words.outcome(trial.outcome()) : " is invalid")
                             + (trial.reason().isEmpty() ? "." : " (" + trial.reason() + ").")));
         }
+        ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), "objectives");
         if (trials.size() > 1) {
             top.table("Schedules", table(facts));
             top.text("The tables below describe trial " + trial.trial() + " (" + facts.label(trial.cell())
@@ -64,7 +67,8 @@ final class ScenarioSummary {
         }
         top.strip(SafetySummary.checks(facts));
         if (!shown.regions().isEmpty()) {
-            top.heading("What clients saw").grid(clients(shown));
+            top.heading("What clients saw").grid(clients(shown))
+                    .note("The RTO limits write and read downtime, except for clients that a fault isolates.");
         }
         long end = Math.max(trial.phases().to(), trial.phases().end());
         facts.world(trial.cell().world())

@@ -1,18 +1,18 @@
 package dev.longhaul.results.report.run;
 
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.report.Report;
-import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Setting;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
@@ -20,9 +20,7 @@ import dev.longhaul.results.report.recovery.KernelAdvice;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.section.ServiceSummary;
 import java.util.Comparator;
-import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The first screen of a run that compares timeouts or products. */
@@ -37,6 +35,7 @@ final class Summary {
     }
 
     void addTo(Section top) {
+        ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), "objectives");
         if (facts.soleProject().isPresent()) {
             new ServiceSummary(facts, facts.soleProject().get()).addTo(top);
             return;
@@ -44,7 +43,6 @@ final class Summary {
         if (facts.products() || facts.severalFills()) {
             products(top);
         } else {
-            confidence(top);
             costs(top);
             verdicts(top);
         }
@@ -61,7 +59,7 @@ final class Summary {
                 .sorted(Comparator.comparing(result -> result.cell().yardstick()))).toList();
         String only = facts.worlds().size() == 1 ? facts.worlds().get(0) : "";
         Grid grid = new CostTable(facts, rows).grid("System", result -> {
-            Status status = facts.products() ? DecisionTitle.status(facts, result.cell()) : Status.of(result);
+            Status status = facts.status(result);
             return Value.of(names.of(result.cell())).status(status)
                     .note((only.isEmpty() ? result.cell().world() + " · " : "") + status.label());
         });
@@ -75,50 +73,12 @@ final class Summary {
                 .text(": " + ServiceText.headline(result.project().orElseThrow()) + ".")).toList());
         if (facts.products()) {
             top.text(Prose.of("The ").link("decision page", Report.DECISION)
-                    .text(" judges each system against the RTO and RPO, for every kind of failure."));
+                    .text(" compares the systems for every kind of failure."));
         }
-    }
-
-    /** Says how much evidence supports a recommendation that passes in every topology. */
-    private void confidence(Section top) {
-        if (!statesConfidence()) {
-            return;
-        }
-        IntSummaryStatistics n = failovers();
-        boolean simulated = facts.backend().simulated();
-        top.text(new Prose().strong("Confidence:").text(" " + (n.getMin() == n.getMax() ? "" : n.getMin() + " to ")
-                + Words.count(n.getMax(), simulated ? "simulated failover" : "real failover",
-                        simulated ? "simulated failovers" : "real failovers")
-                + (n.getCount() > 1 ? " per topology. " : ". ")).figure(confirmation(), "objectives"));
-    }
-
-    private String confirmation() {
-        if (described().stream().map(Status::of).allMatch(Status.PASS::equals)) {
-            return "All objectives are confirmed.";
-        }
-        List<String> open = described().stream().flatMap(result -> VerdictWords.unconfirmed(result).stream())
-                .distinct().toList();
-        return open.isEmpty()
-                ? "No long simulation confirms the result."
-                : "Not yet confirmed: " + Words.list(open) + ".";
-    }
-
-    private boolean statesConfidence() {
-        return !facts.severalFills() && failovers().getMax() > 0
-                && described().stream().map(Status::of).allMatch(Status::passes);
-    }
-
-    private IntSummaryStatistics failovers() {
-        return described().stream().mapToInt(result -> facts.figures(result.cell()).timeToLeader().n())
-                .summaryStatistics();
-    }
-
-    private List<CellResult> described() {
-        return facts.worlds().stream().flatMap(topology -> described(topology).stream()).toList();
     }
 
     private void costs(Section top) {
-        List<CellResult> rows = described();
+        List<CellResult> rows = facts.featured();
         List<String> settings = rows.stream().map(result -> facts.text(result.cell())).distinct().toList();
         Grid grid = new CostTable(facts, rows).grid("Topology",
                 result -> Value.of(result.cell().world()).note(roundTrips(result.cell().world()))
@@ -127,14 +87,6 @@ final class Summary {
             top.heading("Cost of latency" + (settings.size() == 1 ? " with " + settings.get(0) + " timeouts" : ""))
                     .grid(grid);
         }
-    }
-
-    /** Returns the recommended configuration, or else the one with the longest timeouts that did not fail. */
-    private Optional<CellResult> described(String topology) {
-        List<CellResult> tested = facts.usual(topology);
-        return facts.recommended(topology)
-                .or(() -> tested.stream().filter(result -> !Facts.rejected(result)).reduce((shorter, longer) -> longer))
-                .or(() -> tested.stream().reduce((shorter, longer) -> longer));
     }
 
     private String roundTrips(String topology) {
@@ -159,20 +111,21 @@ final class Summary {
     }
 
     private Value tile(CellResult result, boolean crowded) {
-        Status status = Status.of(result);
+        Status status = facts.status(result);
         boolean recommended = facts.settings().size() > 1 && facts.isRecommended(result.cell());
-        return Value.of(status.label() + VerdictWords.simulated(result)).status(status).highlight(recommended)
+        return Value.of(status.label() + VerdictWords.simulated(facts.evaluation(result))).status(status)
+                .highlight(recommended)
                 .link("verdicts")
                 .note(recommended && status.passes()
                         ? "Recommended"
-                        : crowded && !Facts.rejected(result) ? "" : Words.sentence(VerdictWords.reason(facts, result)));
+                        : crowded && !facts.rejected(result) ? "" : Words.sentence(VerdictWords.reason(facts, result)));
     }
 
     private Prose legend() {
         Prose legend = Prose.of(("Times are medians. CI: 95% confidence interval. " + RecoveryText.caveat(facts))
                 .strip());
-        List<CellResult> shown = facts.products() ? List.of() : described();
-        if (shown.stream().map(Status::of).anyMatch(Status.PROVISIONAL::equals) && !statesConfidence()) {
+        List<CellResult> shown = facts.products() ? List.of() : facts.featured();
+        if (shown.stream().map(facts::status).anyMatch(Status.PROVISIONAL::equals)) {
             legend.text(" A pass is provisional if the run was too short to confirm every objective.");
         }
         if (shown.stream().anyMatch(result -> result.twin().filter(Twin::disagrees).isPresent())) {

@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.section;
 
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.KeyFigures;
@@ -9,7 +10,6 @@ import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FaultText;
 import dev.longhaul.results.report.page.Setting;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -95,10 +95,10 @@ record Configurations(Facts facts, boolean projects) {
         return Value.of(name(configuration.cell())).note(rejection(configuration));
     }
 
-    /** Returns "✕ Fail", "‼ Unsafe" or nothing. Whether a product fails is for the decision page to say. */
+    /** Returns "✕ Fail", "‼ Unsafe" or nothing. */
     String rejection(CellResult configuration) {
-        Status status = Status.of(configuration);
-        return status == Status.UNSAFE || status == Status.FAIL && !facts.products() ? status.text() : "";
+        Status status = facts.status(configuration);
+        return status.rejects() ? status.text() : "";
     }
 
     /** Returns "node 1 (eu-west-1)". */

@@ -11,7 +11,6 @@ import dev.longhaul.results.measure.TrafficRate;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
@@ -58,7 +57,7 @@ record ElectionsSection(Configurations run) {
             grid.row(List.of(run.label(one), Value.of(Numbers.count(rate.events())).note(during), real.tooShort()
                     ? Value.missing("Not measured")
                     : Value.of(Numbers.percent(real.leaderlessShare())).note("of " + Numbers.duration(real.nanos()))
-                            .note(real.excused() && Facts.usable(one) ? "(host stalls)" : "")));
+                            .note(real.excused() && !run.facts().rejected(one) ? "(host stalls)" : "")));
         }
         return grid;
     }

@@ -11,7 +11,6 @@ import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +68,7 @@ record FailoverSection(Configurations run) {
                     median.interval().low() / unit, median.interval().high() / unit, Double.NaN,
                     (Words.middle(sample) + ", n = " + sample.n() + " " + run.rejection(one)).strip()));
             data.row(run.name(one.cell()), Tables.quantile(sample.median()), Tables.size(sample),
-                    Status.of(one).text());
+                    run.facts().status(one).text());
         }
         String title = "Median time to leader";
         String description = "Each bar is the median time to leader of one configuration. A whisker shows the 95% "

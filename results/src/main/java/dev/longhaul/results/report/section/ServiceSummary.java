@@ -1,6 +1,7 @@
 package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
@@ -11,13 +12,11 @@ import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.Report;
-import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.ServiceText;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
@@ -42,12 +41,11 @@ public final class ServiceSummary {
 
     /** Adds the verdict, both tables and the safety results. */
     public void addTo(Section section) {
-        Status status = DecisionTitle.status(facts, figures.result().cell());
+        Status status = facts.status(figures.result());
         Prose verdict = new Prose().strong(status.text() + ".");
         if (project.singlePoints().isEmpty()) {
             section.text(verdict.text(" The ").link("decision page", Report.DECISION)
-                    .text(" checks these results against the RTO of "
-                            + Numbers.duration(facts.decision().goals().service()) + " and the RPO."));
+                    .text(" has the test record."));
         } else {
             section.error(verdict.text(" " + ServiceText.lowerBound(project)));
         }

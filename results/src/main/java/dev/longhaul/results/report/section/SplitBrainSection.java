@@ -2,6 +2,7 @@ package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.SplitBrain;
@@ -12,7 +13,6 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.Comparator;

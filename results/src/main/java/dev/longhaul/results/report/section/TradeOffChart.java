@@ -6,8 +6,6 @@ import dev.longhaul.results.chart.TradeChart;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
-import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +50,7 @@ final class TradeOffChart {
         for (Point point : points) {
             data.row(run.name(point.configuration().cell()), Tables.quantile(Optional.of(point.timeToLeader())),
                     Tables.count(point.timeToLeader().n()), Tables.perDay(point.spurious()),
-                    Tables.time(point.spurious().nanos()), Status.of(point.configuration()).text());
+                    Tables.time(point.spurious().nanos()), run.facts().status(point.configuration()).text());
         }
         String title = "The timeout trade-off: lower left is better" + (simulated ? " (simulated)" : "");
         String description = "Each point is one configuration. A hollow point marks a configuration that had no "
@@ -73,6 +71,7 @@ final class TradeOffChart {
         boolean none = point.spurious().events() == 0;
         return new TradeChart.Point(run.setting(one.cell()), run.color(one), run.facts().marker(one.cell()),
                 time.value() / Tables.SECOND, time.interval().low() / unit, time.interval().high() / unit,
-                none ? point.spurious().dailyInterval().high() : point.spurious().perDay(), none, !Facts.rejected(one));
+                none ? point.spurious().dailyInterval().high() : point.spurious().perDay(), none,
+                !run.facts().rejected(one));
     }
 }

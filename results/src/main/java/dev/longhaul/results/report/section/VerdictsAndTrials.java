@@ -2,6 +2,9 @@ package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Pauses;
 import dev.longhaul.results.measure.TrialError;
@@ -11,13 +14,12 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,20 +27,16 @@ import java.util.stream.Stream;
 record VerdictsAndTrials(Configurations run) {
     void write(Section method) {
         verdicts(method.details("verdicts", "Verdicts and symbols"));
-        method.details("objectives", "Objectives").list(run.facts().analysis.objectives().stream()
-                .filter(objective -> run.facts().soleProject().stream().allMatch(project -> project.verdict()
-                        .findings().stream().anyMatch(finding -> finding.metric() == objective.metric())))
-                .map(objective -> Prose.of(Words.sentence(VerdictWords.limit(objective.metric(), objective.limit()))
-                        + (objective.chosen() ? " (set for this run)" : " (default)")))
-                .toList()).text(Prose.of("Set an objective with ").code("-Dobjective.NAME=VALUE").text("."));
+        objectives(method.details("objectives", "Objectives"));
         method.details("trials", "Trials planned and run").table("Trials planned and run", trials());
         excluded(method);
     }
 
     private void verdicts(Section section) {
         Table verdicts = new Table("Configuration", "Verdict", "Deciding finding");
-        run.all().forEach(one -> verdicts.row(run.name(one.cell()), VerdictWords.signed(one),
-                Words.sentence(VerdictWords.decided(one)) + unconfirmed(one)));
+        run.all().stream().map(run.facts()::evaluation)
+                .forEach(one -> verdicts.row(run.name(one.cell()), VerdictWords.signed(one),
+                        Words.sentence(VerdictWords.decided(one))));
         Table legend = new Table("Symbol", "Meaning");
         Arrays.stream(Status.values()).forEach(status -> legend.row(status.text(), status.meaning()));
         section.table("Symbols", legend).table("Verdict of each configuration", verdicts);
@@ -47,11 +45,7 @@ record VerdictsAndTrials(Configurations run) {
                     + "A number after a slash is the heartbeat interval, such as 100 ms in 1000-2000/100 ms. By "
                     + "default, the heartbeat interval is half the minimum election timeout.");
         }
-        if (run.facts().products()) {
-            section.text("This table judges each configuration by its failover, elections and write latency. "
-                    + "To choose a product, use the verdicts on the decision page instead, which are based on the RTO "
-                    + "and RPO. Those verdicts also appear at the top of this report.");
-        } else {
+        if (!run.facts().products()) {
             section.text("A paused leader keeps its role if the pause is shorter than the minimum election timeout "
                     + "minus the heartbeat interval. "
                     + (run.facts().analysis.cells().stream().anyMatch(one -> one.timer() == FollowerTimer.LAST_CONTACT)
@@ -75,10 +69,23 @@ record VerdictsAndTrials(Configurations run) {
         }
     }
 
-    /** Names what keeps a provisional pass from being a pass. */
-    private static String unconfirmed(CellResult one) {
-        List<String> open = VerdictWords.unconfirmed(one);
-        return one.leaderless() || open.isEmpty() ? "" : "; not confirmed: " + Words.list(open);
+    private void objectives(Section section) {
+        Table table = new Table("Configuration", "Objective", "Source", "Result", "Evidence");
+        for (CellResult one : run.all()) {
+            for (CriterionResult result : run.facts().evaluation(one).objectives()) {
+                table.row(run.name(one.cell()), Words.sentence(ObjectiveText.name(result)),
+                        (result.limit().chosen() ? "set" : "default") + (result.limit().enforced() ? ", enforced" : ""),
+                        ObjectiveText.outcome(result.outcome()),
+                        Words.sentence(ObjectiveText.evidence(run.facts().header(), one.cell(), result)));
+            }
+        }
+        section.table("Objectives", table).text(Prose.of("Set an objective with ").code("-Dobjective.NAME=VALUE")
+                .text(". Only enforced objectives change the exit code."));
+        if (run.all().stream()
+                .anyMatch(one -> run.facts().evaluation(one).result(Criterion.WRITE_FACTOR).isPresent())) {
+            section.text("The minimum write latency is the time for the round trips and one disk sync. The objective "
+                    + "limits the median, and allows another 2 ms for processing.");
+        }
     }
 
     private Table trials() {

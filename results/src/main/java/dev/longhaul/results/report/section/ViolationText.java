@@ -2,9 +2,9 @@ package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.summary.ViolationGroup;
 import dev.longhaul.results.record.Operation;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.util.List;
 import java.util.Locale;

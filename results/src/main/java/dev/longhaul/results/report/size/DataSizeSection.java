@@ -2,6 +2,7 @@ package dev.longhaul.results.report.size;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.ClientImpact;
 import dev.longhaul.results.measure.TransferTimes;
 import dev.longhaul.results.measure.TrialResult;
@@ -13,7 +14,6 @@ import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.size;
 
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TransferTimes;
@@ -8,7 +9,6 @@ import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.util.Comparator;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class DataSizeText {
     }
 
     private static Optional<String> unsafe(Facts facts) {
-        return facts.analysis.cells().stream().filter(result -> Status.of(result) == Status.UNSAFE).findFirst()
+        return facts.analysis.cells().stream().filter(result -> facts.status(result) == Status.UNSAFE).findFirst()
                 .map(result -> configuration(facts, result.cell()) + " failed a safety check");
     }
 

@@ -4,11 +4,11 @@ import dev.longhaul.results.chart.HeatMap;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.measure.summary.SweepFigures;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.report.page.Facts;
-import dev.longhaul.results.report.page.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -54,8 +54,8 @@ final class HeatMaps {
             for (Timeouts timeouts : sweep.timeouts()) {
                 Optional<SweepFigures> figures = sweep.at(row.topology(), timeouts, protection);
                 Estimate estimate = figures.map(row.column().estimate()).orElse(Estimate.NONE);
-                String symbol = figures.map(SweepFigures::result).filter(Facts::rejected)
-                        .filter(result -> estimate.measured()).map(result -> Status.of(result).symbol() + " ")
+                String symbol = figures.map(SweepFigures::result).map(Evaluation::tuning).map(Evaluation::status)
+                        .filter(status -> status.rejects() && estimate.measured()).map(status -> status.symbol() + " ")
                         .orElse("");
                 line.add(new HeatMap.Field(estimate.value(), symbol + metric.value(estimate),
                         metric.interval(estimate)));

@@ -1,5 +1,7 @@
 package dev.longhaul.results.report.sweep;
 
+import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.measure.summary.SweepFigures;
 import dev.longhaul.results.record.Cell;
@@ -7,7 +9,6 @@ import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SweepHeader;
 import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.record.Timeouts;
-import dev.longhaul.results.report.page.Status;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,7 +73,7 @@ final class Sweep {
 
     /** Returns whether any configuration has a verdict. A sweep that measures only failovers often has none. */
     boolean judged() {
-        return figures.values().stream().anyMatch(one -> Status.of(one.result()) != Status.UNKNOWN);
+        return figures.values().stream().anyMatch(one -> Evaluation.tuning(one.result()).status() != Status.UNKNOWN);
     }
 
     /** Returns the best usable setting of a topology, by the same rule as the report of a run. */

@@ -3,6 +3,8 @@ package dev.longhaul.results.report.sweep;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialCount;
@@ -15,7 +17,6 @@ import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
@@ -86,7 +87,7 @@ public final class SweepPage {
                 + (sweep.timeouts().size() > 1 ? " An outline marks the best setting of a topology." : ""));
         protections.stream().skip(1).forEach(name -> section.details("", "Protection " + name).grid(tiles(name)));
         Map<String, String> legend = new LinkedHashMap<>();
-        sweep.finished().stream().map(figures -> Status.of(figures.result())).sorted()
+        sweep.finished().stream().map(figures -> Evaluation.tuning(figures.result()).status()).sorted()
                 .forEach(status -> legend.put(status.text(), status.meaning()));
         section.details("", "What the verdicts mean").facts(legend);
     }
@@ -98,7 +99,7 @@ public final class SweepPage {
             Optional<SweepFigures> best = sweep.recommended(topology).filter(any -> sweep.timeouts().size() > 1);
             grid.row(Stream.concat(Stream.of(Value.of(topology)), sweep.timeouts().stream()
                     .map(timeouts -> sweep.at(topology, timeouts, protection).map(figures -> {
-                        Status status = Status.of(figures.result());
+                        Status status = Evaluation.tuning(figures.result()).status();
                         return Value.of(status.label()).status(status).highlight(best.equals(Optional.of(figures)));
                     }).orElseGet(() -> Value.missing("Not finished")))).toList());
         }
@@ -122,7 +123,8 @@ public final class SweepPage {
                 figures -> {
                     CellResult result = figures.result();
                     List<Object> cells = new ArrayList<>(
-                            List.of(Status.of(result).text(), VerdictWords.decided(result)));
+                            List.of(Evaluation.tuning(result).status().text(),
+                                    VerdictWords.decided(Evaluation.tuning(result))));
                     Stream.of(figures.trials(TrialCount::run), figures.trials(TrialCount::censored))
                             .forEach(count -> cells.add(Table.Cell.of(Numbers.count(count), count)));
                     Stream.of(figures.longestStaleLeader(), result.quiet().nanos())

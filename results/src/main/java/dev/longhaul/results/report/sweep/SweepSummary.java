@@ -1,16 +1,16 @@
 package dev.longhaul.results.report.sweep;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.SweepFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.Comparator;
@@ -69,14 +69,14 @@ final class SweepSummary {
 
     private String noRecommendation() {
         return sweep.topologies().stream().flatMap(topology -> sweep.tested(topology).stream())
-                .allMatch(figures -> Facts.rejected(figures.result()))
+                .allMatch(figures -> Evaluation.tuning(figures.result()).status().rejects())
                         ? "Every election timeout tested fails"
                         : "Not enough data to recommend an election timeout";
     }
 
     private boolean passesEverywhere(Timeouts timeouts) {
         return sweep.topologies().stream().allMatch(topology -> sweep.at(topology, timeouts, sweep.protections().get(0))
-                .map(figures -> Status.of(figures.result()))
+                .map(figures -> Evaluation.tuning(figures.result()).status())
                 .filter(status -> status == Status.PASS || status == Status.PROVISIONAL).isPresent());
     }
 
@@ -142,7 +142,7 @@ final class SweepSummary {
                 figures.stream().map(Figure::head)).toList()).bars();
         for (SweepFigures row : rows) {
             Cell cell = row.result().cell();
-            Status status = Status.of(row.result());
+            Status status = Evaluation.tuning(row.result()).status();
             grid.row(Stream.concat(
                     Stream.of(Value.of(cell.world()),
                             Value.of(cell.timeouts().text()).status(status).note(status.label())),
@@ -156,7 +156,8 @@ final class SweepSummary {
     /** Returns the recommended configuration, or else the one with the longest timeouts that did not fail. */
     private SweepFigures described(String topology) {
         return sweep.recommended(topology).orElseGet(() -> sweep.tested(topology).stream()
-                .max(Comparator.comparing((SweepFigures figures) -> !Facts.rejected(figures.result()))
+                .max(Comparator
+                        .comparing((SweepFigures figures) -> !Evaluation.tuning(figures.result()).status().rejects())
                         .thenComparingLong(figures -> figures.result().cell().timeouts().min()))
                 .orElseThrow());
     }

@@ -3,6 +3,7 @@ package dev.longhaul.results.report.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.results.evaluation.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

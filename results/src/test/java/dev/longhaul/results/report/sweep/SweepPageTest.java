@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.measure.summary.SweepFigures;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SimulatedCell.QuietTotals;
 import dev.longhaul.results.record.SweepDirectory;
 import dev.longhaul.results.record.SweepRecord;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.report.page.Status;
 import dev.longhaul.results.report.page.Words;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +34,8 @@ class SweepPageTest {
         String screen = firstScreen(sweep, sweep.cells());
         SweepFigures best = new SweepFigures(sweep.cells().stream()
                 .filter(cell -> cell.cell().timeouts().label().equals("800-1200")).findFirst().orElseThrow());
-        assertTrue(screen.contains("us-eu-ap " + Status.of(best.result()).symbol() + " 800-1200 ms"), screen);
+        assertTrue(screen.contains("us-eu-ap " + Evaluation.tuning(best.result()).status().symbol() + " 800-1200 ms"),
+                screen);
         assertTrue(screen.contains(Words.middle(best.timeToLeader(TrialKind.KILL)) + " n = 12"), screen);
         assertFalse(screen.contains("incomplete"), screen);
         assertTrue(screen.split(" ").length <= 300, screen);

@@ -4,35 +4,22 @@ import dev.longhaul.results.measure.Verdict.Finding;
 import dev.longhaul.results.measure.Verdict.Metric;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * The verdict on a Compose project. Each target gets few trials, so one trial is enough to show a single point of
+ * The findings of a Compose project. Each target gets few trials, so one trial is enough to show a single point of
  * failure or a missed objective. Only a run that tested every target can pass.
  */
-final class ServiceVerdict {
-    private ServiceVerdict() {
+final class ServiceFindings {
+    private ServiceFindings() {
     }
 
     /** @param safety the finding about safety violations */
-    static Verdict of(ServiceFaults project, List<Objective> objectives, Finding safety) {
+    static List<Finding> of(ServiceFaults project, List<Objective> objectives, Finding safety) {
         List<Finding> findings = new ArrayList<>();
         objectives.stream().filter(objective -> objective.chosen() || objective.metric() == Metric.TIME_TO_FIRST_WRITE)
                 .forEach(objective -> findings.add(held(project, objective)));
-        Optional<Finding> missed = findings.stream().filter(one -> one.status() == Verdict.Status.MISSED).findFirst();
-        Finding points = singlePoints(project);
-        findings.addAll(List.of(safety, points));
-        if (safety.status() == Verdict.Status.MISSED) {
-            return new Verdict(Verdict.Kind.UNSAFE, safety, findings);
-        }
-        if (points.status() == Verdict.Status.MISSED) {
-            return new Verdict(Verdict.Kind.UNFIT, points, findings);
-        }
-        if (points.status() == Verdict.Status.NOT_MEASURED) {
-            return new Verdict(Verdict.Kind.NOT_ENOUGH_DATA, points, findings);
-        }
-        return new Verdict(missed.isPresent() ? Verdict.Kind.AT_A_COST : Verdict.Kind.NOTHING_AGAINST,
-                missed.orElse(points), findings);
+        findings.addAll(List.of(safety, singlePoints(project)));
+        return findings;
     }
 
     /** Elections are invisible here, and the minimum write latency depends on which services replicate. */

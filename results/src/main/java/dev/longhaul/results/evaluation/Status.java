@@ -1,8 +1,5 @@
-package dev.longhaul.results.report.page;
+package dev.longhaul.results.evaluation;
 
-import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.Pauses;
-import dev.longhaul.results.measure.Verdict;
 import java.util.Locale;
 import org.apiguardian.api.API;
 
@@ -31,28 +28,6 @@ public enum Status {
         this.meaning = meaning;
     }
 
-    /** Returns the status of a configuration's verdict. */
-    public static Status of(CellResult result) {
-        if (result.showsRisk()) {
-            return CONTROL;
-        }
-        boolean fragile = result.cell().own() && !result.leaderless() && result.toleratedPause() < Pauses.USUAL;
-        Status status = of(result.verdict().kind());
-        return fragile && status.passes() ? FRAGILE : status;
-    }
-
-    /** Returns the status of a verdict whose timeouts are not known. */
-    public static Status of(Verdict.Kind verdict) {
-        return switch (verdict) {
-            case FITS -> PASS;
-            case NOTHING_AGAINST -> PROVISIONAL;
-            case AT_A_COST -> MISSES_OBJECTIVE;
-            case UNFIT -> FAIL;
-            case UNSAFE -> UNSAFE;
-            case NOT_ENOUGH_DATA -> UNKNOWN;
-        };
-    }
-
     /** Returns whether this is a pass or a provisional pass. */
     public boolean passes() {
         return this == PASS || this == PROVISIONAL;
@@ -76,7 +51,13 @@ public enum Status {
         return symbol + " " + label;
     }
 
-    String cssClass() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    /** Returns whether this is Fail or Unsafe. */
+    public boolean rejects() {
+        return this == FAIL || this == UNSAFE;
+    }
+
+    /** Returns the name in exports: "misses_objective". */
+    public String key() {
+        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,19 +1,19 @@
-package dev.longhaul.results.decision;
+package dev.longhaul.results.evaluation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.longhaul.results.decision.Assessment.Grade;
-import dev.longhaul.results.decision.Confidence.Claim;
-import dev.longhaul.results.decision.Confidence.Objective;
-import dev.longhaul.results.decision.Confidence.Status;
+import dev.longhaul.results.decision.Drill;
+import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.evaluation.Confidence.Claim;
+import dev.longhaul.results.evaluation.Confidence.Status;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,7 @@ class ConfidenceTest {
     private static final Status[][] STATUS = new Status[LOOKS + 1][LOOKS + 1];
 
     private static Claim claim(int trials, int misses, int undecided) {
-        return new Claim(Objective.RTO, List.of(TrialKind.KILL), trials, misses, undecided);
+        return new Claim(Criterion.RTO, List.of(TrialKind.KILL), trials, misses, undecided, Sample.EMPTY);
     }
 
     /** Returns the share of runs that show this status at any of their looks, one after each trial. */
@@ -94,7 +94,7 @@ class ConfidenceTest {
     }
 
     private static List<String> counts(Drill drill) {
-        return Confidence.of(Analysis.of(drill.run())).values().iterator().next().claims().stream()
+        return assess(drill).confidence().claims().stream()
                 .map(claim -> claim.objective() + " " + claim.misses() + "+" + claim.undecided() + "/" + claim.trials())
                 .toList();
     }
@@ -111,9 +111,11 @@ class ConfidenceTest {
     void aProductPassesWhenEveryClaimIsMet() {
         for (int rounds : List.of(58, 59)) {
             Drill drill = rounds(rounds);
-            Assessment product = Assessment.of(drill.run().header(), Goals.of(Map.of()), drill.choice());
-            assertEquals(rounds == 59, Confidence.of(product).met());
-            assertEquals(rounds == 59 ? Grade.PASS : Grade.PROVISIONAL, product.grade());
+            assertEquals(rounds == 59 ? "Pass" : "Provisional pass", assess(drill).status().label());
         }
+    }
+
+    private static Assessment assess(Drill drill) {
+        return new RunEvaluation(Analysis.of(drill.run())).assessments().get(0);
     }
 }

@@ -1,4 +1,4 @@
-package dev.longhaul.results.decision;
+package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.measure.MedianDifference;
 import dev.longhaul.results.measure.Quantile;
@@ -16,8 +16,10 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record Ranking(String topology, List<Assessment> products, List<Assessment> references) {
+    private static final List<Status> NOT_PASSING = List.of(Status.FRAGILE, Status.CONTROL, Status.UNKNOWN,
+            Status.MISSES_OBJECTIVE, Status.FAIL, Status.UNSAFE);
     private static final Comparator<Assessment> ORDER = Comparator
-            .comparing((Assessment one) -> one.passes() ? Assessment.Grade.PASS : one.grade())
+            .comparing((Assessment one) -> NOT_PASSING.indexOf(one.status()))
             .thenComparingLong(one -> one.rankedDowntime().median().map(Quantile::value).orElse(Long.MAX_VALUE));
 
     public Ranking {
@@ -26,24 +28,25 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
     }
 
     /** Returns one ranking for each topology of a run. */
-    public static List<Ranking> of(RunHeader run, Decision decision) {
+    static List<Ranking> of(RunHeader run, List<Assessment> all) {
         return run.worlds().stream().map(world -> world.name().replaceFirst("/.*", "")).distinct()
-                .map(topology -> of(run, decision, topology)).toList();
+                .map(topology -> of(topology,
+                        all.stream().filter(one -> (one.cell().world() + "/").startsWith(topology + "/")).toList()))
+                .toList();
     }
 
     /** Returns the ranking of one topology. A run that compares only Raft and Paxos ranks those two. */
-    private static Ranking of(RunHeader run, Decision decision, String topology) {
-        List<String> fills = decision.in(topology).stream().map(choice -> choice.cell().cell().fillLabel()).toList();
-        List<Assessment> all = decision.in(topology).stream()
-                .map(choice -> Assessment.of(run, decision.goals(), choice))
+    private static Ranking of(String topology, List<Assessment> unranked) {
+        List<String> fills = unranked.stream().map(Ranking::fill).toList();
+        List<Assessment> all = unranked.stream()
                 .sorted(Comparator.comparing((Assessment one) -> fills.indexOf(fill(one))).thenComparing(ORDER))
                 .toList();
-        List<Assessment> builtIn = all.stream().filter(one -> one.choice().cell().cell().yardstick()).toList();
+        List<Assessment> builtIn = all.stream().filter(one -> one.cell().yardstick()).toList();
         boolean protocols = builtIn.size() == all.size()
-                && all.stream().anyMatch(one -> !one.choice().cell().cell().own());
+                && all.stream().anyMatch(one -> !one.cell().own());
         return protocols
                 ? new Ranking(topology, all, List.of())
-                : new Ranking(topology, all.stream().filter(one -> !one.choice().cell().cell().yardstick()).toList(),
+                : new Ranking(topology, all.stream().filter(one -> !one.cell().yardstick()).toList(),
                         builtIn);
     }
 
@@ -52,7 +55,7 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
     }
 
     private static String fill(Assessment product) {
-        return product.choice().cell().cell().fillLabel();
+        return product.cell().fillLabel();
     }
 
     /** Returns the products that meet the objectives, fastest first. */

@@ -1,10 +1,14 @@
-package dev.longhaul.results.decision;
+package dev.longhaul.results.evaluation;
 
+import dev.longhaul.results.decision.Choice;
+import dev.longhaul.results.decision.Gap;
+import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.decision.ManualWork;
+import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
-import dev.longhaul.results.measure.Verdict;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
-import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.List;
@@ -15,14 +19,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/**
- * How one product measures up to the objectives.
- *
- * @param multiRegion whether its nodes are in several regions, so that it can lose one
- */
+/** A configuration with its evaluation and the evidence behind it. */
 @API(status = API.Status.INTERNAL)
-public record Assessment(Choice choice, Goals goals, boolean multiRegion) {
-    /** The faults that the RTO applies to. */
+public record Assessment(Choice choice, Goals goals, Confidence confidence, Evaluation evaluation) {
+    /** The main faults, by which products are compared. */
     public static final List<TrialKind> FAULTS = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF);
     /** After this many trials without a miss, a {@link Confidence.Claim} is met. */
     public static final int CONCLUSIVE_TRIALS = 59;
@@ -30,68 +30,32 @@ public record Assessment(Choice choice, Goals goals, boolean multiRegion) {
     /** The length of a month on cloud bills. */
     private static final int HOURS_A_MONTH = 730;
 
-    /** The overall result, from best to worst. */
-    public enum Grade {
-        PASS,
-        PROVISIONAL,
-        UNKNOWN,
-        MISSES_OBJECTIVE,
-        FAIL,
-        UNSAFE
+    public Cell cell() {
+        return evaluation.cell();
     }
 
-    public static Assessment of(RunHeader run, Goals goals, Choice choice) {
-        return new Assessment(choice, goals,
-                run.worlds().stream().filter(world -> world.name().equals(choice.cell().cell().world()))
-                        .anyMatch(world -> world.nodes().stream().distinct().count() > 1));
+    public Status status() {
+        return evaluation.status();
     }
 
-    public Grade grade() {
-        if (choice.contradictions() > 0 || choice.cell().verdict().kind() == Verdict.Kind.UNSAFE) {
-            return Grade.UNSAFE;
-        }
-        if (fails()) {
-            return Grade.FAIL;
-        }
-        if (choice.misses(goals)) {
-            return Grade.MISSES_OBJECTIVE;
-        }
-        boolean untested = choice.cell().project().isPresent()
-                && choice.cell().verdict().kind() == Verdict.Kind.NOT_ENOUGH_DATA;
-        if (untested || !choice.acceptable(goals)) {
-            return Grade.UNKNOWN;
-        }
-        return Confidence.of(this).met() ? Grade.PASS : Grade.PROVISIONAL;
+    /** Returns the evidence for a service objective, if the configuration is judged by it. */
+    public List<Confidence.Claim> claims(Criterion objective) {
+        return evaluation.result(objective).map(CriterionResult::claims).orElse(List.of());
     }
 
     public boolean passes() {
-        return grade() == Grade.PASS || grade() == Grade.PROVISIONAL;
+        return status().passes();
     }
 
     /** Returns whether the topology allows this fault. */
     public boolean applies(TrialKind fault) {
-        return fault != TrialKind.REGION_LOSS || multiRegion;
+        return confidence.claim(Criterion.RTO, fault).isPresent();
     }
 
     /** Returns whether every objective was tested, and observed for long enough to decide it. */
     public boolean complete() {
-        boolean rto = FAULTS.stream()
-                .filter(fault -> fault == TrialKind.REGION_LOSS ? multiRegion : !choice.outages(fault).isEmpty())
-                .noneMatch(fault -> choice.service(fault, goals) == Choice.Status.OPEN);
-        return rto && choice.loss(goals) != Choice.Status.OPEN && choice.revocation(goals) != Choice.Status.OPEN;
-    }
-
-    /** A leader that Longhaul could not see is not the product's failure, provided that clients were served. */
-    private boolean fails() {
-        Verdict verdict = choice.cell().verdict();
-        if (verdict.kind() != Verdict.Kind.UNFIT) {
-            return false;
-        }
-        boolean noFailover = verdict.deciding().metric() == Verdict.Metric.LEADER_FOUND;
-        long recovered = choice.outages().stream().filter(outage -> outage.all().censoredCount() == 0).count();
-        boolean invisible = (noFailover || verdict.deciding().metric() == Verdict.Metric.LEADERLESS_SHARE)
-                && !choice.seenToLead() && choice.service(TrialKind.KILL, goals) != Choice.Status.OPEN;
-        return !invisible && !(noFailover && 2 * recovered > choice.outages().size());
+        return evaluation.objectives().stream().noneMatch(CriterionResult::open)
+                && confidence.claim(Criterion.RTO, TrialKind.REGION_LOSS).stream().allMatch(one -> one.trials() > 0);
     }
 
     /**
@@ -119,16 +83,6 @@ public record Assessment(Choice choice, Goals goals, boolean multiRegion) {
                 watchedFailures())).filter(n -> n > 0);
     }
 
-    /** Returns the number of trials in which a write or a read had to wait for longer than the RTO. */
-    public long missedRto(TrialKind fault) {
-        return choice.outages(fault).stream().filter(trial -> trial.all().longest() > goals.service()).count();
-    }
-
-    /** Returns every wait for a write or a read after this fault, in the regions that could reach a quorum. */
-    public Sample waits(TrialKind fault) {
-        return choice.service(fault).reduce(Sample.EMPTY, Sample::plus);
-    }
-
     /** Returns by how many nanoseconds Longhaul's own late clients may have understated a downtime. */
     public long lateness(TrialKind fault) {
         return choice.served(fault).mapToLong(Gap::late).max().orElse(0);
@@ -139,9 +93,10 @@ public record Assessment(Choice choice, Goals goals, boolean multiRegion) {
         return choice.served(fault).mapToInt(Gap::untold).max().orElse(0);
     }
 
-    /** Returns the revocation delays that the objective applies to. */
-    public Sample revocationDelay() {
-        return choice.judged().stream().map(Withdrawn::honoured).reduce(Sample.EMPTY, Sample::plus);
+    /** Returns whether this is one of the revocations that missed the objective. */
+    public boolean misses(Withdrawn revocation) {
+        return evaluation.result(Criterion.REVOCATION).isPresent() && choice.judged().contains(revocation)
+                && revocation.honoured().longest() > goals.revocation();
     }
 
     /** Returns the slowest revocation of a token, of a secret, and of a secret as local reads see it. */

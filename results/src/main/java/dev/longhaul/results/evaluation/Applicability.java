@@ -1,0 +1,103 @@
+package dev.longhaul.results.evaluation;
+
+import dev.longhaul.results.decision.ScheduleOutages;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialKind;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** Tells from a run's plan alone whether it can measure an objective, so that the run can warn at its start. */
+@API(status = API.Status.INTERNAL)
+public final class Applicability {
+    private final RunHeader run;
+
+    public Applicability(RunHeader run) {
+        this.run = run;
+    }
+
+    /** Returns whether Longhaul added this configuration only to show what the protections prevent. */
+    public boolean isAddedControl(Cell cell) {
+        return cell.protection().equals("none")
+                && cells().anyMatch(other -> other.own() && !other.protection().equals("none"));
+    }
+
+    /** Returns whether this is the built-in node beside products. */
+    boolean isReference(Cell cell) {
+        return cell.yardstick() && cells().anyMatch(other -> !other.yardstick());
+    }
+
+    /** Returns whether an objective is about leaders, and so meant for the other systems of the run. */
+    boolean isForOthers(Criterion objective, Cell cell) {
+        return lacksLeader(objective, cell) && !run.compose(cell)
+                && cells().anyMatch(other -> !lacksLeader(objective, other) && !isReference(other));
+    }
+
+    private boolean lacksLeader(Criterion objective, Cell cell) {
+        return run.leaderless(cell) && (objective == Criterion.SPURIOUS_ELECTIONS
+                || objective == Criterion.TIME_TO_LEADER && !run.compose(cell));
+    }
+
+    /** Returns why the run cannot measure an objective in a configuration. */
+    public Optional<String> obstacle(Criterion objective, Cell cell) {
+        if (lacksLeader(objective, cell)) {
+            return Optional.of(run.compose(cell)
+                    ? "Longhaul cannot see the elections of a Compose project"
+                    : "the system has no leader");
+        }
+        return switch (objective) {
+            case RTO -> needs(cell, kind -> kind.takesTheLeader() || ScheduleOutages.measures(kind),
+                    "a failover or a schedule").or(() -> idle().filter(any -> !plans(cell, TrialKind.SCHEDULE)));
+            case RPO -> needs(cell, kind -> kind.takesTheLeader() || ScheduleOutages.measures(kind),
+                    "a failover or a schedule");
+            case REVOCATION -> needs(cell, TrialKind.WITHDRAWAL::equals, "the Revocation suite");
+            case SPURIOUS_ELECTIONS -> needs(cell, TrialKind.QUIET::equals, "the ElectionFrequency suite")
+                    .filter(any -> !cell.own() || !isOn("twin").orElse(false));
+            case TIME_TO_LEADER -> failovers(cell);
+            case TIME_TO_FIRST_WRITE -> failovers(cell).or(this::idle);
+            case WRITE_FACTOR -> run.compose(cell) || run.backendDescription().existingCluster()
+                    ? Optional.of("Longhaul does not know the minimum write latency of this system")
+                    : needs(cell, TrialKind.WRITES::equals, "the WriteLatency suite")
+                            .filter(any -> cells().noneMatch(other -> other.world().equals(cell.world())
+                                    && other.system().equals(cell.system()) && plans(other, TrialKind.WRITES)));
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<String> failovers(Cell cell) {
+        return needs(cell, kind -> kind == TrialKind.KILL || kind == TrialKind.CUT_OFF
+                || kind == TrialKind.REGION_LOSS && run.compose(cell),
+                "the kills or partitions of the TimeToLeader suite");
+    }
+
+    private Optional<String> idle() {
+        return Optional.of("clients are idle during faults (-Dload=off)").filter(any -> !isOn("load").orElse(true));
+    }
+
+    private Optional<String> needs(Cell cell, Predicate<TrialKind> kinds, String what) {
+        if (Stream.of(TrialKind.values()).filter(kinds).anyMatch(kind -> plans(cell, kind))) {
+            return Optional.empty();
+        }
+        return planned(cell).flatMap(planned -> planned.leftOut().stream()).filter(left -> kinds.test(left.kind()))
+                .map(RunHeader.LeftOut::why).findFirst().or(() -> Optional.of("it needs " + what));
+    }
+
+    boolean plans(Cell cell, TrialKind kind) {
+        return planned(cell).anyMatch(planned -> planned.trials().containsKey(kind));
+    }
+
+    /** Returns whether a switch was on, if the run recorded it. */
+    Optional<Boolean> isOn(String setting) {
+        return Optional.ofNullable(run.settings().get(setting)).map(text -> !text.matches("(?i)off|false|no|0"));
+    }
+
+    private Stream<RunHeader.PlannedCell> planned(Cell cell) {
+        return run.cells().stream().filter(planned -> planned.cell().equals(cell));
+    }
+
+    private Stream<Cell> cells() {
+        return run.cells().stream().map(RunHeader.PlannedCell::cell);
+    }
+}

@@ -1,0 +1,167 @@
+package dev.longhaul.results.evaluation;
+
+import dev.longhaul.results.decision.Choice;
+import dev.longhaul.results.decision.Gap;
+import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.decision.Interruption;
+import dev.longhaul.results.decision.Lost;
+import dev.longhaul.results.evaluation.CriterionResult.Outcome;
+import dev.longhaul.results.measure.MissRate;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * Whether at least 95% of a system's failures meet each objective, at 95% confidence. The answers stay valid if a run
+ * looks at them after every trial and stops when it likes them.
+ *
+ * @param claims the RTO for each main fault that the topology allows and for each other fault that was measured, then
+ *            the RPO, then revocation
+ */
+@API(status = API.Status.INTERNAL)
+public record Confidence(List<Claim> claims) {
+    /** Three faults, the RPO and three kinds of revocation trial share the 5% risk of a wrong {@code MISSED}. */
+    private static final int MOST_TESTS = 7;
+
+    /** What the trials prove, from best to worst. */
+    public enum Status {
+        /** At least 95% of such failures meet the objective. */
+        MET,
+        /** Neither is proven yet. */
+        OPEN,
+        /** More than 5% of such failures miss the objective. */
+        MISSED
+    }
+
+    /**
+     * One objective, over the trials of some kinds. For revocation, the counts are those of the least favorable
+     * situation: no fault, a partition or a region loss. Each situation needs {@link #moreTrials()}.
+     *
+     * @param trials includes the misses and the undecided trials
+     * @param undecided trials that ended too early to tell; they support neither {@code MET} nor {@code MISSED}
+     * @param observed the times that the objective limits
+     */
+    public record Claim(Criterion objective, List<TrialKind> kinds, int trials, int misses, int undecided,
+            Sample observed) {
+        public Claim {
+            kinds = List.copyOf(kinds);
+        }
+
+        /** Returns what the trials showed. A single miss is a miss, whatever it proves about the rate. */
+        public Outcome outcome() {
+            if (misses > 0 || trials == 0) {
+                return misses > 0 ? Outcome.MISSED : Outcome.NOT_MEASURED;
+            }
+            return status() == Status.MET ? Outcome.CONFIRMED : undecided > 0 ? Outcome.UNDECIDED : Outcome.MET;
+        }
+
+        /** Returns whether a pass needs this claim confirmed. The RTO needs that only for the main faults. */
+        public boolean needsConfidence() {
+            return objective != Criterion.RTO || Assessment.FAULTS.containsAll(kinds);
+        }
+
+        public Status status() {
+            if (MissRate.tolerable(misses + undecided, trials)) {
+                return Status.MET;
+            }
+            return MissRate.excessive(misses, trials, MOST_TESTS) ? Status.MISSED : Status.OPEN;
+        }
+
+        /** Returns the 95% upper bound of the miss rate, from 0 to 1. */
+        public double upperBound() {
+            return MissRate.upperBound(misses + undecided, trials);
+        }
+
+        /** Returns how many further trials without a miss would settle the claim; 0 if it is settled. */
+        public int moreTrials() {
+            return status() == Status.OPEN ? MissRate.trialsNeeded(misses + undecided, trials) : 0;
+        }
+    }
+
+    public Confidence {
+        claims = List.copyOf(claims);
+    }
+
+    /** @param schedules the waits of each trial without a single failover */
+    static Confidence of(Choice choice, Goals goals, RunHeader.WorldRecord topology, List<List<Gap>> schedules) {
+        List<TrialKind> faults = Assessment.FAULTS.stream()
+                .filter(fault -> fault != TrialKind.REGION_LOSS || Set.copyOf(topology.nodes()).size() > 1).toList();
+        Map<TrialKind, List<List<Gap>>> trials = Stream
+                .concat(choice.interruptions().trials().stream().map(Interruption::gaps), schedules.stream())
+                .map(gaps -> gaps.stream().filter(gap -> !gap.apart()).toList()).filter(gaps -> !waits(gaps).isEmpty())
+                .collect(Collectors.groupingBy(gaps -> gaps.get(0).fault(), TreeMap::new, Collectors.toList()));
+        List<Claim> claims = new ArrayList<>();
+        Stream.concat(faults.stream(), trials.keySet().stream()).distinct()
+                .forEach(fault -> claims.add(rto(fault, trials.getOrDefault(fault, List.of()), goals.service())));
+        claims.add(rpo(choice, faults, goals));
+        claims.add(revocation(choice, goals.revocation()));
+        return new Confidence(claims);
+    }
+
+    /** Returns the claim about an objective to which a kind of trial contributes. */
+    public Optional<Claim> claim(Criterion objective, TrialKind kind) {
+        return claims.stream().filter(claim -> claim.objective == objective && claim.kinds.contains(kind)).findFirst();
+    }
+
+    private static Claim rto(TrialKind fault, List<List<Gap>> trials, long limit) {
+        int misses = 0;
+        int undecided = 0;
+        Sample longest = Sample.EMPTY;
+        for (List<Gap> trial : trials) {
+            Sample waits = waits(trial);
+            if (waits.longest() > limit) {
+                misses++;
+            } else if (trial.stream().anyMatch(gap -> mayExceed(gap, limit))) {
+                undecided++;
+            }
+            LongStream one = LongStream.of(waits.longest());
+            longest = longest.plus(waits.censoredCount() > 0 ? Sample.of(LongStream.empty(), one) : Sample.of(one));
+        }
+        return new Claim(Criterion.RTO, List.of(fault), trials.size(), misses, undecided, longest);
+    }
+
+    private static Sample waits(List<Gap> trial) {
+        return trial.stream().flatMap(gap -> Stream.of(gap.writes(), gap.reads())).reduce(Sample.EMPTY, Sample::plus);
+    }
+
+    private static boolean mayExceed(Gap gap, long limit) {
+        return Stream.of(gap.writes(), gap.reads())
+                .anyMatch(wait -> wait.censoredCount() > 0 || wait.longest() + gap.late() > limit);
+    }
+
+    private static Claim rpo(Choice choice, List<TrialKind> faults, Goals goals) {
+        Lost lost = choice.lost();
+        Choice.Status status = choice.loss(goals);
+        int misses = status != Choice.Status.MISSED
+                ? 0
+                : (int) Math.max(1,
+                        lost.reaches().stream().filter(reach -> goals.loss() == 0 || reach > goals.loss()).count());
+        return new Claim(Criterion.RPO, faults, status == Choice.Status.OPEN ? 0 : Math.max(misses, lost.failures()),
+                misses, 0, Sample.of(lost.reaches().stream().mapToLong(Long::longValue)));
+    }
+
+    private static Claim revocation(Choice choice, long limit) {
+        Sample all = choice.revocations().stream().reduce(Sample.EMPTY, Sample::plus);
+        return choice.revocations().stream().map(delays -> revocation(delays, limit, all))
+                .max(Comparator.comparing(Claim::outcome).thenComparing(Claim::status)
+                        .thenComparingDouble(Claim::upperBound))
+                .orElseGet(() -> revocation(Sample.EMPTY, limit, all));
+    }
+
+    private static Claim revocation(Sample delays, long limit, Sample all) {
+        return new Claim(Criterion.REVOCATION, List.of(TrialKind.WITHDRAWAL), delays.n(),
+                (int) LongStream.concat(delays.observed(), delays.censored()).filter(delay -> delay > limit).count(),
+                (int) delays.censored().filter(delay -> delay <= limit).count(), all);
+    }
+}

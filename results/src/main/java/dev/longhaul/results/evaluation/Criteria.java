@@ -1,0 +1,151 @@
+package dev.longhaul.results.evaluation;
+
+import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.decision.Choice;
+import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.evaluation.Confidence.Claim;
+import dev.longhaul.results.evaluation.Criterion.Role;
+import dev.longhaul.results.evaluation.CriterionResult.Limit;
+import dev.longhaul.results.evaluation.CriterionResult.Outcome;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Selects the criteria of a run, and applies them. Products and scenarios default to the service objectives, and other
+ * runs to the tuning objectives. An objective that the user sets always applies.
+ */
+final class Criteria {
+    private final Analysis analysis;
+    private final RunHeader run;
+    private final Goals goals;
+    private final Applicability plan;
+    private final boolean scenario;
+    private final boolean tuning;
+
+    Criteria(Analysis analysis) {
+        this.analysis = analysis;
+        run = analysis.run().header();
+        goals = Goals.of(run.objectives());
+        plan = new Applicability(run);
+        scenario = ScenarioFigures.onlySchedules(analysis);
+        tuning = !scenario && analysis.cells().stream().allMatch(result -> result.cell().own());
+    }
+
+    Evaluation evaluate(Choice choice, Confidence confidence) {
+        Evaluation measured = Evaluation.tuning(choice.cell());
+        Cell cell = measured.cell();
+        List<CriterionResult> results = new ArrayList<>(List.of(safety(measured)));
+        schedules(cell).ifPresent(results::add);
+        measured.results().stream().filter(one -> one.criterion().role() == Role.REQUIREMENT)
+                .filter(one -> tuning || !scenario && countsForProduct(one, choice, confidence)).forEach(results::add);
+        if (!tuning) {
+            results.add(CriterionResult.of(Criterion.DOWNTIME_OBSERVED,
+                    observed(confidence) ? Outcome.CONFIRMED : Outcome.UNDECIDED));
+        }
+        for (Criterion objective : Criterion.values()) {
+            boolean chosen = Criterion.chosen(run).contains(objective) && !plan.isAddedControl(cell);
+            if (objective.role() == Role.SERVICE_OBJECTIVE && (chosen || isServiceDefault(objective, cell))) {
+                results.add(applied(service(objective, confidence, cell, chosen), cell));
+            } else if (objective.role() == Role.TUNING_OBJECTIVE && chosen) {
+                results.add(applied(measured.result(objective)
+                        .orElse(CriterionResult.of(objective, Outcome.NOT_MEASURED))
+                        .with(new Limit(run.objectives().get(objective.key()), true, true)), cell));
+            } else if (objective.role() == Role.TUNING_OBJECTIVE && tuning) {
+                measured.result(objective).ifPresent(results::add);
+            }
+        }
+        return new Evaluation(choice.cell(), results, !tuning || measured.thorough());
+    }
+
+    /** {@code -Dobjective.enforce} and {@code --until-confident} refer to these objectives in every kind of run. */
+    private boolean isServiceDefault(Criterion objective, Cell cell) {
+        boolean wanted = !tuning || goals.enforced() || plan.isOn("until-confident").orElse(false);
+        return wanted && !plan.isAddedControl(cell) && (objective != Criterion.REVOCATION || !tuning && !scenario
+                || plan.plans(cell, TrialKind.WITHDRAWAL));
+    }
+
+    private CriterionResult safety(Evaluation measured) {
+        CriterionResult safety = measured.result(Criterion.SAFETY).orElseThrow();
+        CheckResult.Answer answer = analysis.clients(measured.cell()).map(clients -> clients.safety().answer())
+                .orElse(CheckResult.Answer.OK);
+        return safety.missed() || answer == CheckResult.Answer.OK
+                ? safety
+                : CriterionResult.of(Criterion.SAFETY,
+                        answer == CheckResult.Answer.ILLEGAL ? Outcome.MISSED : Outcome.UNDECIDED);
+    }
+
+    /** An open-ended run may have invalid schedules, because a random one can ask for an impossible fault. */
+    private Optional<CriterionResult> schedules(Cell cell) {
+        boolean openEnded = run.cells().stream().anyMatch(
+                planned -> planned.cell().equals(cell) && planned.trials().getOrDefault(TrialKind.SCHEDULE, 1) == 0);
+        List<TrialRecord> all = analysis.trials().stream().map(TrialResult::trial)
+                .filter(trial -> trial.kind() == TrialKind.SCHEDULE && trial.cell().equals(cell)).toList();
+        List<TrialRecord.Outcome> valid = all.stream().filter(TrialRecord::valid).map(TrialRecord::outcome).toList();
+        boolean asPlanned = (openEnded ? !valid.isEmpty() : valid.size() == all.size())
+                && valid.stream().allMatch(TrialRecord.Outcome.OK::equals);
+        Outcome otherwise = valid.contains(TrialRecord.Outcome.NOT_RECOVERED) ? Outcome.MISSED : Outcome.UNDECIDED;
+        return Optional.of(CriterionResult.of(Criterion.SCHEDULES, asPlanned ? Outcome.CONFIRMED : otherwise))
+                .filter(any -> !all.isEmpty());
+    }
+
+    /** A product is judged by its clients. A leader that Longhaul could not see is no failure if they were served. */
+    private boolean countsForProduct(CriterionResult requirement, Choice choice, Confidence confidence) {
+        boolean invisible = !choice.seenToLead() && observed(confidence);
+        long recovered = choice.outages().stream().filter(outage -> outage.all().censoredCount() == 0).count();
+        return switch (requirement.criterion()) {
+            case SINGLE_POINTS -> true;
+            case REGIONS_SERVED -> !requirement.open();
+            case KEEPS_LEADER -> requirement.missed() && !invisible;
+            case ELECTS_LEADER -> requirement.missed() && !invisible && 2 * recovered <= choice.outages().size();
+            default -> requirement.missed();
+        };
+    }
+
+    private boolean observed(Confidence confidence) {
+        return confidence.claim(Criterion.RTO, scenario ? TrialKind.SCHEDULE : TrialKind.KILL).map(Claim::outcome)
+                .filter(outcome -> outcome != Outcome.NOT_MEASURED && outcome != Outcome.UNDECIDED).isPresent();
+    }
+
+    private CriterionResult service(Criterion objective, Confidence confidence, Cell cell, boolean chosen) {
+        List<Claim> claims = confidence.claims().stream().filter(claim -> claim.objective() == objective).toList();
+        Outcome outcome = claims.stream().allMatch(claim -> claim.trials() == 0)
+                ? Outcome.NOT_MEASURED
+                : Collections.max(claims.stream().map(claim -> outcome(claim, cell)).toList());
+        long limit = switch (objective) {
+            case RTO -> goals.service();
+            case RPO -> goals.loss();
+            default -> goals.revocation();
+        };
+        return new CriterionResult(objective, outcome, new Limit(limit, chosen, goals.enforced()), Optional.empty(),
+                claims, "");
+    }
+
+    /** A fault that the user left out only keeps a pass provisional. One that was planned must have been measured. */
+    private Outcome outcome(Claim claim, Cell cell) {
+        if (claim.trials() == 0) {
+            return claim.kinds().stream().anyMatch(kind -> plan.plans(cell, kind)) ? Outcome.UNDECIDED : Outcome.MET;
+        }
+        return claim.outcome() == Outcome.MET && !claim.needsConfidence() ? Outcome.CONFIRMED : claim.outcome();
+    }
+
+    /** Adds why an objective is open. Missing trials of the reference must not fail a run that tests products. */
+    private CriterionResult applied(CriterionResult result, Cell cell) {
+        if (!result.open()) {
+            return result;
+        }
+        if (plan.isReference(cell)) {
+            return result.with(new Limit(result.limit().value(), false, false));
+        }
+        Outcome outcome = plan.isForOthers(result.criterion(), cell) ? Outcome.NOT_APPLICABLE : result.outcome();
+        return plan.obstacle(result.criterion(), cell).map(why -> result.with(outcome, why)).orElse(result);
+    }
+}

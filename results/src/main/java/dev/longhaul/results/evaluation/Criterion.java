@@ -1,0 +1,80 @@
+package dev.longhaul.results.evaluation;
+
+import dev.longhaul.results.measure.Verdict.Metric;
+import dev.longhaul.results.record.RunHeader;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** What a configuration is judged by. Of several that give the same status, the first one is the reason for it. */
+@API(status = API.Status.INTERNAL)
+public enum Criterion {
+    SAFETY("safety", Role.SAFETY, Metric.VIOLATIONS),
+    STEADY_STATE("steadyState", Role.REQUIREMENT, Metric.QUIET_TIME),
+    KEEPS_LEADER("keepsLeader", Role.REQUIREMENT, Metric.LEADERLESS_SHARE),
+    ELECTS_LEADER("electsLeader", Role.REQUIREMENT, Metric.LEADER_FOUND),
+    WRITES_RESUME("writesResume", Role.REQUIREMENT, Metric.WRITES_GO_ON),
+    REGIONS_SERVED("regionsServed", Role.REQUIREMENT, Metric.SERVED_AGAIN),
+    SINGLE_POINTS("singlePoints", Role.REQUIREMENT, Metric.SINGLE_POINTS),
+    /** The schedules ran as planned, and the cluster recovered from each. */
+    SCHEDULES("schedules", Role.REQUIREMENT, null),
+    /** A kill, or the schedule of a scenario, was observed for long enough to judge it by the RTO. */
+    DOWNTIME_OBSERVED("downtimeObserved", Role.REQUIREMENT, null),
+    RTO("rto", Role.SERVICE_OBJECTIVE, null),
+    RPO("rpo", Role.SERVICE_OBJECTIVE, null),
+    REVOCATION("revocation", Role.SERVICE_OBJECTIVE, null),
+    SPURIOUS_ELECTIONS("spuriousPerDay", Role.TUNING_OBJECTIVE, Metric.SPURIOUS_PER_DAY),
+    TIME_TO_FIRST_WRITE("timeToFirstWrite", Role.TUNING_OBJECTIVE, Metric.TIME_TO_FIRST_WRITE),
+    WRITE_FACTOR("writeFactor", Role.TUNING_OBJECTIVE, Metric.WRITE_FACTOR),
+    TIME_TO_LEADER("timeToLeader", Role.TUNING_OBJECTIVE, Metric.TIME_TO_LEADER);
+
+    /** What a miss means. */
+    public enum Role {
+        /** The configuration is unsafe. */
+        SAFETY,
+        /** The configuration does not work. */
+        REQUIREMENT,
+        /** A single trial can miss it. It is enforced with {@code -Dobjective.enforce=on}. */
+        SERVICE_OBJECTIVE,
+        /** It limits a statistic of all trials, and is enforced whenever the user sets it. */
+        TUNING_OBJECTIVE
+    }
+
+    private final String key;
+    private final Role role;
+    private final Metric metric;
+
+    Criterion(String key, Role role, Metric metric) {
+        this.key = key;
+        this.role = role;
+        this.metric = metric;
+    }
+
+    static Criterion of(Metric metric) {
+        return Stream.of(values()).filter(one -> one.metric == metric).findFirst().orElseThrow();
+    }
+
+    /** Returns the objectives that the user set for a run. */
+    public static List<Criterion> chosen(RunHeader run) {
+        return Stream.of(values()).filter(one -> one.isObjective() && run.objectives().containsKey(one.key)).toList();
+    }
+
+    /** Returns the name in exports. For an objective, it is the NAME of {@code -Dobjective.NAME}. */
+    public String key() {
+        return key;
+    }
+
+    public Role role() {
+        return role;
+    }
+
+    /** Returns the metric of the finding that decides this criterion, if a finding does. */
+    public Optional<Metric> metric() {
+        return Optional.ofNullable(metric);
+    }
+
+    public boolean isObjective() {
+        return role == Role.SERVICE_OBJECTIVE || role == Role.TUNING_OBJECTIVE;
+    }
+}

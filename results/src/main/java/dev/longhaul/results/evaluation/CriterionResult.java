@@ -1,0 +1,104 @@
+package dev.longhaul.results.evaluation;
+
+import dev.longhaul.results.evaluation.Confidence.Claim;
+import dev.longhaul.results.measure.Verdict.Finding;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * How one configuration fared against one criterion.
+ *
+ * @param finding the evidence, if the criterion has a {@link Criterion#metric() metric}
+ * @param claims the evidence for a service objective
+ * @param obstacle why the run could not measure an objective; otherwise empty
+ */
+@API(status = API.Status.INTERNAL)
+public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit, Optional<Finding> finding,
+        List<Claim> claims, String obstacle) {
+    /** From best to worst. */
+    public enum Outcome {
+        /** The objective is meant for other configurations of the run. */
+        NOT_APPLICABLE,
+        /** Met, with enough evidence for a pass. */
+        CONFIRMED,
+        /** Met by the trials so far. */
+        MET,
+        NOT_MEASURED,
+        /** Measured too briefly or too rarely to tell. */
+        UNDECIDED,
+        MISSED
+    }
+
+    /**
+     * The limit of a criterion.
+     *
+     * @param value in nanoseconds, or in the unit of the criterion's metric
+     * @param chosen whether the user set it
+     * @param enforced whether it decides the exit code
+     */
+    public record Limit(double value, boolean chosen, boolean enforced) {
+        static final Limit NONE = new Limit(0, false, false);
+    }
+
+    static CriterionResult of(Criterion criterion, Outcome outcome) {
+        return new CriterionResult(criterion, outcome, Limit.NONE, Optional.empty(), List.of(), "");
+    }
+
+    static CriterionResult of(Finding finding) {
+        Outcome outcome = switch (finding.status()) {
+            case MET -> Outcome.CONFIRMED;
+            case MISSED -> Outcome.MISSED;
+            case NOT_MEASURED -> Double.isNaN(finding.value()) ? Outcome.NOT_MEASURED : Outcome.UNDECIDED;
+        };
+        return new CriterionResult(Criterion.of(finding.metric()), outcome, new Limit(finding.limit(), false, false),
+                Optional.of(finding), List.of(), "");
+    }
+
+    CriterionResult with(Limit other) {
+        return new CriterionResult(criterion, outcome, other, finding, claims, obstacle);
+    }
+
+    CriterionResult with(Outcome other, String why) {
+        return new CriterionResult(criterion, other, limit, finding, claims, why);
+    }
+
+    public boolean met() {
+        return outcome == Outcome.CONFIRMED || outcome == Outcome.MET;
+    }
+
+    public boolean missed() {
+        return outcome == Outcome.MISSED;
+    }
+
+    /** Returns whether the criterion applies, but is neither met nor missed. */
+    public boolean open() {
+        return outcome == Outcome.NOT_MEASURED || outcome == Outcome.UNDECIDED;
+    }
+
+    /** Returns whether this result gives the run exit code 3. */
+    public boolean failsRun() {
+        return limit.enforced && missed() && !simulated();
+    }
+
+    /** Returns whether this result gives the run exit code 2. A simulated miss rests on an assumed network. */
+    public boolean leavesRunOpen() {
+        return limit.enforced && limit.chosen && (open() || missed() && simulated());
+    }
+
+    /** Returns the value that was held against the limit, or NaN. For a service objective, it is the worst trial's. */
+    public double value() {
+        return finding.map(Finding::value).orElseGet(() -> claims.stream().filter(claim -> claim.trials() > 0)
+                .mapToDouble(claim -> claim.observed().longest()).max().orElse(Double.NaN));
+    }
+
+    /** Returns the number of trials, requests or events behind the result. */
+    public long n() {
+        return finding.map(Finding::n).orElseGet(() -> claims.stream().mapToLong(Claim::trials).sum());
+    }
+
+    /** Returns whether the simulation decided, because the real trials could not. */
+    public boolean simulated() {
+        return finding.filter(Finding::simulated).isPresent();
+    }
+}

@@ -1,0 +1,104 @@
+package dev.longhaul.results.evaluation;
+
+import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.decision.Choice;
+import dev.longhaul.results.decision.Decision;
+import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.decision.ScheduleOutages;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.SimulatedCells;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunHeader;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** The evaluation of every configuration of a run, and what follows from it for the run as a whole. */
+@API(status = API.Status.INTERNAL)
+public final class RunEvaluation {
+    private final Analysis analysis;
+    private final Map<Cell, Assessment> assessments = new LinkedHashMap<>();
+
+    /** One objective in one configuration. */
+    public record Entry(Cell cell, CriterionResult result) {}
+
+    public RunEvaluation(Analysis analysis) {
+        this.analysis = analysis;
+        RunHeader run = analysis.run().header();
+        Goals goals = Goals.of(run.objectives());
+        Criteria criteria = new Criteria(analysis);
+        ScheduleOutages schedules = new ScheduleOutages(analysis.run());
+        for (Choice choice : Decision.everyChoice(analysis)) {
+            Cell cell = choice.cell().cell();
+            RunHeader.WorldRecord topology = run.worlds().stream().filter(one -> one.name().equals(cell.world()))
+                    .findFirst().orElseThrow();
+            Confidence confidence = Confidence.of(choice, goals, topology, schedules.of(cell, topology));
+            assessments.put(cell, new Assessment(choice, goals, confidence, criteria.evaluate(choice, confidence)));
+        }
+    }
+
+    public Evaluation of(Cell cell) {
+        return assessment(cell).evaluation();
+    }
+
+    public Assessment assessment(Cell cell) {
+        return assessments.get(cell);
+    }
+
+    /** Returns the configurations in the order of the run, without the controls that Longhaul added. */
+    public List<Assessment> assessments() {
+        Applicability plan = new Applicability(analysis.run().header());
+        return assessments.values().stream().filter(one -> !plan.isAddedControl(one.cell())).toList();
+    }
+
+    /** Returns one ranking for each topology. */
+    public List<Ranking> rankings() {
+        return Ranking.of(analysis.run().header(), assessments());
+    }
+
+    /** Returns the best timeouts among some configurations of a topology. Those that miss no objective come first. */
+    public Optional<Cell> best(String topology, Predicate<Cell> candidate) {
+        return Stream.<Predicate<Evaluation>>of(one -> one.deciding().isEmpty(),
+                one -> one.kind().usable() && one.objectives().stream().noneMatch(RunEvaluation::unmet),
+                one -> one.kind().usable())
+                .flatMap(tier -> SimulatedCells.recommended(topology, evaluations().filter(tier)
+                        .filter(one -> candidate.test(one.cell())).map(Evaluation::configuration).toList()).stream())
+                .findFirst();
+    }
+
+    /** Returns the objectives that the user set or enforced and that are not met, the missed ones first. */
+    public List<Entry> unmet() {
+        return evaluations()
+                .flatMap(one -> one.objectives().stream().filter(RunEvaluation::unmet)
+                        .map(result -> new Entry(one.cell(), result)))
+                .sorted(Comparator.comparing(entry -> !entry.result.missed())).toList();
+    }
+
+    private static boolean unmet(CriterionResult result) {
+        return result.failsRun() || result.limit().chosen() && (result.missed() || result.open());
+    }
+
+    /** Returns 1 for a safety violation, else 3 for a missed objective, else 2 for an open question, else 0. */
+    public int exitCode() {
+        CheckResult.Answer safety = analysis.safety().answer();
+        if (safety == CheckResult.Answer.ILLEGAL) {
+            return 1;
+        }
+        List<CriterionResult> results = evaluations().flatMap(one -> one.results().stream()).toList();
+        if (results.stream().anyMatch(CriterionResult::failsRun)) {
+            return 3;
+        }
+        boolean open = results.stream()
+                .anyMatch(one -> one.leavesRunOpen() || one.criterion() == Criterion.SCHEDULES && !one.met());
+        return open || safety == CheckResult.Answer.UNKNOWN ? 2 : 0;
+    }
+
+    private Stream<Evaluation> evaluations() {
+        return assessments.values().stream().map(Assessment::evaluation);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.longhaul.results.report.finding;
+
+import dev.longhaul.results.evaluation.Confidence.Claim;
+import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.CriterionResult.Outcome;
+import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The checks of the evidence itself. A gap has no trials. A run that closes it counts as one, which fixes it. */
+final class EvidenceGaps {
+    private EvidenceGaps() {
+    }
+
+    static List<Check> of(Subject subject) {
+        List<CriterionResult> objectives = subject.assessment().evaluation().objectives();
+        List<Claim> claims = objectives.stream().flatMap(one -> one.claims().stream()).toList();
+        String untested = Stream.concat(claims.stream().filter(claim -> claim.trials() == 0).map(subject::objective),
+                tuning(objectives, Outcome.NOT_MEASURED)).collect(Collectors.joining("; "));
+        List<Claim> open = claims.stream().filter(claim -> claim.outcome() == Outcome.UNDECIDED
+                || claim.outcome() == Outcome.MET && claim.needsConfidence()).toList();
+        String uncertain = Stream.concat(open.stream().map(subject::objective), tuning(objectives, Outcome.UNDECIDED))
+                .collect(Collectors.joining("; "));
+        List<Check> all = new ArrayList<>();
+        all.add(untested.isEmpty()
+                ? Check.of("untested", 1)
+                : Check.of("untested", 0).found("Objectives not tested", "No trial tested: " + untested + ".",
+                        "Run the missing trials with -Dadd and a larger -Dbudget. If Longhaul cannot run them for "
+                                + "this system, test the objective by other means."));
+        all.add(uncertain.isEmpty()
+                ? Check.of("uncertain", untested.isEmpty() ? 1 : 0)
+                : Check.of("uncertain", 0).found("Objectives not yet confirmed",
+                        "No trial missed these objectives, but the trials are too few for 95% confidence: "
+                                + uncertain + ".",
+                        moreTrials(open)));
+        subject.assessment().choice().cell().project().map(ServiceText::untested)
+                .ifPresent(faults -> all.add(faults.isEmpty()
+                        ? Check.of("untested-services", 1)
+                        : Check.of("untested-services", 0).found("Faults not tested",
+                                faults + ", so a single point of failure may have been missed.",
+                                "Repeat the run with every fault and a larger -Dbudget.")));
+        return all;
+    }
+
+    private static Stream<String> tuning(List<CriterionResult> objectives, Outcome outcome) {
+        return objectives.stream().filter(one -> one.claims().isEmpty() && one.outcome() == outcome)
+                .map(ObjectiveText::name);
+    }
+
+    private static String moreTrials(List<Claim> open) {
+        return open.stream().map(Claim::moreTrials).max(Integer::compare)
+                .map(more -> "Add trials with -Dadd and --until-confident. If there are no misses, confirming an "
+                        + "objective takes at most another " + Words.count(more, "trial", "trials") + ".")
+                .orElse("Add trials with -Dadd, and keep the simulation on.");
+    }
+}
