@@ -1,6 +1,7 @@
 # Cassandra with lightweight transactions, accessed through the Java driver. There is no leader. Keys:
 # docs/reference/descriptor.md.
 title: Cassandra with lightweight transactions (Paxos)
+category: wide-column database
 version: 5.0.9
 licence: Apache-2.0
 tried: yes

@@ -1,5 +1,6 @@
 # NATS with one key-value bucket, accessed through the Java client. Keys: docs/reference/descriptor.md.
 title: NATS with a key-value bucket on Raft
+category: key-value store
 version: 2.15.3
 licence: Apache-2.0
 tried: yes

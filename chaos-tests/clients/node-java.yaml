@@ -1,5 +1,6 @@
 # An example descriptor that reaches the built-in node through a client program. See docs/guides/add-a-system.md.
 title: The built-in node with a Java client program
+category: key-value store
 version: "1"
 licence: Apache-2.0
 processes:

@@ -1,5 +1,6 @@
 # Valkey with Sentinel, accessed through Jedis. Keys: docs/reference/descriptor.md.
 title: Valkey with Sentinel and asynchronous replication
+category: in-memory data store
 version: 9.1.0
 licence: BSD-3-Clause
 tried: yes

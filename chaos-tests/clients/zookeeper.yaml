@@ -1,5 +1,6 @@
 # ZooKeeper with its sample configuration, accessed through the Java client. Keys: docs/reference/descriptor.md.
 title: ZooKeeper, a coordination service on Zab
+category: key-value store
 version: 3.9.5
 licence: Apache-2.0
 tried: yes

@@ -1,5 +1,6 @@
 # Consul servers in one datacenter, with Raft and UDP gossip. Keys: docs/reference/descriptor.md.
 title: HashiCorp Consul, with its key-value store on Raft
+category: key-value store
 version: 1.7.3
 licence: MPL-2.0
 tried: yes

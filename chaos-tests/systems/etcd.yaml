@@ -1,5 +1,6 @@
 # etcd with default settings. Keys: docs/reference/descriptor.md.
 title: etcd, a key-value store on Raft
+category: key-value store
 version: 3.6.17
 licence: Apache-2.0
 tried: yes

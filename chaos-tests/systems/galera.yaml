@@ -1,6 +1,7 @@
 # MariaDB 10.11 with Galera and Debian's default settings. There is no leader: clients write to any node. Keys:
 # docs/reference/descriptor.md.
 title: MariaDB with Galera multi-primary replication
+category: SQL database
 version: "10.11"
 licence: GPL-2.0
 tried: yes

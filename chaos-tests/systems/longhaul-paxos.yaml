@@ -1,5 +1,6 @@
 # The built-in node with --protocol paxos, which has no leader. Keys: docs/reference/descriptor.md.
 title: The built-in node with leaderless Paxos
+category: key-value store
 version: 0.1.0-SNAPSHOT
 licence: Apache-2.0
 tried: yes

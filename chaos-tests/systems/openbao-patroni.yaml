@@ -1,6 +1,7 @@
 # OpenBao on PostgreSQL with Patroni. Each OpenBao node connects through its own HAProxy, as in Patroni's manual. Keys:
 # docs/reference/descriptor.md.
 title: OpenBao on PostgreSQL with Patroni and asynchronous replication
+category: secrets manager
 version: 2.7.2
 licence: MPL-2.0
 tried: yes

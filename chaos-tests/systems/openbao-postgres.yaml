@@ -1,6 +1,7 @@
 # OpenBao on a single PostgreSQL server, with default settings except the one marked "Non-default". Keys:
 # docs/reference/descriptor.md.
 title: OpenBao on a single PostgreSQL server
+category: secrets manager
 version: 2.7.2
 licence: MPL-2.0
 tried: yes

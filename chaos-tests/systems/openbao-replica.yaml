@@ -1,6 +1,7 @@
 # OpenBao on PostgreSQL. The second region has a database replica and its own OpenBao node, which becomes active once an
 # operator promotes the replica. Keys: docs/reference/descriptor.md.
 title: OpenBao on PostgreSQL, with a replica in a second region
+category: secrets manager
 version: 2.7.2
 licence: MPL-2.0
 tried: yes

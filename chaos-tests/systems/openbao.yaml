@@ -1,6 +1,7 @@
 # OpenBao on integrated Raft storage, with default settings except those marked "Non-default". Keys:
 # docs/reference/descriptor.md.
 title: OpenBao on Raft storage, with standby reads disabled
+category: secrets manager
 version: 2.7.2
 licence: MPL-2.0
 tried: yes

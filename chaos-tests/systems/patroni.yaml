@@ -1,6 +1,7 @@
 # PostgreSQL 15 with Patroni and its default settings. Patroni keeps the leader lease in etcd. Keys:
 # docs/reference/descriptor.md.
 title: PostgreSQL with Patroni and asynchronous replication
+category: SQL database
 version: 4.1.5
 licence: MIT
 tried: yes

@@ -1,5 +1,6 @@
 # PostgreSQL with streaming replication and manual failover. Keys: docs/reference/descriptor.md.
 title: PostgreSQL with standbys and manual failover
+category: SQL database
 version: "15"
 licence: PostgreSQL
 tried: yes

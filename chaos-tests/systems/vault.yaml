@@ -1,6 +1,7 @@
 # HashiCorp Vault on integrated Raft storage. The API is the same as in openbao.yaml. Since version 1.15, Vault is under
 # the Business Source License 1.1; read the license before you use Vault. Keys: docs/reference/descriptor.md.
 title: HashiCorp Vault on Raft storage
+category: secrets manager
 version: 2.0.1
 licence: BUSL-1.1
 tried: yes

@@ -1,6 +1,7 @@
 # Stretches compose.yaml across three continents. Keys: docs/reference/compose.md.
 compose: compose.yaml
 title: OpenBao behind HAProxy
+category: secrets manager
 topology: us-eu-ap
 regions:
   us-east-1: [bao1, haproxy]

@@ -1,6 +1,7 @@
 # Stretches compose.yaml across three continents. Keys: docs/reference/compose.md.
 compose: compose.yaml
 title: PostgreSQL with Patroni behind HAProxy
+category: SQL database
 topology: us-eu-ap
 regions:
   us-east-1: [postgres1, etcd1, haproxy-1]

@@ -1,6 +1,7 @@
 # Stretches compose.yaml across three continents. Keys: docs/reference/compose.md.
 compose: compose.yaml
 title: Valkey with Sentinel
+category: in-memory data store
 topology: us-eu-ap
 regions:
   us-east-1: [valkey1, sentinel-1]

@@ -159,7 +159,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         Map<String, String> kernel = new TreeMap<>(before.kernel());
         now.kernel().forEach((key, value) -> kernel.merge(key, value,
                 (known, added) -> List.of(known.split(", ")).contains(added) ? known : known + ", " + added));
-        return before.withKernel(kernel);
+        return before.withKernel(kernel).withCategory(now.category());
     }
 
     private static PlannedCell both(PlannedCell before, PlannedCell now) {

@@ -129,7 +129,8 @@ public final class RunSystems {
     private SystemRecord builtIn(String name, String variant, ElectionTimer timer, Map<String, String> settings) {
         return new SystemRecord(name, OWN_TITLE + variant, Machine.versions().get("longhaul"), "Apache-2.0",
                 backend.facts().getOrDefault("node_image", ""), backend.links(true), SystemChoice.OWN_SHIPPED, false,
-                timer == ElectionTimer.RESET ? FollowerTimer.RESET : FollowerTimer.LAST_CONTACT, settings, false);
+                timer == ElectionTimer.RESET ? FollowerTimer.RESET : FollowerTimer.LAST_CONTACT, settings, false)
+                .withCategory(SystemRecord.BUILT_IN_CATEGORY);
     }
 
     private void described(DescribedSystem system, List<Timeouts> chosen) {
@@ -159,7 +160,7 @@ public final class RunSystems {
                 timeouts -> settings.put(timeouts.label(), of.timing().orElseThrow().words(timeouts)));
         return new SystemRecord(of.name(), of.title(), of.version(), of.licence(), images, links,
                 system.usual().orElseThrow(), of.roles().alone(), of.timing().orElseThrow().timer(), settings,
-                of.roles().leaderless());
+                of.roles().leaderless()).withCategory(of.category());
     }
 
     /** Whatever image it may have is not known. */

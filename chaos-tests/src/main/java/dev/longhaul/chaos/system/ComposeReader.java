@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 final class ComposeReader {
     static final List<String> KEYS = List.of(ComposeFile.KEY, "name", "title", "variables", "profiles", "images",
             "topology", "regions", "jobs", "without", "shared", "failover", "clients", "setup", "write", "read",
-            "leader");
+            "leader", "category");
     static final String[] CLIENTS = {"connect", "tls", "headers", "jdbc", "libraries", "vendored", "program", "image",
             "environment", "copy"};
     private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
@@ -127,7 +127,7 @@ final class ComposeReader {
                 List.of(), OptionalLong.empty(), spots, Map.of(),
                 Optional.of(new ComposeFile(stack, topology, failover, endpoints, requests.stepTargets(), leaderAt,
                         Map.copyOf(values))),
-                Procedures.NONE)
+                Procedures.NONE, Forms.optional(file, "category", file::text).orElse(""))
                 .in(path.getParent());
     }
 

@@ -40,13 +40,26 @@ import java.util.stream.Stream;
  * @param nodeRoles how a node gets each role that the product has; empty if it has only voters
  * @param compose present if a Compose project defines the processes; each of them is then a node or a job
  * @param procedures what an operator can ask of a running cluster
+ * @param category the job that the system does, such as "secrets manager"; empty if unknown
  */
 public record SystemDescriptor(String name, String title, String version, String licence, boolean tried,
         List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
         Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
         Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
         Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
-        Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles, Optional<ComposeFile> compose, Procedures procedures) {
+        Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles, Optional<ComposeFile> compose, Procedures procedures,
+        String category) {
+
+    /** A system whose category is unknown. */
+    public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
+            List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
+            Optional<Timing> timing, SetUpStep ready, List<SetUpStep> setUp, RoleSources roles,
+            Map<Kind, Operation> operations, Optional<Tokens> tokens, Optional<Template> connect,
+            Optional<ClientProgram> program, Requirements requirements, List<ManualTask> steps, OptionalLong stay,
+            Spots spots, Map<NodeRole, NodeRoleSetup> nodeRoles, Optional<ComposeFile> compose, Procedures procedures) {
+        this(name, title, version, licence, tried, processes, lists, secrets, timing, ready, setUp, roles, operations,
+                tokens, connect, program, requirements, steps, stay, spots, nodeRoles, compose, procedures, "");
+    }
     /** A system whose nodes are all voters. */
     public SystemDescriptor(String name, String title, String version, String licence, boolean tried,
             List<ProcessKind> processes, Map<String, TextList> lists, Map<String, Integer> secrets,
@@ -75,7 +88,7 @@ public record SystemDescriptor(String name, String title, String version, String
     SystemDescriptor called(String otherName, String otherTitle) {
         return new SystemDescriptor(otherName, otherTitle, version, licence, tried, processes, lists, secrets, timing,
                 ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles,
-                compose, procedures);
+                compose, procedures, category);
     }
 
     /** Returns this descriptor with further sysctls for all process types. */
@@ -83,7 +96,7 @@ public record SystemDescriptor(String name, String title, String version, String
         List<ProcessKind> changed = processes.stream().map(kind -> kind.withSysctls(more)).toList();
         return new SystemDescriptor(name, title, version, licence, tried, changed, lists, secrets, timing,
                 ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay, spots, nodeRoles,
-                compose, procedures);
+                compose, procedures, category);
     }
 
     /** Returns all sysctls by short name. A name is {@code TYPE:NAME} unless all process types have the same value. */
@@ -107,7 +120,7 @@ public record SystemDescriptor(String name, String title, String version, String
     SystemDescriptor in(Path folder) {
         return new SystemDescriptor(name, title, version, licence, tried, processes, lists, secrets, timing, ready,
                 setUp, roles, operations, tokens, connect, program.map(one -> one.in(folder)),
-                requirements.in(folder), steps, stay, spots, nodeRoles, compose, procedures);
+                requirements.in(folder), steps, stay, spots, nodeRoles, compose, procedures, category);
     }
 
     /**
@@ -117,7 +130,8 @@ public record SystemDescriptor(String name, String title, String version, String
     SystemDescriptor installed(String as, String another, String itsVersion, String itsLicence) {
         return new SystemDescriptor(as, another, itsVersion, itsLicence, tried, processes, lists, secrets, timing,
                 ready, setUp, new RoleSources(roles.log(), roles.polls(), true, roles.leaderless()), operations, tokens,
-                connect, program.map(ClientProgram::onHost), requirements.toAsk(), List.of(), stay, spots);
+                connect, program.map(ClientProgram::onHost), requirements.toAsk(), List.of(), stay, spots, Map.of(),
+                Optional.empty(), Procedures.NONE, category);
     }
 
     /** In which clients ask. */

@@ -24,7 +24,7 @@ final class SystemReader {
     static final List<Statuses> GOOD = List.of(new Statuses(200, 299));
     static final List<String> KEYS = List.of("title", "version", "licence", "tried", "links", "processes", "lists",
             "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps",
-            "transfer", Filling.KEY, Snapshots.KEY);
+            "transfer", Filling.KEY, Snapshots.KEY, "category");
     static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
             List.of("at", "restart", "restored", "within", "keep")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
@@ -101,7 +101,7 @@ final class SystemReader {
                     return names;
                 }).read(fields),
                 stay(), spots, nodeRoles, Optional.empty(),
-                procedures(ofNodes, agreed));
+                procedures(ofNodes, agreed), Forms.optional(fields, "category", fields::text).orElse(""));
         for (Protocol protocol : system.protocols()) {
             protocol.needed().filter(needed -> !fields.fields("clients", CLIENTS).has(needed.key()))
                     .ifPresent(needed -> {

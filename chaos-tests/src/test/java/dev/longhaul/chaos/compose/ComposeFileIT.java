@@ -65,6 +65,12 @@ class ComposeFileIT {
     }
 
     @Test
+    void theCategoryIsOptional() throws IOException {
+        assertThat(read(FILE, Map.of()).others().get(0).descriptor().category()).isEmpty();
+        assertThat(read(FILE + "category: shop", Map.of()).others().get(0).descriptor().category()).isEqualTo("shop");
+    }
+
+    @Test
     void regionsCorrespondByPositionInOtherTopologies() throws IOException {
         Plan plan = Plan.of(read(FILE, Map.of("regions", "three-az,single-zone")));
 

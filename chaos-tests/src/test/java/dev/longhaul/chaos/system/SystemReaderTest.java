@@ -127,7 +127,7 @@ class SystemReaderTest {
     /** Each is a change of etcd's descriptor, and what the refusal has to name: the place, and the cure. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "licence: Apache-2.0 | license: Apache-2.0 | mine.yaml:4:1: license: unknown key; did you mean 'licence'?",
+            "licence: Apache-2.0 | license: Apache-2.0 | mine.yaml:5:1: license: unknown key; did you mean 'licence'?",
             "--name=${node} | --name=${nodee} | unknown variable ${nodee}; did you mean 'node'?",
             "`${key|base64}\",\"value` | `${key|base46}\",\"value` | unknown encoding 'base46'; did you mean 'base64'?",
             "role: Candidate | role: Candidat | unknown value 'Candidat'; did you mean 'Candidate'?",

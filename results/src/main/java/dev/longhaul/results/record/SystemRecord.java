@@ -26,19 +26,32 @@ import java.util.TreeMap;
  * @param kernel what was read in a node's network namespace: {@code version}, {@code congestion_control} and sysctls
  * @param services the service name of node 0, 1, ... if the system is a Compose project; otherwise empty
  * @param fill the data that its clusters were loaded with; empty if they started empty
+ * @param category the job that the system does, such as "secrets manager"; empty if unknown
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
         Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String descriptor,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> sysctls,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> kernel,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> services, Optional<FillRecord> fill) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> services, Optional<FillRecord> fill,
+        String category) {
+    /** The category of the built-in Raft and Paxos nodes. */
+    public static final String BUILT_IN_CATEGORY = "key-value store";
 
     public SystemRecord {
         settings = Map.copyOf(settings);
         sysctls = Collections.unmodifiableSortedMap(new TreeMap<>(sysctls));
         kernel = Collections.unmodifiableSortedMap(new TreeMap<>(kernel));
         services = List.copyOf(services);
+    }
+
+    /** Creates the record of a system whose category is unknown. */
+    public SystemRecord(String name, String title, String version, String licence, String image, String links,
+            Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
+            String descriptor, Map<String, String> sysctls, Map<String, String> kernel, List<String> services,
+            Optional<FillRecord> fill) {
+        this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, descriptor,
+                sysctls, kernel, services, fill, "");
     }
 
     /** Creates the record of a system without a fill. */
@@ -86,24 +99,31 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record with the given descriptor file and sysctls. */
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, file, chosen, kernel, services, fill);
+                leaderless, file, chosen, kernel, services, fill, category);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, read, services, fill);
+                leaderless, descriptor, sysctls, read, services, fill, category);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, names, fill);
+                leaderless, descriptor, sysctls, kernel, names, fill, category);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
     public SystemRecord withFill(FillRecord data) {
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
-                shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data));
+                shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
+                category);
+    }
+
+    /** Returns this record with the given category. */
+    public SystemRecord withCategory(String job) {
+        return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
+                leaderless, descriptor, sysctls, kernel, services, fill, job);
     }
 }

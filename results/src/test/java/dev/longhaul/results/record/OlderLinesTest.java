@@ -17,7 +17,8 @@ class OlderLinesTest {
         JsonNode header = RunFormat.MAPPER.createObjectNode().set("systems",
                 RunFormat.MAPPER.createArrayNode().add(older));
         JsonNode system = OlderLines.header(header, RunHeader.class).at("/systems/0");
-        assertEquals(new SystemRecord("etcd", "etcd", "3.6", "Apache-2.0", "", "", new Timeouts(2, 4, 1)),
+        assertEquals(new SystemRecord("etcd", "etcd", "3.6", "Apache-2.0", "", "", new Timeouts(2, 4, 1))
+                .withCategory("key-value store"),
                 RunFormat.MAPPER.treeToValue(system, SystemRecord.class));
     }
 
