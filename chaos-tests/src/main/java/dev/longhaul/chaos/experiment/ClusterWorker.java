@@ -74,9 +74,9 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
         TrialQueue queue = slot.queue();
         boolean ours = queue.plan().cell().own() || isHarnessFailure(failure);
         if (backend.now() >= slot.allowance().hardEnd() && !(failure instanceof DescriptorFailure)) {
-            log.skip(queue, TrialLog.ABORTED);
+            log.skip(queue, Skip.ABORTED);
         } else if (failure.getCause() instanceof LateLinks && slot.hostIsBusy()) {
-            log.skip(queue, RunHeader.LeftOut.BUSY);
+            log.skip(queue, Skip.HOST_BUSY);
         } else if ((ours || isHarnessFailure(failure.getCause())) && !Thread.currentThread().isInterrupted()
                 && log.isWritable() && log.retries(queue, failure.getMessage())) {
             slot.retry();

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.Comparator;
 import java.util.Optional;
@@ -7,18 +8,12 @@ import java.util.stream.Stream;
 
 /** Why a trial does not count, in a few words: the run directory has all that was measured. */
 final class NotCounted {
-    /** The start of the reason for a trial whose nodes got too little CPU time. */
-    static final String STARVED = TrialRecord.STARVED;
-    /** The same, if the run's own clusters took the CPU time. */
-    static final String CROWDED = "other clusters were running, and the CPUs were saturated for ";
-    private static final String CALIBRATION = "calibration ";
-
     private NotCounted() {
     }
 
     /** @param trial that is not valid */
     static String told(TrialRecord trial) {
-        return "discarded: " + links(trial).orElseGet(() -> other(trial.reason()));
+        return "discarded: " + links(trial).orElseGet(() -> other(trial));
     }
 
     /** Why a valid trial tells no time to a leader. */
@@ -33,13 +28,17 @@ final class NotCounted {
                 : "link latency was up to " + Console.time(-error) + " below target");
     }
 
-    static boolean isStarved(String reason) {
-        return reason.startsWith(STARVED) || reason.startsWith(CROWDED);
+    /** Returns the reason for a trial of {@code length} ns whose nodes lacked CPU time for {@code nanos}. */
+    static String starved(TrialCause cause, long nanos, long length) {
+        String start = cause == TrialCause.CROWDED
+                ? "other clusters were running, and the CPUs were saturated for "
+                : TrialRecord.STARVED;
+        return start + Console.time(Math.min(nanos, length)) + " of the trial's " + Console.time(length);
     }
 
     /** Returns whether the host's load delayed the trial's links or starved its nodes. */
     static boolean isOfTheMachine(TrialRecord trial) {
-        return isStarved(trial.reason()) || error(trial).filter(error -> error > 0).isPresent();
+        return trial.cause().starved() || error(trial).filter(error -> error > 0).isPresent();
     }
 
     private static Optional<Long> error(TrialRecord trial) {
@@ -49,9 +48,9 @@ final class NotCounted {
     }
 
     /** The first reason; a pair of nodes that did not answer is one of several that say the same. */
-    private static String other(String reason) {
-        return reason.startsWith(CALIBRATION)
+    private static String other(TrialRecord trial) {
+        return trial.cause() == TrialCause.PROBE_FAILED
                 ? "some nodes did not respond to latency probes"
-                : reason.split("; ", 2)[0];
+                : trial.reason().split("; ", 2)[0];
     }
 }

@@ -35,7 +35,7 @@ record Passes(List<TrialQueue> queues, TimeBudget budget, ClusterLimit limit, Lo
         // The estimates omit TCP's backoff, which can double the length of a long partition's trial.
         if (!budget.covers(clock.getAsLong(), 2 * required(references, Long.MAX_VALUE))) {
             references.forEach(queue -> log.skip(queue,
-                    type -> type.stage() == Stage.OPERATION || type.stage() == Stage.RECOVERY, TrialLog.NO_TIME));
+                    type -> type.stage() == Stage.OPERATION || type.stage() == Stage.RECOVERY, Skip.NO_TIME));
         }
         new Scheduler(references, budget, limit.withoutExtra(), clock, log).run(worker);
     }
@@ -51,7 +51,7 @@ record Passes(List<TrialQueue> queues, TimeBudget budget, ClusterLimit limit, Lo
             goal.look();
             List<TrialQueue> open = subjects().stream().filter(queue -> !queue.pending().isEmpty()).toList();
             if (open.stream().noneMatch(queue -> budget.covers(clock.getAsLong(), 2 * opening(queue)))) {
-                open.forEach(queue -> log.skip(queue, TrialLog.NO_TIME));
+                open.forEach(queue -> log.skip(queue, Skip.NO_TIME));
                 break;
             }
             new Scheduler(open, budget, limit, clock, log).run(worker);

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -71,11 +72,11 @@ final class ProgressLines {
     }
 
     /** Planned trials will not run. Lack of time is common, so it is reported once, by {@link #skippedForTime()}. */
-    synchronized void skipped(Cell cell, Map<TrialKind, Integer> trials, String reason) {
+    synchronized void skipped(Cell cell, Map<TrialKind, Integer> trials, Skip reason) {
         tally(cell).skipped += TrialWords.total(trials);
         String line = run.label(cell) + ": skipped " + TrialWords.count(TrialWords.total(trials), "trial") + " ("
-                + TrialWords.byKind(trials, kind -> Words.kind(kind, run, cell)) + "): " + reason;
-        if (reason.equals(TrialLog.NO_TIME)) {
+                + TrialWords.byKind(trials, kind -> Words.kind(kind, run, cell)) + "): " + reason.text();
+        if (reason.cause() == SkipCause.NO_TIME) {
             trials.forEach((kind, count) -> lackedTime.merge(kind, count, Integer::sum));
             console.detail(line + "  (" + progress.now().text() + ")");
         } else {

@@ -131,7 +131,7 @@ final class Scheduler {
         } finally {
             open.forEach(slot -> slot.thread.interrupt());
         }
-        configurations.forEach(configuration -> log.skip(configuration.queue, TrialLog.NO_TIME));
+        configurations.forEach(configuration -> log.skip(configuration.queue, Skip.NO_TIME));
     }
 
     private boolean hostIsReserved() {
@@ -140,7 +140,7 @@ final class Scheduler {
 
     private Optional<Configuration> nextUnstarted() {
         for (Configuration configuration : unstarted()) {
-            Optional<String> obstacle = obstacle(configuration);
+            Optional<Skip> obstacle = obstacle(configuration);
             if (obstacle.isEmpty()) {
                 return Optional.of(configuration);
             }
@@ -155,18 +155,18 @@ final class Scheduler {
     }
 
     /** The first configuration always starts. So does a product, unless it is one of several deployments. */
-    private Optional<String> obstacle(Configuration configuration) {
+    private Optional<Skip> obstacle(Configuration configuration) {
         CellPlan plan = configuration.queue.plan();
         long now = clock.getAsLong();
         if (configuration == configurations.get(0)) {
             return Optional.empty();
         }
         if (plan.system().option().isPresent() && !budget.covers(now, plan.least(configuration.queue.topology()))) {
-            return Optional.of("the time budget was too short for the first trials");
+            return Optional.of(Skip.because("the time budget was too short for the first trials"));
         }
         return budget.hardEnd() == Long.MAX_VALUE || budget.covers(now, configuration.opening)
                 ? Optional.empty()
-                : Optional.of(TrialLog.NO_TIME);
+                : Optional.of(Skip.NO_TIME);
     }
 
     private Optional<Configuration> nextUnfinished() {
@@ -268,7 +268,7 @@ final class Scheduler {
         private void stopIfOutOfTime() {
             configuration.exhausted |= !ranTrial && !forLongTrials;
             if (openClusters(configuration) == 1 && !budget.covers(clock.getAsLong(), configuration.opening)) {
-                log.skip(queue(), TrialLog.NO_TIME);
+                log.skip(queue(), Skip.NO_TIME);
             }
         }
 

@@ -15,6 +15,7 @@ import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Words;
@@ -35,11 +36,6 @@ import java.util.function.Predicate;
 
 /** Names trials, and records finished and skipped ones in the run directory and on the console. Thread-safe. */
 final class TrialLog {
-    /** The reason for trials that did not fit into the time budget. */
-    static final String NO_TIME = "no time left";
-    /** The reason for trials that were pending when the run aborted a trial. */
-    static final String ABORTED = "the time budget ran out during a trial";
-
     /**
      * What the console says about a finished trial.
      *
@@ -151,12 +147,12 @@ final class TrialLog {
     }
 
     /** Removes all pending trials from a queue, and records why. */
-    void skip(TrialQueue queue, String why) {
+    void skip(TrialQueue queue, Skip why) {
         skip(queue, type -> true, why);
     }
 
     /** Removes the pending trials of some types from a queue, and records why. */
-    void skip(TrialQueue queue, Predicate<TrialType> types, String why) {
+    void skip(TrialQueue queue, Predicate<TrialType> types, Skip why) {
         Cell cell = queue.plan().cell();
         Map<TrialKind, Integer> skipped = queue.remove(types);
         boolean endless = skipped.values().removeIf(count -> count == 0);
@@ -165,16 +161,16 @@ final class TrialLog {
             lines.skipped(cell, skipped, why);
         }
         // Endless schedules are meant to end with the time budget.
-        if (endless && !why.equals(NO_TIME) && !why.equals(ABORTED)) {
+        if (endless && why.cause() != SkipCause.NO_TIME && why.cause() != SkipCause.ABORTED) {
             leftOut(cell, Map.of(TrialKind.SCHEDULE, 0), why);
-            console.line(writer.plan().label(cell) + ": skipped all further trials: " + why);
+            console.line(writer.plan().label(cell) + ": skipped all further trials: " + why.text());
         }
     }
 
     /** Ends a simulated configuration that has violated an invariant. */
     void violated(TrialQueue queue, String what) {
         console.line(writer.plan().label(queue.plan().cell()) + ": VIOLATED: " + what);
-        skip(queue, "an invariant was violated: " + what);
+        skip(queue, Skip.because("an invariant was violated: " + what));
     }
 
     /** Records and announces a retry on a new cluster; false if this configuration has had its one retry. */
@@ -195,7 +191,7 @@ final class TrialLog {
             String label = writer.plan().label(queue.plan().cell());
             failures.add(new HarnessFailure(label, failure.toString(), false));
             console.failure("HARNESS FAILED in " + label + ":", failure);
-            skip(queue, HarnessFailure.LEFT_OUT + failure);
+            skip(queue, Skip.because(HarnessFailure.LEFT_OUT + failure));
         }
     }
 
@@ -208,7 +204,7 @@ final class TrialLog {
         String label = writer.plan().label(queue.plan().cell());
         console.line(label + ": HARNESS FAILED: " + why);
         failures.add(new HarnessFailure(label, why, false));
-        skip(queue, HarnessFailure.LEFT_OUT + why);
+        skip(queue, Skip.because(HarnessFailure.LEFT_OUT + why));
     }
 
     /** Ends a configuration whose product has failed. Its earlier trials stay valid, and the run continues. */
@@ -217,7 +213,7 @@ final class TrialLog {
                 writer.plan().label(queue.plan().cell()) + ": NOT MEASURED: "
                         + why.strip().replaceAll("\\R", "\n            "));
         unmeasured = true;
-        skip(queue, oneLine(why));
+        skip(queue, Skip.because(oneLine(why)));
     }
 
     /** Keeps only the first of the quoted log lines, which are indented by four spaces under a title. */
@@ -231,10 +227,10 @@ final class TrialLog {
         return unmeasured;
     }
 
-    private void leftOut(Cell cell, Map<TrialKind, Integer> trials, String why) {
+    private void leftOut(Cell cell, Map<TrialKind, Integer> trials, Skip why) {
         synchronized (leftOut) {
             trials.forEach((kind, count) -> leftOut.computeIfAbsent(cell, c -> new ArrayList<>())
-                    .add(new LeftOut(kind, count, why)));
+                    .add(new LeftOut(kind, count, why.text(), why.cause())));
         }
     }
 

@@ -15,7 +15,7 @@ import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.util.EnumSet;
@@ -101,13 +101,13 @@ final class TrialRunner {
             Entry entry = next.get();
             if (entry.type().stage() == Stage.WRITE_LATENCY && !canMoveLeader && leader.isEmpty()) {
                 queue.putBack(entry);
-                log.skip(queue, entry.type()::equals, "the cluster did not serve clients");
+                log.skip(queue, entry.type()::equals, Skip.because("the cluster did not serve clients"));
             } else if (!run(entry, time, 1)) {
                 // The remaining trials get a new cluster. An existing cluster has no substitute.
                 if (cluster.faultsAreCheap()) {
                     slot.abandonCluster();
                 } else {
-                    log.skip(queue, "the cluster did not recover from the previous fault");
+                    log.skip(queue, Skip.because("the cluster did not recover from the previous fault"));
                 }
                 return;
             }
@@ -189,12 +189,12 @@ final class TrialRunner {
             cluster.trial("");
         }
         Totals during = cpu.get().since(before);
-        result = discardIfStarved(type, result, during.starved(), NotCounted.STARVED);
+        result = discardIfStarved(type, result, during.starved(), TrialCause.HOST_BUSY);
         if (result.valid() && (shared || slot.sharesHost())) {
             // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
             boolean latency = type.stage() == Stage.WRITE_LATENCY;
             result = discardIfStarved(type, result, latency ? during.saturated() : during.backlogged(),
-                    NotCounted.CROWDED);
+                    TrialCause.CROWDED);
             if (latency && !result.valid() && result.reusable() && attempt < MAX_WRITE_ATTEMPTS
                     && slot.allowance().fits(Priority.REGULAR, result.phases().end() - result.begun())) {
                 log.print(log.write(cluster, queue.plan(), type.kind(), name, streams.seed(), recorder, result));
@@ -238,18 +238,18 @@ final class TrialRunner {
      * Discards a trial that lacked CPU time for too many nanoseconds. Built-in nodes report their own stalls, and the
      * nodes of an existing cluster do not run on this host.
      */
-    private TrialResult discardIfStarved(TrialType type, TrialResult result, long nanos, String cause) {
+    private TrialResult discardIfStarved(TrialType type, TrialResult result, long nanos, TrialCause cause) {
         long length = result.phases().end() - result.begun();
         boolean openEnded = ELECTIONS.contains(type.stage()) || type.stage() == Stage.RECOVERY;
         long judged = openEnded ? Math.min(length, MAX_JUDGED_LENGTH) : length;
         if (cell.yardstick() || !cluster.faultsAreCheap() || nanos <= MAX_STARVED * judged) {
             return result;
         }
-        String reason = cause + Console.time(Math.min(nanos, length)) + " of the trial's "
-                + Console.time(length) + (result.reason().isEmpty() ? "" : "; " + result.reason());
+        String reason = NotCounted.starved(cause, nanos, length)
+                + (result.reason().isEmpty() ? "" : "; " + result.reason());
         return new TrialResult(result.begun(), result.phases(), result.outcome(), false, reason, result.leader(),
                 result.before(), result.after(), result.traffic(), result.effects(), result.recovery(),
-                result.reusable() && result.outcome() != Outcome.NOT_HEALED, result.transfer());
+                result.reusable() && result.outcome() != Outcome.NOT_HEALED, result.transfer(), cause);
     }
 
     /** A product's events count only after its first failover has shown that Longhaul detects the right leader. */
@@ -287,18 +287,18 @@ final class TrialRunner {
 
     private void giveUpIfFutile(TrialType type, TrialResult result) {
         // Each trial of a Compose project has another target, so one outage says nothing about the next.
-        boolean leaderless = endedWithoutLeader(result) && !NotCounted.isStarved(result.reason())
+        boolean leaderless = endedWithoutLeader(result) && !result.cause().starved()
                 && !trials.traits().isCompose();
         LeaderlessStreaks.Streak streak = slot.streaks().add(type.kind(), leaderless);
         if (overloadStreak >= MAX_STREAK) {
-            log.skip(queue, LeftOut.BUSY);
+            log.skip(queue, Skip.HOST_BUSY);
         } else if (streak.overall() >= MAX_STREAK
                 && (!queue.hasTimedFault(any -> true) || streak.kinds() >= queue.failoverTypes())) {
             // The steady-state trial still runs, because it measures how often such a cluster has no leader.
-            log.skip(queue, other -> other.stage() != Stage.STEADY_STATE, NO_LEADER);
+            log.skip(queue, other -> other.stage() != Stage.STEADY_STATE, Skip.because(NO_LEADER));
         } else if (streak.ofKind() >= MAX_STREAK && type.stage() != Stage.STEADY_STATE) {
             // Losing the region of the only database leaves no leader, but other failovers may still succeed.
-            log.skip(queue, type::equals, NO_LEADER);
+            log.skip(queue, type::equals, Skip.because(NO_LEADER));
         }
     }
 
@@ -308,7 +308,7 @@ final class TrialRunner {
 
     private boolean lostNode(TrialResult result) {
         return !cell.own() && result.outcome() == Outcome.NOT_HEALED && !cluster.view().allUp()
-                && !NotCounted.isStarved(result.reason());
+                && !result.cause().starved();
     }
 
     /**

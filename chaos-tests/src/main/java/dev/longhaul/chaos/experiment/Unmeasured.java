@@ -4,8 +4,8 @@ import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.TrialTypes;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
+import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -71,7 +71,7 @@ public final class Unmeasured {
 
     private static boolean wasBusy(Analysis analysis) {
         return analysis.run().header().cells().stream().flatMap(cell -> cell.leftOut().stream())
-                .anyMatch(left -> left.why().equals(LeftOut.BUSY))
+                .anyMatch(left -> left.cause() == SkipCause.HOST_BUSY)
                 || analysis.trials().stream().filter(trial -> !trial.exact()).map(TrialResult::trial)
                         .anyMatch(NotCounted::isOfTheMachine);
     }

@@ -101,7 +101,7 @@ public final class Faults {
         Effect effect = cluster.apply(fault);
         if (!effect.tookEffect()) {
             String why = refusal(effect);
-            trials.open().invalid(why);
+            trials.open().faultFailed(why);
             throw new IllegalStateException(why);
         }
         trials.open().struck(trials.kind(effect), effect.inEffect());
@@ -162,7 +162,7 @@ public final class Faults {
                         }
                     }
                 });
-        failed.forEach(trials.open()::invalid);
+        failed.forEach(trials.open()::faultFailed);
         heal();
         if (own) {
             loads.stop();
@@ -186,6 +186,9 @@ public final class Faults {
         long deadline = cluster.now() + nodes.cap();
         boolean up = links && cluster.await(deadline, ClusterView::allUp);
         if (!up) {
+            if (links) {
+                trials.open().nodeDidNotRestart();
+            }
             throw unhealed(Outcome.NOT_HEALED, links ? "a node did not restart" : "a link was not restored");
         }
         long healed = cluster.now();

@@ -4,11 +4,13 @@ import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.Phases;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A trial under way. Times are ns since the run's origin, 0 where it did not get there. */
 final class OpenTrial {
@@ -22,7 +24,7 @@ final class OpenTrial {
     private long healed;
     private long live;
     private Outcome outcome = Outcome.OK;
-    private boolean valid = true;
+    private TrialCause cause = TrialCause.NONE;
 
     /** @param view of the cluster when it begins */
     OpenTrial(String name, TrialKind kind, long begun, ClusterView view) {
@@ -70,9 +72,13 @@ final class OpenTrial {
         reasons.add(why);
     }
 
-    void invalid(String why) {
-        valid = false;
+    void faultFailed(String why) {
+        cause = cause.then(TrialCause.FAULT_FAILED);
         reasons.add(why);
+    }
+
+    void nodeDidNotRestart() {
+        cause = cause.then(TrialCause.NO_RESTART);
     }
 
     /** As it would be if it ended now. */
@@ -82,8 +88,9 @@ final class OpenTrial {
         if (!answered) {
             all.add("the latency probe before the trial got no reply between " + calibration.silent());
         }
+        TrialCause type = answered ? cause : cause.then(TrialCause.PROBE_FAILED);
         return new TrialResult(begun, new Phases(begun, 0, from, to == 0 ? now : to, healed, live, now), outcome,
-                valid && answered, String.join("; ", all), leader, calibration.pairs(), List.of(),
-                List.of(), List.of());
+                type.valid(), String.join("; ", all), leader, calibration.pairs(), List.of(),
+                List.of(), List.of(), Optional.empty(), true, Optional.empty(), type);
     }
 }

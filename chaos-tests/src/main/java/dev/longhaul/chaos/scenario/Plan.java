@@ -11,6 +11,7 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
@@ -214,7 +215,8 @@ public record Plan(List<WorldPlan> worlds) {
             for (TrialType type : TrialTypes.all()) {
                 if (counts.containsKey(type.kind()) && type.needs().contains(need) && !need.isMet(configuration)) {
                     int count = counts.remove(type.kind());
-                    need.reason(system).ifPresent(why -> never.add(new LeftOut(type.kind(), count, why)));
+                    need.reason(system)
+                            .ifPresent(why -> never.add(new LeftOut(type.kind(), count, why, SkipCause.OTHER)));
                 }
             }
         }
@@ -241,7 +243,7 @@ public record Plan(List<WorldPlan> worlds) {
         List<ScheduleChoice> possible = new ArrayList<>();
         for (ScheduleChoice choice : choices) {
             configuration.system().refusal(choice, all.first(choice)).ifPresentOrElse(
-                    why -> never.add(new LeftOut(ScheduleTrial.TYPE.kind(), all.count(), why)),
+                    why -> never.add(new LeftOut(ScheduleTrial.TYPE.kind(), all.count(), why, SkipCause.OTHER)),
                     () -> possible.add(choice));
         }
         return all.with(possible);

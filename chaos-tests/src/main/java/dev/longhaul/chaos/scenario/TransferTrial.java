@@ -14,6 +14,7 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.TransferRecord;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,7 +140,8 @@ final class TransferTrial implements Trial {
                         + TrialSteps.seconds(deadline - from) + ": " + BulkRequests.cause(failed));
                 return Optional.of(conclude(false, node));
             }
-            steps.invalid("the " + kind.label() + " could not be carried out: " + BulkRequests.cause(failed));
+            steps.invalid(TrialCause.OPERATION_FAILED,
+                    "the " + kind.label() + " could not be carried out: " + BulkRequests.cause(failed));
             return Optional.empty();
         }
     }
@@ -264,8 +266,9 @@ final class TransferTrial implements Trial {
         OptionalInt snapshots = node < 0 ? OptionalInt.empty() : snapshots(finished && kind == TrialKind.CATCH_UP);
         if (finished && kind == TrialKind.CATCH_UP
                 && snapshots.orElse(bytes >= filled.fill().bytes() / 2 ? 1 : 0) < 1) {
-            steps.invalid("n" + node + " caught up, but nothing shows that it received a snapshot. Check"
-                    + " 'snapshots.catchUp' in the descriptor");
+            steps.invalid(TrialCause.OPERATION_FAILED,
+                    "n" + node + " caught up, but nothing shows that it received a snapshot. Check"
+                            + " 'snapshots.catchUp' in the descriptor");
         }
         return new TransferRecord(node, from, finished ? until : 0, until, bandwidth, bytes, snapshots.orElse(-1),
                 backupBytes, backupNanos, keys);

@@ -11,6 +11,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TransferRecord;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -32,7 +33,15 @@ import java.util.Optional;
 public record TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, String reason, int leader,
         List<PairProbe> before,
         List<PairProbe> after, List<Traffic> traffic, List<Effect> effects, Optional<RecoveryRecord> recovery,
-        boolean reusable, Optional<TransferRecord> transfer) {
+        boolean reusable, Optional<TransferRecord> transfer, TrialCause cause) {
+
+    /** A result whose reason has no type. */
+    public TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, String reason, int leader,
+            List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic, List<Effect> effects,
+            Optional<RecoveryRecord> recovery, boolean reusable, Optional<TransferRecord> transfer) {
+        this(begun, phases, outcome, valid, reason, leader, before, after, traffic, effects, recovery, reusable,
+                transfer, valid ? TrialCause.NONE : TrialCause.OTHER);
+    }
 
     /** The result of a trial that moved no data. */
     public TrialResult(long begun, Phases phases, Outcome outcome, boolean valid, String reason, int leader,
@@ -58,13 +67,13 @@ public record TrialResult(long begun, Phases phases, Outcome outcome, boolean va
     public TrialRecord record(Cluster cluster, String name, Cell cell, TrialKind kind, List<String> suites, long seed,
             long cap) {
         return new TrialRecord(begun, cluster.id(), name, cell, cluster.backend().name(), kind, suites, seed, cap,
-                phases, outcome, valid, reason, leader, before, after, traffic, recovery, transfer);
+                phases, outcome, valid, reason, leader, before, after, traffic, recovery, transfer, cause);
     }
 
     /** Returns this result with a transfer, after which the cluster may be unfit for further trials. */
     TrialResult withTransfer(Optional<TransferRecord> measured, boolean intact) {
         return new TrialResult(begun, phases, outcome, valid, reason, leader, before, after, traffic, effects, recovery,
-                reusable && intact, measured);
+                reusable && intact, measured, cause);
     }
 
     /** The faults as the run directory keeps them: those that took effect. */

@@ -10,6 +10,7 @@ import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.PairProbe;
@@ -35,7 +36,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private List<PairProbe> before = List.of();
     private List<PairProbe> after = List.of();
     private final List<String> reasons = new ArrayList<>();
-    private boolean valid = true;
+    private TrialCause cause = TrialCause.NONE;
     private Outcome outcome = Outcome.OK;
     private int leader = RunEvent.NO_LEADER;
     private final List<Effect> effects = new ArrayList<>();
@@ -99,7 +100,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     /** Discards this trial, and has the next one run on a new cluster. */
     void abandonCluster(String why) {
-        invalid(why);
+        invalid(TrialCause.NOT_READY, why);
         reusable = false;
     }
 
@@ -119,7 +120,8 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private List<PairProbe> calibrate(String when) {
         Calibration calibration = cluster.calibrate();
         if (!calibration.silent().isEmpty()) {
-            invalid("the latency probe " + when + " the trial got no response between nodes " + calibration.silent());
+            invalid(TrialCause.PROBE_FAILED,
+                    "the latency probe " + when + " the trial got no response between nodes " + calibration.silent());
         }
         return calibration.pairs();
     }
@@ -195,8 +197,9 @@ final class TrialSteps implements SchedulePlayer.Hands {
             cluster.advanceTo(cluster.now() + trials.timeouts().heartbeat());
             waiting = cluster.notVotingYet();
         }
-        waiting.forEach(node -> invalid("node " + node + " started without data and did not become a voter within "
-                + seconds(trials.leaderWait())));
+        waiting.forEach(node -> invalid(TrialCause.NOT_READY,
+                "node " + node + " started without data and did not become a voter within "
+                        + seconds(trials.leaderWait())));
         return waiting.isEmpty();
     }
 
@@ -243,7 +246,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         injected = cluster.apply(fault);
         effects.add(injected);
         if (!injected.tookEffect()) {
-            invalid("the fault did not take effect: " + injected.proof());
+            invalid(TrialCause.FAULT_FAILED, "the fault did not take effect: " + injected.proof());
             return Optional.empty();
         }
         recovery.faultBegan(injected);
@@ -300,7 +303,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         if (applied.tookEffect()) {
             recovery.faultBegan(applied);
         } else {
-            invalid(fault.kind().text() + " did not take effect: " + applied.proof());
+            invalid(TrialCause.FAULT_FAILED, fault.kind().text() + " did not take effect: " + applied.proof());
         }
         return effects.size() - 1;
     }
@@ -339,6 +342,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         }
         outcome = Outcome.NOT_HEALED;
         boolean node = left.stream().anyMatch(effect -> !effect.fault().kind().nature().onLinks());
+        cause = up ? cause : cause.then(TrialCause.NO_RESTART);
         reason(up ? node ? "a node did not recover in time" : "a link was not restored" : TrialRecord.NO_RESTART);
         return false;
     }
@@ -392,16 +396,16 @@ final class TrialSteps implements SchedulePlayer.Hands {
         reason(why);
     }
 
-    void invalid(String why) {
-        valid = false;
+    void invalid(TrialCause type, String why) {
+        cause = cause.then(type);
         reason(why);
     }
 
     TrialResult result() {
         return new TrialResult(begun, new Phases(calibrated, warm, from, to, healed, live, cluster.now()), outcome,
-                valid,
+                cause.valid(),
                 String.join("; ", reasons), leader, before, after, traffic, List.copyOf(effects), recovery.measured(),
-                reusable);
+                reusable, Optional.empty(), cause);
     }
 
     /** Says what keeps a figure from being measured, or why the outcome is what it is. */

@@ -11,6 +11,7 @@ import dev.longhaul.chaos.scenario.TrialType.Need;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Optional;
 import java.util.Set;
@@ -72,7 +73,7 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
                 course.live();
             }
         } else {
-            course.invalid("the system has no token or secret to revoke");
+            course.invalid(TrialCause.OPERATION_FAILED, "the system has no token or secret to revoke");
         }
         return course.finish();
     }
@@ -80,7 +81,7 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
     private void withdraw(Cluster cluster, TrialSteps course, Withdrawals things) {
         int leader = cluster.view().leader();
         if (!things.grant(leader, cluster.now() + trials.leaderWait())) {
-            course.invalid("the leader did not create the token or secret to revoke");
+            course.invalid(TrialCause.OPERATION_FAILED, "the leader did not create the token or secret to revoke");
             return;
         }
         cluster.advanceTo(cluster.now() + (meanwhile == Meanwhile.REGION_LOST ? SHIPPED : USED));
@@ -90,7 +91,7 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
             return;
         }
         if (!things.withdraw(leader, cluster.now() + trials.leaderWait())) {
-            course.invalid("the leader did not acknowledge the revocation");
+            course.invalid(TrialCause.OPERATION_FAILED, "the leader did not acknowledge the revocation");
         } else if (meanwhile == Meanwhile.REGION_LOST && !recovered(cluster, course)) {
             return;
         }

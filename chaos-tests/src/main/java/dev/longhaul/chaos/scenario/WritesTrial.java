@@ -9,6 +9,7 @@ import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +96,8 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
                 cluster.advanceTo(cluster.now() + window(trials));
                 course.end();
                 if (!leads(cluster)) {
-                    course.invalid("node " + leader + " lost leadership during the measurement");
+                    course.invalid(TrialCause.LEADER_CHANGED,
+                            "node " + leader + " lost leadership during the measurement");
                 }
             }
         } finally {

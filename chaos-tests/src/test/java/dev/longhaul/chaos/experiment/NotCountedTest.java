@@ -38,6 +38,8 @@ class NotCountedTest {
     @Test
     void nodesThatDoNotAnswerAreNotListed() {
         assertEquals("discarded: some nodes did not respond to latency probes",
+                told("the latency probe after the trial got no response between nodes 0-1, 0-2"));
+        assertEquals("discarded: some nodes did not respond to latency probes",
                 told("calibration after: pair 0-1 did not answer; pair 0-2 did not answer",
                         new PairProbe(0, 1, 1_330_000, -1, false)));
     }

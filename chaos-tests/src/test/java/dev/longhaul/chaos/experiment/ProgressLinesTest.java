@@ -56,9 +56,9 @@ class ProgressLinesTest {
 
     @Test
     void lackOfTimeIsReportedOnceForTheWholeRunAndOtherReasonsAtOnce() {
-        lines.skipped(cell, Map.of(TrialKind.KILL, 4), TrialLog.NO_TIME);
-        lines.skipped(plan.cells().get(1).cell(), Map.of(TrialKind.KILL, 5), TrialLog.NO_TIME);
-        lines.skipped(cell, Map.of(TrialKind.QUIET, 1), LeftOut.BUSY);
+        lines.skipped(cell, Map.of(TrialKind.KILL, 4), Skip.NO_TIME);
+        lines.skipped(plan.cells().get(1).cell(), Map.of(TrialKind.KILL, 5), Skip.NO_TIME);
+        lines.skipped(cell, Map.of(TrialKind.QUIET, 1), Skip.HOST_BUSY);
         lines.skippedForTime();
 
         assertThat(printed()).satisfiesExactly(line -> assertThat(line).contains("1 steady state", LeftOut.BUSY),

@@ -27,6 +27,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -164,7 +165,7 @@ class TrialRunnerTest {
         Run run = new ScheduledRun(ALL_SUITES).withFaults(NOTHING_TAKES_EFFECT).onOverloadedHost().run(runs);
 
         assertThat(counts(run, KILL, CUT_OFF, WRITES, QUIET)).containsExactly(1L, 1L, 0L, 0L);
-        assertThat(skipped(run)).extracting(LeftOut::why).containsOnly(LeftOut.BUSY);
+        assertThat(skipped(run)).extracting(LeftOut::cause).containsOnly(SkipCause.HOST_BUSY);
     }
 
     @Test
@@ -173,7 +174,7 @@ class TrialRunnerTest {
         Run idle = failovers(1).withBackend(NoClusters::of).run(runs);
 
         assertThat(busy.header().harnessFailures()).isEmpty();
-        assertThat(skipped(busy)).extracting(LeftOut::why).containsOnly(LeftOut.BUSY);
+        assertThat(skipped(busy)).extracting(LeftOut::cause).containsOnly(SkipCause.HOST_BUSY);
         assertThat(idle.header().harnessFailures()).extracting(HarnessFailure::retried).containsExactly(true, false);
     }
 
@@ -182,8 +183,8 @@ class TrialRunnerTest {
         Run run = new ScheduledRun(ALL_SUITES).until(1).run(runs);
 
         assertThat(counts(run, KILL, CUT_OFF, WRITES, QUIET)).containsExactly(1L, 1L, 1L, 1L);
-        assertThat(skipped(run)).containsExactly(new LeftOut(KILL, 2, TrialLog.NO_TIME),
-                new LeftOut(CUT_OFF, 2, TrialLog.NO_TIME), new LeftOut(WRITES, 2, TrialLog.NO_TIME));
+        assertThat(skipped(run)).containsExactly(new LeftOut(KILL, 2, Skip.NO_TIME.text()),
+                new LeftOut(CUT_OFF, 2, Skip.NO_TIME.text()), new LeftOut(WRITES, 2, Skip.NO_TIME.text()));
         assertThat(run.trials()).filteredOn(trial -> trial.kind() == QUIET)
                 .extracting(trial -> trial.phases().to() - trial.phases().from()).containsExactly(5 * SECOND);
     }
@@ -193,7 +194,7 @@ class TrialRunnerTest {
         Run run = new ScheduledRun(ALL_SUITES).until(1, 1).run(runs);
 
         assertThat(run.trials()).isEmpty();
-        assertThat(skipped(run)).extracting(LeftOut::why).containsOnly(TrialLog.NO_TIME);
+        assertThat(skipped(run)).extracting(LeftOut::why).containsOnly(Skip.NO_TIME.text());
     }
 
     @Test

@@ -39,8 +39,8 @@ public record HarnessFailure(String where, String cause, boolean retried) {
             return run.harnessFailures().stream().filter(failure -> !failure.retried).toList();
         }
         return run.cells().stream().flatMap(planned -> planned.leftOut().stream().map(RunHeader.LeftOut::why)
-                .filter(why -> why.startsWith(LEFT_OUT)).limit(1)
-                .map(why -> new HarnessFailure(planned.cell().label(), why.substring(LEFT_OUT.length()), false)))
+                .flatMap(why -> OlderReasons.harnessFailure(why).stream()).limit(1)
+                .map(why -> new HarnessFailure(planned.cell().label(), why, false)))
                 .toList();
     }
 

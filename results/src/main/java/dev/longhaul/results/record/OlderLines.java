@@ -16,6 +16,7 @@ final class OlderLines {
     private static final String HARNESS_FAILURES = "harness_failures";
     private static final String BACKEND_DESCRIPTION = "backend_description";
 
+    private static final String CAUSE = "cause";
     private static final String ALONE = "alone";
     private static final String TIMER = "timer";
     private static final String SETTINGS = "settings";
@@ -41,7 +42,7 @@ final class OlderLines {
         if (line instanceof ObjectNode older) {
             cell(older.path(CELL), imitated);
             if (type == TrialRecord.class) {
-                OlderReasons.retire(older);
+                trialCause(older);
                 older.putIfAbsent("recovery", older.nullNode());
                 older.putIfAbsent("transfer", older.nullNode());
             } else if (type == FaultRecord.class) {
@@ -63,6 +64,7 @@ final class OlderLines {
             if (type == RunHeader.class && !older.has(SYSTEMS)) {
                 older.putArray(SYSTEMS);
             }
+            older.path(CELLS).forEach(cell -> cell.path("left_out").forEach(OlderLines::skipCause));
             older.path(SYSTEMS).forEach(OlderLines::system);
             for (JsonNode world : older.path("worlds")) {
                 world.path("links").forEach(link -> noLoss(link, "loss"));
@@ -86,6 +88,20 @@ final class OlderLines {
             }
         }
         return header;
+    }
+
+    private static void trialCause(ObjectNode trial) {
+        if (!trial.has(CAUSE)) {
+            OlderReasons.retire(trial);
+            trial.set(CAUSE, RunFormat.MAPPER
+                    .valueToTree(OlderReasons.ofTrial(trial.path("valid").asBoolean(), trial.path("reason").asText())));
+        }
+    }
+
+    private static void skipCause(JsonNode skipped) {
+        if (skipped instanceof ObjectNode older && !older.has(CAUSE)) {
+            older.set(CAUSE, RunFormat.MAPPER.valueToTree(OlderReasons.ofSkipped(older.path("why").asText())));
+        }
     }
 
     private static BackendDescription backend(JsonNode header) {

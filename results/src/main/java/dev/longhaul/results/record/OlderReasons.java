@@ -1,15 +1,16 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/**
- * Trials that older releases left out for links that were not as configured, or whose time to a leader they left out for a fault that was slow to
- * take effect. Both are in the line as numbers, and are the error of the trial's figures.
- */
+/** Interprets the English reasons of releases that recorded no cause. No other class parses a reason. */
 final class OlderReasons {
     private static final String VALID = "valid";
     private static final String REASON = "reason";
@@ -22,11 +23,50 @@ final class OlderReasons {
     private static final Pattern HARMLESS = Pattern.compile("no leader .*|healed, yet no leader .*"
             + "|a link did not come back|a node did not come back|a node was not steady again in time"
             + "|not measured: node \\d+ could not be made leader .*");
+    private static final Pattern NO_RESTART = Pattern.compile("a node did not (restart|come back)");
+    /** A regular expression for the start of each reason to discard a trial. */
+    private static final Map<TrialCause, String> STARTS = Map.of(
+            TrialCause.HOST_BUSY, "the host was busy: other programs saturated",
+            TrialCause.CROWDED, "other clusters were running",
+            TrialCause.PROBE_FAILED, "calibration |pair \\S+ did not answer|no echo |the latency probe ",
+            TrialCause.NOT_READY, "node \\d+ (started|had begun) without data|no fault was injected",
+            TrialCause.FAULT_FAILED, "[^:]* did not take effect",
+            TrialCause.LEADER_CHANGED, "node \\d+ (lost leadership|did not lead throughout)",
+            TrialCause.OPERATION_FAILED, "the leader did not |nothing can be withdrawn|the system has no token"
+                    + "|[^:]* could not be carried out|n\\d+ caught up, but");
 
     private OlderReasons() {
     }
 
-    /** Brings a trial's line up to date; one that is already stays as it is. */
+    static TrialCause ofTrial(boolean valid, String reason) {
+        if (valid) {
+            return NO_RESTART.matcher(reason).find() ? TrialCause.NO_RESTART : TrialCause.NONE;
+        }
+        return Stream.of(reason.split(BETWEEN))
+                .flatMap(part -> Stream.of(TrialCause.values()).filter(STARTS::containsKey)
+                        .filter(cause -> part.matches("(?s)(" + STARTS.get(cause) + ").*")))
+                .findFirst().orElse(TrialCause.OTHER);
+    }
+
+    static SkipCause ofSkipped(String why) {
+        return switch (why) {
+            case "the machine was too busy for it" -> SkipCause.HOST_BUSY;
+            case "no time left" -> SkipCause.NO_TIME;
+            case "the time budget ran out during a trial" -> SkipCause.ABORTED;
+            default -> SkipCause.OTHER;
+        };
+    }
+
+    /** Returns the harness failure for which trials were skipped, if that was the reason. */
+    static Optional<String> harnessFailure(String why) {
+        String start = "the harness failed: ";
+        return why.startsWith(start) ? Optional.of(why.substring(start.length())) : Optional.empty();
+    }
+
+    /**
+     * Drops the reasons that no longer discard a trial: inexact link latency, and a fault that was slow to take effect.
+     * The line has both as numbers, which are the error of the trial's figures.
+     */
     static void retire(ObjectNode trial) {
         List<String> left = new ArrayList<>();
         boolean links = false;

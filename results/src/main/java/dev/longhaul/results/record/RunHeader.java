@@ -168,9 +168,14 @@ public record RunHeader(int format, String id, String startedAt, String command,
     public record PlannedCell(Cell cell, Map<TrialKind, Integer> trials, List<LeftOut> leftOut) {}
 
     /** Trials of one kind that were planned and did not run, and why; 0 trials: all further ones, where as many as time allows were planned. */
-    public record LeftOut(TrialKind kind, int trials, String why) {
+    public record LeftOut(TrialKind kind, int trials, String why, SkipCause cause) {
         /** Why, where other programs left too little of the machine. */
         public static final String BUSY = "the machine was too busy for it";
+
+        /** Skipped trials as older releases recorded them: the cause follows from their wording. */
+        public LeftOut(TrialKind kind, int trials, String why) {
+            this(kind, trials, why, OlderReasons.ofSkipped(why));
+        }
     }
 
     /**

@@ -22,16 +22,26 @@ import java.util.Optional;
  * @param traffic sent between nodes during the trial's window
  * @param recovery from the trial's last heal; empty if it was not measured
  * @param transfer of a trial that {@link TrialKind#movesData() moves data}; empty if its operation never began
+ * @param cause the type of {@code reason}; code reads this, and never the text
  */
 public record TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
         List<String> suites, long seed,
         long cap, Phases phases, Outcome outcome, boolean valid, String reason, int leader, List<PairProbe> before,
         List<PairProbe> after, List<Traffic> traffic, Optional<RecoveryRecord> recovery,
-        Optional<TransferRecord> transfer) implements RunLine {
+        Optional<TransferRecord> transfer, TrialCause cause) implements RunLine {
     /** Begins the reason of a trial that is invalid because other programs starved its nodes of CPU time. */
     public static final String STARVED = "the host was busy: other programs saturated its CPUs for ";
     /** Part of the reason of a trial whose node was not ready in time after its restart. */
     public static final String NO_RESTART = "a node did not restart";
+
+    /** A trial as older releases recorded it: its cause follows from their wording of the reason. */
+    public TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
+            List<String> suites, long seed, long cap, Phases phases, Outcome outcome, boolean valid, String reason,
+            int leader, List<PairProbe> before, List<PairProbe> after, List<Traffic> traffic,
+            Optional<RecoveryRecord> recovery, Optional<TransferRecord> transfer) {
+        this(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid, reason, leader, before,
+                after, traffic, recovery, transfer, OlderReasons.ofTrial(valid, reason));
+    }
 
     /** A trial that moved no data. */
     public TrialRecord(long t, String cluster, String trial, Cell cell, String backend, TrialKind kind,
@@ -53,19 +63,19 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
     /** Returns this trial with a measured recovery. */
     public TrialRecord withRecovery(RecoveryRecord measured) {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
-                reason, leader, before, after, traffic, Optional.of(measured), transfer);
+                reason, leader, before, after, traffic, Optional.of(measured), transfer, cause);
     }
 
     /** Returns this trial with a measured transfer. */
     public TrialRecord withTransfer(TransferRecord measured) {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
-                reason, leader, before, after, traffic, recovery, Optional.of(measured));
+                reason, leader, before, after, traffic, recovery, Optional.of(measured), cause);
     }
 
     /** The same with no more of its links than those that were not as configured. */
     public TrialRecord withoutLinks() {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,
-                reason, leader, off(before), off(after), List.of(), recovery, transfer);
+                reason, leader, off(before), off(after), List.of(), recovery, transfer, cause);
     }
 
     private static List<PairProbe> off(List<PairProbe> pairs) {

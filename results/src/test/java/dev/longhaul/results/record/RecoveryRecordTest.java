@@ -27,7 +27,7 @@ class RecoveryRecordTest {
     void onlyATrialThatMeasuredARecoveryHasTheKey() throws IOException {
         assertFalse(roundTrip(TRIAL).contains("\"recovery\":"));
         String line = roundTrip(TRIAL.withRecovery(new RecoveryRecord(1, 4, 7, 0, 8, false)));
-        assertTrue(line.endsWith("\"recovery\":{\"length\":1,\"from\":4,\"served\":7,\"redundant\":0,\"until\":8,"
-                + "\"caught_up\":false}}"), line);
+        assertTrue(line.contains("\"recovery\":{\"length\":1,\"from\":4,\"served\":7,\"redundant\":0,\"until\":8,"
+                + "\"caught_up\":false}"), line);
     }
 }

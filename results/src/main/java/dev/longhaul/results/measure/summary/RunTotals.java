@@ -9,6 +9,7 @@ import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.StaleReads;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.FaultNature;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +23,7 @@ public record RunTotals(Analysis analysis) {
     /** Returns how many trials are invalid because other programs starved their nodes of CPU time. */
     public long starvedTrials() {
         return analysis.trials().stream().map(TrialResult::trial)
-                .filter(trial -> !trial.valid() && trial.reason().startsWith(TrialRecord.STARVED)).count();
+                .filter(trial -> trial.cause() == TrialCause.HOST_BUSY).count();
     }
 
     /** Returns how many comparisons of a simulated figure with a real one had this result. */

@@ -1,0 +1,16 @@
+package dev.longhaul.results.record;
+
+import org.apiguardian.api.API;
+
+/** The type of the reason why planned trials were {@link RunHeader.LeftOut skipped}. */
+@API(status = API.Status.INTERNAL)
+public enum SkipCause {
+    /** The host was overloaded. */
+    HOST_BUSY,
+    /** The trials did not fit into the time budget. */
+    NO_TIME,
+    /** The time budget ran out during an earlier trial. */
+    ABORTED,
+    /** Only the text says why. */
+    OTHER
+}

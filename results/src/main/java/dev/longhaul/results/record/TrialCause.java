@@ -1,0 +1,46 @@
+package dev.longhaul.results.record;
+
+import org.apiguardian.api.API;
+
+/**
+ * The type of a trial's {@link TrialRecord#reason() reason}. A discarded trial has the first cause that occurred,
+ * unless it lacked CPU time, which can explain any other cause.
+ */
+@API(status = API.Status.INTERNAL)
+public enum TrialCause {
+    /** The trial is valid, and its outcome needs no further distinction. */
+    NONE,
+    /** The trial is valid, but a node was not ready in time after its restart. */
+    NO_RESTART,
+    /** Other programs saturated the host's CPUs. */
+    HOST_BUSY,
+    /** The run's other clusters saturated the host's CPUs. */
+    CROWDED,
+    /** A latency probe got no response. */
+    PROBE_FAILED,
+    /** The cluster was not ready for the fault. */
+    NOT_READY,
+    /** The fault did not take effect. */
+    FAULT_FAILED,
+    /** The leader changed during a write latency measurement. */
+    LEADER_CHANGED,
+    /** The revocation or data transfer to be measured did not take place. */
+    OPERATION_FAILED,
+    /** The trial was discarded, and only its text says why. */
+    OTHER;
+
+    /** Returns whether the trial was discarded because its nodes lacked CPU time. */
+    public boolean starved() {
+        return this == HOST_BUSY || this == CROWDED;
+    }
+
+    /** Returns whether a trial with this cause counts. */
+    public boolean valid() {
+        return this == NONE || this == NO_RESTART;
+    }
+
+    /** Returns the cause of a trial in which {@code next} occurred after this one. */
+    public TrialCause then(TrialCause next) {
+        return valid() ? next : this;
+    }
+}
