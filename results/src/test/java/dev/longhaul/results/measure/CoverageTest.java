@@ -20,6 +20,8 @@ class CoverageTest {
     /** The 80th percentile of the simulated times. */
     private static final double SLOW = MEDIAN * Math.exp(0.3 * 0.8416);
     private static final List<Integer> SIZES = List.of(6, 9, 12, 20, 30, 60);
+    /** The percentage of runs that may lack an interval, given at least 12 trials on 4 clusters. */
+    private static final double RARELY = 5;
 
     /** Lognormal times: the shares of variance from the cluster and the leader region, and the AR(1) factor. */
     private enum Model {
@@ -63,19 +65,25 @@ class CoverageTest {
         return Sample.of(draws.stream().mapToLong(Draw::value));
     }
 
-    /** Returns the coverage of the adjusted interval. Having no interval claims nothing, so it is no miss. */
-    private static double coverage(String name, int runs, Function<Random, Outcome> experiment) {
+    /**
+     * Returns the coverage of the adjusted interval. Having no interval is no miss, so the share of such runs has a
+     * limit of its own, in percent.
+     */
+    private static double coverage(String name, int runs, double maxMissing, Function<Random, Outcome> experiment) {
         Random random = new Random(1);
         List<Outcome> all = IntStream.range(0, runs).mapToObj(run -> experiment.apply(random)).toList();
         double adjusted = 100.0 * all.stream().filter(one -> one.adjusted.contains(one.truth)).count() / runs;
+        double missing = 100.0 * all.stream().filter(one -> !one.adjusted.bounded()).count() / runs;
         System.out.printf(Locale.ROOT, "%s: plain %.1f%%, adjusted %.1f%%, no interval %.0f%%%n", name,
                 100.0 * all.stream().filter(one -> one.plain.contains(one.truth)).count() / runs, adjusted,
-                100.0 * all.stream().filter(one -> !one.adjusted.bounded()).count() / runs);
+                missing);
+        assertTrue(missing <= maxMissing, name + ": no interval in " + missing + "% of the runs");
         return adjusted;
     }
 
     private static double ofMedian(Model model, int n, int clusters) {
-        return coverage("median " + model + " n=" + n + " clusters=" + clusters, 1000, random -> {
+        double maxMissing = clusters < 4 ? 60 : n < 12 ? 40 : RARELY;
+        return coverage("median " + model + " n=" + n + " clusters=" + clusters, 1000, maxMissing, random -> {
             List<Draw> draws = model.draw(random, n, clusters);
             Interval plain = plain(draws).median().orElseThrow().interval();
             Interval adjusted = Sample.of(draws).median().orElseThrow().interval();
@@ -118,7 +126,7 @@ class CoverageTest {
                         .medians(Difference.Figure.TIME_TO_LEADER, "", a, b, 1).orElseThrow().ratio()) >= 93);
                 assertTrue(ofPair("ratio of means" + name, model, n, 1,
                         (a, b) -> Difference.means("", a, b, 1).orElseThrow().ratio()) >= 93);
-                assertTrue(coverage("share" + name, 1000, random -> {
+                assertTrue(coverage("share" + name, 1000, RARELY, random -> {
                     List<Draw> slow = model.draw(random, n, 4).stream()
                             .map(one -> new Draw(one.cluster(), one.start(), one.value() > SLOW ? 1 : 0, false))
                             .toList();
@@ -131,7 +139,7 @@ class CoverageTest {
 
     private static double ofPair(String name, Model model, int n, double truth,
             BiFunction<Sample, Sample, Interval> interval) {
-        return coverage(name, 400, random -> {
+        return coverage(name, 400, RARELY, random -> {
             List<Draw> a = model.draw(random, n, 4);
             List<Draw> b = model.draw(random, n, 4);
             return new Outcome(interval.apply(plain(a), plain(b)), interval.apply(Sample.of(a), Sample.of(b)), truth);
@@ -151,6 +159,7 @@ class CoverageTest {
     @Test
     void trialsOnClustersOfTheirOwnKeepTheirInterval() {
         List<Draw> draws = Model.BOTH.draw(new Random(1), 20, 20);
+        assertTrue(Sample.of(draws).median().orElseThrow().interval().bounded());
         assertEquals(plain(draws).median(), Sample.of(draws).median());
     }
 
