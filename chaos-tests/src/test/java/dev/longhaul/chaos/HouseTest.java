@@ -1,5 +1,6 @@
 package dev.longhaul.chaos;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
@@ -99,9 +100,22 @@ class HouseTest {
     static final ArchRule measuresKnowNoReport = noClasses()
             .that()
             .resideInAnyPackage("dev.longhaul.results.record..", "dev.longhaul.results.measure..",
-                    "dev.longhaul.results.check..")
+                    "dev.longhaul.results.check..", "dev.longhaul.results.figure", "dev.longhaul.results.evaluation")
             .should().dependOnClassesThat()
             .resideInAnyPackage("dev.longhaul.results.chart..", "dev.longhaul.results.report..");
+
+    /** The listed exports keep the released {@code verdict} fields. */
+    @ArchTest
+    static final ArchRule outputsPrintTheEvaluation = noClasses().that()
+            .resideInAnyPackage("dev.longhaul.results.report..", "dev.longhaul.chaos.experiment..").and()
+            .haveNameNotMatching(".*[.](MetricsJson|SummaryCsv|SweepCsv)").should().accessTargetWhere(
+                    describe("a released verdict", access -> access.getTarget().getFullName().matches(
+                            ".*[.]results[.].*[.](Verdict[$]Kind|Choice[$]Status|(Verdict|Evaluation)[.]kind|Decision[.]fails"
+                                    + "|Choice[.](service|loss|revocation|misses|acceptable))\\b.*")));
+
+    @ArchTest
+    static final ArchRule figuresKnowNoLimits = noClasses().that().resideInAPackage("dev.longhaul.results.figure")
+            .should().dependOnClassesThat().resideInAPackage("dev.longhaul.results.evaluation");
 
     @ArchTest
     static final ArchRule theEngineKnowsNoCluster = noClasses().that().resideInAPackage(ENGINE).should()

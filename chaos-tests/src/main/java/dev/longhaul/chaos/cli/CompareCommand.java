@@ -27,7 +27,8 @@ final class CompareCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "DIR2", description = "The run to compare with the baseline.")
     private Path second;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "The page to write. Default: DIR2/comparison.html")
+    @Option(names = "--out", paramLabel = "FILE", description = "The page to write. A JSON file goes beside it."
+            + " Default: DIR2/comparison.html")
     private Path out;
 
     @Override
@@ -42,6 +43,7 @@ final class CompareCommand implements Callable<Integer> {
         System.out.print(figures.text());
         LinkNotes.difference(before.header(), after.header()).map(TerminalText::paragraph)
                 .ifPresent(System.out::println);
+        System.out.println("json: " + ComparisonReport.json(page).toAbsolutePath().normalize());
         System.out.println("Result: " + figures.title());
         System.out.println("comparison: " + page.toAbsolutePath().normalize());
         return (unsafe(comparison.before()) || unsafe(comparison.after()) ? ExitCode.UNSAFE : ExitCode.AS_WANTED)

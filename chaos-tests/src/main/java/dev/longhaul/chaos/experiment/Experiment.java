@@ -14,6 +14,7 @@ import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.simulation.invariant.Invariants;
 import dev.longhaul.chaos.system.DescribedSystem;
+import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.chaos.twin.MeasuredPlaces;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.check.CheckResult;
@@ -292,7 +293,11 @@ public final class Experiment {
     private boolean trials(Backend backend, HostMonitor host, ClusterLimit limit, RunSystems systems, RunWriter writer,
             Header header, int named, ShutdownHook stop) throws IOException {
         console.block(header.told(console.verbose()));
-        ObjectiveText.warnings(header.running()).stream().map(TerminalText::paragraph).forEach(console::block);
+        List<String> unpolled = config.others().stream().map(DescribedSystem::descriptor)
+                .filter(one -> one.compose().isPresent() && one.roles().polls().isEmpty()).map(SystemDescriptor::name)
+                .toList();
+        ObjectiveText.warnings(header.running(), unpolled).stream().map(TerminalText::paragraph)
+                .forEach(console::block);
         config.systems().forEach(system -> system.warnings().forEach(console::line));
         boolean simulated = backend.description().simulated();
         long nanos = host.remaining(config.budget());

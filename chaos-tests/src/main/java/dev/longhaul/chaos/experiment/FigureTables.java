@@ -1,15 +1,17 @@
 package dev.longhaul.chaos.experiment;
 
-import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Status;
-import dev.longhaul.results.measure.Rate;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.FigureValue;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
@@ -23,40 +25,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats the {@link KeyFigures} of a run for the console, with one row per configuration. It computes no figure. */
+/** Formats the {@link FigureSet} of a run for the console, with one row per configuration. It computes no figure. */
 final class FigureTables {
     private static final String NONE = "-";
 
-    /** @param note explains the column below the table; may be empty */
-    private record Column(String head, String note, Function<KeyFigures, String> value) {}
-
-    private static final List<Column> FIGURES = List.of(
-            new Column("Time to\nleader", "Time to leader: median time until a quorum follows a new leader, over all "
-                    + "leader kills and leader partitions.",
-                    figures -> median(figures.timeToLeader())),
-            new Column("Write\ndowntime", "Write downtime: median time for which clients cannot write after a leader "
-                    + "kill.",
-                    figures -> median(figures.writeDowntime(TrialKind.KILL))),
-            new Column("Write\nlatency",
-                    "Write latency: median time that a write takes, for the client region and leader region where "
-                            + "writes are slowest.",
-                    figures -> median(figures.writeLatency())),
-            new Column("Spurious\nelections", "", FigureTables::spurious),
-            new Column("Split-\nbrain", "Split-brain: longest time for which an old leader kept its role after a new "
-                    + "leader was elected.",
-                    FigureTables::twoLeaders),
-            new Column("Lost\nwrites", "", FigureTables::lostWrites));
+    private record Column(String head, Function<FigureSet, String> value) {}
 
     private final Facts facts;
-    private final List<KeyFigures> all;
-    private final List<Column> main;
+    private final List<FigureSet> all;
 
     FigureTables(Facts facts) {
         this.facts = facts;
         all = facts.analysis.cells().stream().filter(result -> result.project().isEmpty())
                 .map(result -> facts.figures(result.cell())).toList();
-        Column verdict = new Column("Verdict", "", figures -> verdict(facts.status(figures.result())));
-        main = Stream.concat(FIGURES.stream(), Stream.of(verdict)).toList();
     }
 
     /** The headline figures and the verdicts. */
@@ -64,9 +45,16 @@ final class FigureTables {
         if (all.isEmpty() && !facts.projects().isEmpty()) {
             return "";
         }
-        boolean simulated = all.stream().anyMatch(figures -> spurious(figures).endsWith("*"));
-        return table("Configuration\n(timeouts in ms)", main)
-                + Stream.concat(measured(main).stream().map(Column::note), Stream.of(simulated ? "* Simulated." : ""))
+        List<Figure> shown = Figures.columns(all, Figures.SERVICE_RECOVERY, Figures.REDUNDANCY_RECOVERY,
+                Figures.CATCH_UP);
+        boolean simulated = all.stream().anyMatch(row -> shown.stream().map(row::get).anyMatch(FigureValue::simulated));
+        // Two-line headings keep the columns narrow.
+        List<Column> columns = Stream.concat(
+                shown.stream().map(figure -> column(figure.label().replaceFirst("( |(?<=-))(?=\\w+$)", "\n"), figure)),
+                Stream.of(new Column("Verdict", row -> verdict(facts.status(row.result()))))).toList();
+        return table("Configuration\n(timeouts in ms)", columns)
+                + Stream.concat(shown.stream().map(figure -> FigureText.definition(figure, facts.header()))
+                        .map(TerminalText::paragraph), Stream.of(simulated ? "* Simulated." : ""))
                         .filter(note -> !note.isEmpty()).map(note -> note + System.lineSeparator())
                         .collect(Collectors.joining());
     }
@@ -80,8 +68,8 @@ final class FigureTables {
     /** Write downtime by fault, which is how products are compared; empty for other runs without a region loss. */
     String downtime() {
         List<Column> columns = Stream.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS)
-                .map(fault -> new Column(Words.sentence(Words.kind(fault).replace("leader ", "")), "",
-                        figures -> median(figures.writeDowntime(fault))))
+                .map(fault -> column(Words.sentence(Words.kind(fault).replace("leader ", "")),
+                        Figures.writeDowntime(fault)))
                 .toList();
         boolean wanted = all.stream().anyMatch(
                 figures -> !figures.result().cell().system().equals(Cell.OWN)
@@ -92,7 +80,7 @@ final class FigureTables {
     /** Recovery by partition length, or else the headline of each product and recommended setting; then any advice. */
     String recovery() {
         List<List<String>> rows = new ArrayList<>();
-        for (KeyFigures figures : all) {
+        for (FigureSet figures : all) {
             Cell cell = figures.result().cell();
             Optional<RecoveryTimes> headline = figures.recovery(Stage.SERVICE)
                     .filter(any -> facts.products() || facts.isRecommended(cell));
@@ -140,7 +128,7 @@ final class FigureTables {
         List<Column> columns = measured(candidates);
         List<List<String>> rows = new ArrayList<>(List.of(row(corner, columns, Column::head)));
         String topology = null;
-        for (KeyFigures figures : all) {
+        for (FigureSet figures : all) {
             Cell cell = figures.result().cell();
             if (!cell.world().equals(topology)) {
                 topology = cell.world();
@@ -168,28 +156,8 @@ final class FigureTables {
         return sample.isEmpty() ? NONE : Words.middle(sample).replace("over ", ">") + " n=" + sample.n();
     }
 
-    private static String spurious(KeyFigures figures) {
-        return figures.spuriousElections().map(elections -> {
-            Rate rate = elections.rate();
-            return Numbers.count(rate.events()) + " in " + Numbers.duration(rate.nanos())
-                    + (elections.simulated() ? "*" : "");
-        }).orElse(NONE);
-    }
-
-    private static String twoLeaders(KeyFigures figures) {
-        KeyFigures.TwoLeaders two = figures.twoLeaders();
-        if (two.sameTerm() > 0) {
-            return "same term";
-        }
-        if (two.trials() == 0 || figures.result().leaderless()) {
-            return NONE;
-        }
-        return two.stale().isEmpty() ? "none" : Words.longest(two.stale()).replace("over ", ">");
-    }
-
-    private static String lostWrites(KeyFigures figures) {
-        KeyFigures.LostWrites writes = figures.lostWrites();
-        return writes.checked() == 0 && writes.lost() == 0 ? NONE : writes.lost() + "/" + writes.checked();
+    private static Column column(String head, Figure figure) {
+        return new Column(head, figures -> FigureText.terminal(figure, figures));
     }
 
     /** An output that cannot encode the symbol would print "?", which is the symbol of another verdict. */

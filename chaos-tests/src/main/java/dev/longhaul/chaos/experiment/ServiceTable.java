@@ -1,13 +1,14 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.ServiceFault;
 import dev.longhaul.results.measure.ServiceFault.Target;
 import dev.longhaul.results.measure.ServiceFaults;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
@@ -23,7 +24,7 @@ final class ServiceTable {
 
     static String of(Facts facts, CellResult result) {
         ServiceFaults project = result.project().orElseThrow();
-        KeyFigures figures = facts.figures(result.cell());
+        FigureSet figures = facts.figures(result.cell());
         List<List<String>> rows = new ArrayList<>(List.of(List.of("Write downtime in " + result.cell().world(),
                 "Kill or region loss", "Partition", "Longest recovery")));
         for (Target target : project.targets()) {
@@ -37,6 +38,9 @@ final class ServiceTable {
                 .map(route -> route.client() + " " + Words.middle(route.latency())).collect(Collectors.joining(", "));
         return TerminalText.table(rows, TerminalText.WIDTH) + Stream
                 .of(latency.isEmpty() ? "" : "Median write latency: " + latency + ".",
+                        ServiceText.otherFigures(figures).stream()
+                                .map(figure -> figure.label() + ": " + FigureText.terminal(figure, figures) + ".")
+                                .collect(Collectors.joining(" ")),
                         "Lost writes: " + ServiceText.lostWrites(figures) + ". Stale reads: "
                                 + ServiceText.staleReads(figures) + ".",
                         (Words.sentence(ServiceText.singlePoints(project)) + ". " + ServiceText.lowerBound(project))

@@ -2,6 +2,7 @@ package dev.longhaul.results.decision;
 
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
@@ -67,7 +68,8 @@ public record Choice(CellResult cell, Effort effort, Interruptions interruptions
      */
     public Optional<Sample> downtime(TrialKind fault, boolean writes) {
         if (cell.project().isPresent()) {
-            return cell.project().map(project -> project.downtime(fault, writes)).filter(times -> !times.isEmpty());
+            return cell.project().flatMap(project -> project.worstTarget(fault, writes))
+                    .map(ServiceFaults.TargetDowntime::times);
         }
         return Optional.of(interruptions.downtime(fault, writes, cell.leaderless())).filter(times -> !times.isEmpty())
                 .or(() -> worst(fault, writes).map(gap -> sample(gap, writes)));

@@ -3,9 +3,15 @@ package dev.longhaul.results.evaluation;
 import dev.longhaul.results.measure.MedianDifference;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemRecord;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
@@ -69,6 +75,30 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
         return passing.stream()
                 .filter(one -> !clearlyShorter(fastest(passing, fill(one)).rankedDowntime(), one.rankedDowntime()))
                 .toList();
+    }
+
+    /** Returns the products by the job that they do. One without a category competes only with its own variants. */
+    public Map<String, Ranking> byCategory(RunHeader run) {
+        return products.stream().collect(Collectors.groupingBy(
+                one -> run.system(one.cell()).map(SystemRecord::category).filter(category -> !category.isEmpty())
+                        .map(category -> category.toLowerCase(Locale.ROOT))
+                        .orElse(Cell.withoutFill(one.cell().system()).replaceFirst("\\+.*", "")),
+                LinkedHashMap::new,
+                Collectors.collectingAndThen(Collectors.toList(), same -> new Ranking(topology, same, List.of()))));
+    }
+
+    /** Returns the best products of each category that offers a choice. */
+    public List<Assessment> recommended(RunHeader run) {
+        return byCategory(run).values().stream().filter(rivals -> rivals.products.size() > 1)
+                .flatMap(rivals -> rivals.best().stream()).toList();
+    }
+
+    /** Returns whether election timeouts, and not only the products, may explain a difference in downtime. */
+    public static boolean timeoutsDiffer(List<Assessment> products) {
+        List<Cell> timed = products.stream().filter(one -> !one.choice().cell().leaderless()).map(Assessment::cell)
+                .toList();
+        return timed.stream().map(Cell::system).distinct().count() > 1
+                && timed.stream().map(cell -> cell.timeouts().min()).distinct().count() > 1;
     }
 
     private static boolean clearlyShorter(Sample first, Sample second) {

@@ -191,7 +191,21 @@ public record Difference(Figure figure, String about, double before, double afte
         return before > 0 ? after / before : Double.NaN;
     }
 
+    /** Returns the 95% interval of median(after) / median(before), which is unknown for few or censored values. */
+    @API(status = API.Status.INTERNAL)
+    public static Interval medianRatio(Sample before, Sample after, long seed) {
+        return uncensored(before, after) && Math.min(before.n(), after.n()) >= LEAST_FOR_MEDIAN
+                ? ratioOfMedians(before, after, seed)
+                : Interval.UNKNOWN;
+    }
+
     public Answer answer() {
+        return answer(ratio);
+    }
+
+    /** Returns what the interval of a ratio says. */
+    @API(status = API.Status.INTERNAL)
+    public static Answer answer(Interval ratio) {
         if (ratio.low() >= 0.9 && ratio.high() <= 1.1) {
             return Answer.SAME;
         }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -86,21 +87,22 @@ public record ServiceFaults(List<Target> targets, List<String> clients, List<Ser
         return faults.stream().filter(fault -> !fault.writes().isEmpty()).max(SEVERITY);
     }
 
-    /** Returns the trial with the worst write downtime after one kind of fault. */
-    public Optional<ServiceFault> worst(TrialKind kind) {
-        return worst(faults.stream().filter(fault -> fault.kind() == kind).toList());
-    }
+    /** The downtime of each trial that hit one target. */
+    public record TargetDowntime(String name, Sample times) {}
 
     /**
-     * Returns the write or read downtime of the worst trial of one kind. A median would mix the trials that hit the
-     * leader with those that did not.
+     * Returns the target with the highest median downtime after one kind of fault. The leader counts as a target of its
+     * own: it moves between trials, so the median of every service could be that of a follower.
      */
-    public Sample downtime(TrialKind kind, boolean writes) {
-        return (writes
-                ? worst(kind).map(ServiceFault::writes)
-                : faults.stream().filter(fault -> fault.kind() == kind).map(ServiceFault::reads)
-                        .max(Comparator.comparingLong(Sample::longest)))
-                .orElse(Sample.EMPTY);
+    public Optional<TargetDowntime> worstTarget(TrialKind kind, boolean writes) {
+        Function<ServiceFault, Sample> downtime = writes ? ServiceFault::writes : ServiceFault::reads;
+        List<ServiceFault> onLeader = faults.stream()
+                .filter(fault -> fault.kind() == kind && !fault.leadership().timeToLeader().isEmpty()).toList();
+        return Stream
+                .concat(targets.stream().map(one -> new TargetDowntime(one.name(), pooled(of(one, kind), downtime))),
+                        Stream.of(new TargetDowntime("the leader", pooled(onLeader, downtime))))
+                .filter(one -> !one.times.isEmpty())
+                .max(Comparator.comparingLong(one -> one.times.median().orElseThrow().value()));
     }
 
     /** Returns one figure of several trials as one sample. */

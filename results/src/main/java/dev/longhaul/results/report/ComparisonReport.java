@@ -13,7 +13,7 @@ public final class ComparisonReport {
     }
 
     /**
-     * Writes the page.
+     * Writes the page, and its figures to the file that {@link #json} names.
      *
      * @param out the page to write, or a directory in which to write {@code comparison.html}
      * @return the path of the page
@@ -21,7 +21,15 @@ public final class ComparisonReport {
      */
     public static Path write(Comparison comparison, Path out) throws IOException {
         Path page = Files.isDirectory(out) ? out.resolve("comparison.html") : out;
-        AtomicFile.write(page, new ComparisonPage(comparison).document().html());
+        ComparisonPage figures = new ComparisonPage(comparison);
+        AtomicFile.write(page, figures.document().html());
+        AtomicFile.write(json(page), figures.json());
         return page;
+    }
+
+    /** Returns the JSON file beside a page. Its suffix keeps it from replacing a file such as {@code run.json}. */
+    public static Path json(Path page) {
+        String name = page.getFileName().toString().replaceFirst("\\.html?$", "");
+        return page.resolveSibling((name.equals("comparison") ? name : name + ".comparison") + ".json");
     }
 }

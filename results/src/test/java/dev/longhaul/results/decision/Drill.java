@@ -91,7 +91,14 @@ public final class Drill {
         }
         cell = new Cell(world, name, defaults, "all");
         cells.add(cell);
-        systems.add(new SystemRecord(name, title, "1.2", "MIT", name + ":1.2", "longhaul-links", defaults));
+        systems.add(new SystemRecord(name, title, "1.2", "MIT", name + ":1.2", "longhaul-links", defaults)
+                .withCategory("store"));
+        return this;
+    }
+
+    /** The latest system does this job. */
+    public Drill category(String job) {
+        systems.add(systems.remove(systems.size() - 1).withCategory(job));
         return this;
     }
 
@@ -129,7 +136,8 @@ public final class Drill {
         FillRecord fill = new FillRecord(name, label, keys, 1000, extras, "snapshot-count=100");
         system(fill.variant(), name);
         systems.set(systems.size() - 1,
-                new SystemRecord(name, name, "1.2", "MIT", "", "longhaul-links", SHIPPED).withFill(fill));
+                new SystemRecord(name, name, "1.2", "MIT", "", "longhaul-links", SHIPPED).withCategory("store")
+                        .withFill(fill));
         return this;
     }
 
@@ -170,7 +178,8 @@ public final class Drill {
     public Drill leaderless() {
         SystemRecord last = systems.remove(systems.size() - 1);
         systems.add(new SystemRecord(last.name(), last.title(), last.version(), last.licence(), last.image(),
-                last.links(), last.shipped(), last.alone(), last.timer(), last.settings(), true));
+                last.links(), last.shipped(), last.alone(), last.timer(), last.settings(), true)
+                .withCategory(last.category()));
         return this;
     }
 
@@ -192,6 +201,13 @@ public final class Drill {
             faults.add(new FaultRecord(t + BEGIN * MS, cluster(), trial, kind.name().toLowerCase(java.util.Locale.ROOT),
                     "leader", List.of(hit), t + BEGIN * MS, t + BEGIN * MS, t + HEALING * MS, t + 11_000 * MS, ""));
         }
+        return this;
+    }
+
+    /** Adds a fault to the latest trial. */
+    public Drill fault(String kind, int node, long from, long to) {
+        faults.add(new FaultRecord(at(from), cluster(), trial, kind, "node " + node, List.of(node), at(from), at(from),
+                at(to), at(to), ""));
         return this;
     }
 

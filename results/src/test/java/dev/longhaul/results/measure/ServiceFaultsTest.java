@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
+import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.record.LateStretch;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.testdata.ComposeRun;
@@ -68,10 +69,33 @@ class ServiceFaultsTest {
     }
 
     @Test
-    void theDecisionPageTakesTheWorstTrialAndTheHealDoesNotEndIt() {
+    void aProjectIsRankedByTheHighestMedianOfAnyTarget() {
+        ComposeRun run = new ComposeRun();
+        List.of(1000, 1000, 9000).forEach(time -> run.outage(KILL, "db1", 0, time));
+        List.of(2000, 3000, 4000).forEach(time -> run.outage(KILL, "db2", 0, time));
+        assertEquals(3100 * MS, rankedMedian(run));
+    }
+
+    @Test
+    void aLeaderThatMovesBetweenServicesIsATargetOfItsOwn() {
+        ComposeRun run = new ComposeRun();
+        for (String service : List.of("db1", "db2")) {
+            run.outage(KILL, service, 0, 0).outage(KILL, service, 0, 0).outage(KILL, service, 0, 4000)
+                    .leads(service, -1000, 0).leads("db3", 3900, 6000);
+        }
+        assertEquals(4100 * MS, rankedMedian(run));
+    }
+
+    private static long rankedMedian(ComposeRun run) {
+        return new RunEvaluation(Analysis.of(run.run())).assessments().get(0).rankedDowntime().median().orElseThrow()
+                .value();
+    }
+
+    @Test
+    void theHealDoesNotEndAnOutage() {
         Decision decision = Decision
                 .of(Analysis.of(new ComposeRun().outage(KILL, "db2", 0, 0).stops(KILL, "db2", "eu").run()));
-        assertEquals(Sample.of(LongStream.empty(), LongStream.of(15_000 * MS)),
+        assertEquals(Sample.of(LongStream.of(100 * MS), LongStream.of(15_000 * MS)),
                 decision.choices().get(0).downtime(KILL, true).orElseThrow());
         assertEquals(Choice.Status.OPEN, decision.choices().get(0).service(KILL, decision.goals()));
     }

@@ -17,6 +17,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.Facts;
@@ -52,6 +53,27 @@ class DecisionTitleTest {
     void theFastestProductThatPassesIsRecommended() {
         assertEquals("Use etcd: write downtime is 2.2 s after a leader kill (OpenBao: 8 s)."
                 + " Both provisionally met the objectives", title(three()));
+    }
+
+    @Test
+    void onlySystemsThatDoTheSameJobAreRecommended() {
+        Drill drill = tried(tried(new Drill(), "a", "A", 3200).category("cache"), "b", "B", 9000).category("vault");
+        assertEquals("Write downtime is 2.2 s after a leader kill for A and 8 s for B. Both provisionally met the"
+                + " objectives", title(drill));
+        String screen = firstScreen(page(drill.run()));
+        assertHas(screen, "different jobs (cache, vault)");
+        assertFalse(screen.contains("Recommended"), screen);
+        assertHas(title(tried(drill, "c", "C", 5000).category("Vault")), ". Best vault: C");
+        Drill unknown = tried(tried(new Drill(), "a", "A", 3200).category(""), "b", "B", 9000).category("");
+        assertHas(firstScreen(page(unknown.run())), "Write downtime is 2.2 s", "the same “category”");
+    }
+
+    @Test
+    void theTitleSaysWhenTimeoutsDiffer() {
+        Drill drill = tried(new Drill(), "a", "A", 3200)
+                .system("b", "B", new Timeouts(5000 * Drill.MS, 10_000 * Drill.MS, 500 * Drill.MS))
+                .trial(TrialKind.KILL).write("eu", 1100, 9000, Outcome.OK);
+        assertHas(title(drill), "(B: 8 s), but their election timeouts differ.");
     }
 
     @Test

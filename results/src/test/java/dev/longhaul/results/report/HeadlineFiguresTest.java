@@ -74,6 +74,7 @@ class HeadlineFiguresTest {
             case "time-to-leader" -> RawFigures.median(raw.timeToLeader("kill", "cut_off"));
             case "write-latency" -> RawFigures.median(raw.writeLatency());
             case "split-brain" -> raw.splitBrain();
+            case "spurious-elections" -> raw.steadyStateElections();
             case "lost-writes" -> raw.lostWrites();
             default -> RawFigures.median(raw.writeDowntime(figure.replace("write-downtime-", "")));
         };

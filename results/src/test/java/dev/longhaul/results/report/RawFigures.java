@@ -134,6 +134,15 @@ final class RawFigures {
         return longest;
     }
 
+    /** How often a node became leader during a steady-state trial. */
+    long steadyStateElections() {
+        return trials.stream().filter(is("kind", "quiet")).flatMap(trial -> events.stream()
+                .filter(is("role", "Leader").and(is("cluster", text(trial, "cluster"))))
+                .filter(event -> number(event, "t") >= number(trial.get("phases"), "from")
+                        && number(event, "t") < number(trial.get("phases"), "to")))
+                .count();
+    }
+
     /** Acknowledged writes that are newer than the last read of their key, or whose version a later write took. */
     long lostWrites() {
         long lost = 0;

@@ -105,9 +105,11 @@ class RecoveryReportTest {
 
     @Test
     void withoutRecoveryTrialsTheHeadlineNamesTheLengthsOfTheLeaderPartitions() {
-        ReportParts report = ReportParts.of(new Drill().trial(TrialKind.KILL).recovered(1000, 9000, 9000, true)
+        Drill drill = new Drill().trial(TrialKind.KILL).recovered(1000, 9000, 9000, true)
                 .trial(TrialKind.CUT_OFF).recovered(2000, 100, 200, true).trial(TrialKind.CUT_OFF)
-                .recovered(3000, 300, 400, false).run());
+                .recovered(3000, 300, 400, false);
+        assertFalse(firstScreen(ReportParts.of(drill.run()).html()).contains("Recovery of"), "these are optimistic");
+        ReportParts report = ReportParts.of(drill.packets().run());
         assertHas(firstScreen(report.html()), "200 ms n = 2 leader partition of 2 s to 3 s",
                 "300 ms n = 2 catch-up not checked");
         assertFalse(report.has("healing-table"));

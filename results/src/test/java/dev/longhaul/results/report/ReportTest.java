@@ -12,7 +12,6 @@ import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Comparison;
-import dev.longhaul.results.measure.summary.Change;
 import dev.longhaul.results.measure.Verdict.Metric;
 import dev.longhaul.results.measure.Verdict.Status;
 import dev.longhaul.results.record.Run;
@@ -24,9 +23,9 @@ import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TwinRecord;
+import dev.longhaul.results.report.compare.ComparisonPage;
 import dev.longhaul.results.report.export.MetricsJson;
 import dev.longhaul.results.report.export.SummaryCsv;
-import dev.longhaul.results.report.compare.ComparisonPage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +68,7 @@ class ReportTest {
     }
 
     @Test
-    void anObjectiveThatOnlyTheTwinMissesFailsNothing() {
+    void anObjectiveThatOnlyTheTwinMissesIsInconclusive() {
         RunHeader h = Runs.oneWorld("one zone", Map.of("timeToLeader", 1L)).header();
         Run real = Runs.ended("complete", 0, t -> t.cell().world().equals(h.worlds().get(0).name()));
         Run simulated = Runs.ended("complete", 0,
@@ -81,6 +80,8 @@ class ReportTest {
         assertTrue(analysis.cells().stream().flatMap(c -> c.verdict().findings().stream())
                 .anyMatch(f -> f.metric() == Metric.TIME_TO_LEADER && f.simulated() && f.status() == Status.MISSED));
         assertEquals(List.of(), analysis.missed());
+        assertEquals(2, analysis.exitCode());
+        assertTrue(Report.files(analysis).get("junit.xml").contains("<error message=\"Objective missed"));
         assertFalse(Report.files(analysis).get("junit.xml").contains("<failure"));
     }
 
@@ -213,7 +214,7 @@ class ReportTest {
         List<String> lines = new ComparisonPage(comparison).text().lines().toList();
         assertTrue(lines.get(0).matches("Figure +First run +Second run .* Result"), lines.get(0));
         assertTrue(lines.stream().allMatch(line -> line.length() <= 120 && !line.contains("cut_off")));
-        assertEquals(Change.of(comparison).size(),
+        assertEquals(new ObjectMapper().readTree(base.resolve("comparison.json").toFile()).findValues("figure").size(),
                 lines.stream().filter(line -> line.matches(".* n=\\d+ .* n=\\d+ .*")).count());
     }
 

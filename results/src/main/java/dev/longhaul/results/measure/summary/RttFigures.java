@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure.summary;
 
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Disturbance;
 import dev.longhaul.results.measure.LinkTrouble;
@@ -46,11 +47,11 @@ public record RttFigures(double rtt, boolean real, Rate elections, double leader
         CellResult result = figures.result();
         return new RttFigures(rtt(result, topologies), false, result.quiet().elections(),
                 result.quiet().leaderlessShare(), writes(result, true), writes(result, false),
-                figures.writeDowntime(TrialKind.KILL), paused, degraded);
+                figures.figures().writeDowntime(TrialKind.KILL), paused, degraded);
     }
 
     /** Write downtime is the figure that the run's own report shows. */
-    public static RttFigures real(KeyFigures figures, List<WorldRecord> topologies) {
+    public static RttFigures real(FigureSet figures, List<WorldRecord> topologies) {
         CellResult result = figures.result();
         return new RttFigures(rtt(result, topologies), true, result.quiet().elections(),
                 result.quiet().leaderlessShare(), writes(result, true), writes(result, false),

@@ -1,14 +1,13 @@
 package dev.longhaul.results.measure.summary;
 
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Disturbance;
 import dev.longhaul.results.measure.Proportion;
-import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.measure.TrialCount;
-import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.TrialKind;
@@ -49,28 +48,14 @@ public final class SweepFigures {
         return disturbances;
     }
 
-    public Sample timeToLeader(TrialKind fault) {
-        return result.recovery(fault).map(Recovery::timeToLeader).orElse(Sample.EMPTY);
+    /** Returns the registered figures. */
+    public FigureSet figures() {
+        return FigureSet.ofTotals(result);
     }
 
     /** Returns the share of terms that elected no leader. */
     public Estimate failedTerms(TrialKind fault) {
         return result.recovery(fault).map(Recovery::failedRounds).map(Estimate::of).orElse(Estimate.NONE);
-    }
-
-    /** Returns the write downtime of the client region with the highest median. A sweep stores no single trials. */
-    public Sample writeDowntime(TrialKind fault) {
-        return result.recovery(fault).stream().flatMap(recovery -> recovery.firstWrite().values().stream())
-                .filter(sample -> !sample.isEmpty())
-                .max(Comparator.comparing((Sample sample) -> sample.median().orElseThrow(),
-                        Comparator.comparing(Quantile::beyond).thenComparing(Quantile::value)))
-                .orElse(Sample.EMPTY);
-    }
-
-    /** Returns the write latency of the slowest pair of client region and leader region. */
-    public Sample writeLatency() {
-        return result.writes().stream().map(WriteLatency::latency).filter(sample -> !sample.isEmpty())
-                .max(Comparator.comparingLong(sample -> sample.median().orElseThrow().value())).orElse(Sample.EMPTY);
     }
 
     /** Returns the share of leader failures after which no write succeeded, for the worst leader region. */

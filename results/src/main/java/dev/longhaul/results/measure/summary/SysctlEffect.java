@@ -1,6 +1,7 @@
 package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.evaluation.Assessment;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.RankTest;
 import dev.longhaul.results.measure.RankTest.Pair;
@@ -32,7 +33,7 @@ public record SysctlEffect(Cell fast, Cell slow, Optional<Stage> stage, TrialKin
     private static final long LEAST_SAVING = 2_000_000_000L;
 
     /** Returns what the first configuration does much faster: at most one recovery time, and one write downtime. */
-    public static List<SysctlEffect> of(KeyFigures fast, KeyFigures slow) {
+    public static List<SysctlEffect> of(FigureSet fast, FigureSet slow) {
         Cell first = fast.result().cell();
         Cell second = slow.result().cell();
         Stream<SysctlEffect> downtimes = Assessment.FAULTS.stream().flatMap(fault -> {
@@ -50,7 +51,7 @@ public record SysctlEffect(Cell fast, Cell slow, Optional<Stage> stage, TrialKin
     }
 
     /** All partition lengths are tested together: picking the best one first would overstate the evidence. */
-    private static Stream<SysctlEffect> recovery(KeyFigures fast, KeyFigures slow, Stage stage) {
+    private static Stream<SysctlEffect> recovery(FigureSet fast, FigureSet slow, Stage stage) {
         List<Pair> pairs = new ArrayList<>();
         List<Long> lengths = new ArrayList<>();
         for (RecoveryTimes one : fast.recoveries()) {

@@ -1,6 +1,6 @@
 /**
- * The headline figures of a configuration, each defined once. Pages, files and the console only format them.
+ * Figures for single pages: scenarios, sweeps, RTT series and timelines. Pages only format them.
  *
- * <p>Start reading at {@link dev.longhaul.results.measure.summary.KeyFigures}.
+ * <p>Start reading at {@link dev.longhaul.results.measure.summary.ScenarioFigures}.
  */
 package dev.longhaul.results.measure.summary;

@@ -10,12 +10,10 @@ import dev.longhaul.results.measure.Comparison;
 import dev.longhaul.results.measure.Comparison.CellComparison;
 import dev.longhaul.results.measure.Difference;
 import dev.longhaul.results.measure.Difference.Answer;
-import dev.longhaul.results.measure.Difference.Figure;
 import dev.longhaul.results.measure.Distance;
-import dev.longhaul.results.measure.summary.Change;
+import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
-import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Backends;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
@@ -27,15 +25,14 @@ import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
-import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -46,8 +43,7 @@ public final class ComparisonPage {
     private static final int FIRST_SCREEN_ROWS = 8;
     private static final String CHANCE = "CI is the 95% confidence interval. Even equal figures are marked Different "
             + "about 5% of the time.";
-    private static final Set<Figure> DRAWN = Set.of(Figure.TIME_TO_LEADER, Figure.MEAN_TIME_TO_LEADER,
-            Figure.ELECTIONS);
+    private static final Pattern DRAWN = Pattern.compile("write-downtime-.*|(mean-)?time-to-leader|elections");
 
     private final Comparison comparison;
     private final List<Change> changes;
@@ -56,13 +52,32 @@ public final class ComparisonPage {
 
     public ComparisonPage(Comparison comparison) {
         this.comparison = comparison;
-        changes = Change.of(comparison);
         first = new Facts(comparison.before());
         second = new Facts(comparison.after());
+        changes = Change.of(comparison, first, second);
+    }
+
+    /** Returns the text of {@code comparison.json}. */
+    public String json() {
+        return ComparisonJson.of(comparison, first, second, changes);
+    }
+
+    private List<Change> changes(CellComparison cell) {
+        return changes.stream().filter(change -> change.cell().equals(cell.cell())).toList();
     }
 
     /** Returns the answer in one line. */
     public String title() {
+        long changed = comparison.cells().stream().filter(this::verdictChanged).count();
+        return differences() + (changed == 0 ? "" : ". " + Words.count(changed, "verdict", "verdicts") + " changed");
+    }
+
+    private boolean verdictChanged(CellComparison cell) {
+        return cell.before().isPresent() && cell.after().isPresent()
+                && first.status(cell.before().get()) != second.status(cell.after().get());
+    }
+
+    private String differences() {
         String runs = sameBackend()
                 ? "the two runs"
                 : "the " + first.header().backend() + " and " + second.header().backend() + " runs";
@@ -71,7 +86,8 @@ public final class ComparisonPage {
             return Words.sentence(runs) + " have no measured figure in common";
         }
         if (different > 0) {
-            return different + " of " + Words.count(changes.size(), "figure", "figures")
+            return different + " of "
+                    + Words.count(Stream.of(Answer.values()).mapToLong(this::count).sum(), "figure", "figures")
                     + (different == 1 ? " differs" : " differ") + " between " + runs;
         }
         return count(Answer.SAME) == 0 ? "Too few trials to compare " + runs : "No difference found between " + runs;
@@ -82,16 +98,13 @@ public final class ComparisonPage {
         List<List<String>> rows = new ArrayList<>(List.of(
                 List.of("Figure", "First run", "Second run", "Second / first (CI)", "Result")));
         for (CellComparison cell : comparison.cells()) {
-            if (!cell.differences().isEmpty()) {
-                rows.add(List.of(first.label(cell.cell()), "", "", "", ""));
+            if (!changes(cell).isEmpty()) {
+                rows.add(List.of(first.label(cell.cell()), first.status(cell.before().orElseThrow()).label(),
+                        second.status(cell.after().orElseThrow()).label(), "", ""));
             }
-            for (Difference one : cell.differences()) {
-                Change change = new Change(cell.cell(), one);
-                rows.add(List.of("  " + name(one), brief(first, change, one.before(), one.nBefore()),
-                        brief(second, change, one.after(), one.nAfter()),
-                        ratio(change) + (one.ratio().bounded() ? " (" + interval(one) + ")" : ""),
-                        answer(one.answer())));
-            }
+            changes(cell).forEach(one -> rows.add(List.of("  " + one.name(), brief(one.first()), brief(one.second()),
+                    ratio(one).replace('–', '-') + interval(one).map(text -> " (" + text + ")").orElse(""),
+                    answer(one))));
         }
         return changes.isEmpty()
                 ? ""
@@ -99,8 +112,8 @@ public final class ComparisonPage {
     }
 
     /** The page spells out a time of 0, which would widen the terminal's columns. */
-    private static String brief(Facts run, Change change, double value, long n) {
-        return (value == 0 ? "0" : value(run, change, value).text()) + " n=" + n;
+    private static String brief(Change.Side side) {
+        return side.text().replace(Words.BEFORE_LAST_UP, "0") + " n=" + side.n();
     }
 
     public Document document() {
@@ -114,7 +127,7 @@ public final class ComparisonPage {
         verdicts(page.section("verdicts", "Verdicts"));
         RecoveryComparison.write(page.section("recovery", "Recovery"), first, second);
         page.section("differences", "Ratios").charts(comparison.cells().stream()
-                .filter(cell -> !cell.differences().isEmpty()).map(this::chart).toList());
+                .filter(cell -> !changes(cell).isEmpty()).map(this::chart).toList());
         Section method = page.section("method", "Method");
         method.details("rules", "When two figures count as different").list(Stream.of(
                 "Each ratio has a 95% confidence interval (CI): a bootstrap CI for times, and an exact CI for rates.",
@@ -126,6 +139,7 @@ public final class ComparisonPage {
                 "Figures that are neither “Different” nor “Same” are marked “Too few trials”. "
                         + "A median needs " + Difference.LEAST_FOR_MEDIAN
                         + " trials in each run, and a mean needs " + Difference.LEAST_FOR_MEAN + ".",
+                "Counts, shares and maxima are marked “No test”, and are shown for information.",
                 "With only a few trials, about 1 in 12 comparisons of equal figures is wrongly marked “Different”.",
                 "The Kolmogorov-Smirnov distance compares two whole distributions, on a scale from 0 to 1. The table "
                         + "shows the range of distances that chance alone can explain (95% level). A distance above "
@@ -142,15 +156,15 @@ public final class ComparisonPage {
                 .toList());
         Grid grid = new Grid(List.of(Value.of("Figure"), head("First", first), head("Second", second),
                 Value.of("Second ÷ first").link("rules"), Value.of("Result")));
-        for (Change change : changes.stream().limit(FIRST_SCREEN_ROWS).toList()) {
-            Difference one = change.difference();
-            grid.row(List.of(Value.of(name(one)).note(first.label(change.cell())).link(id(change.cell())),
-                    Value.of(value(first, change, one.before()).text()).note("n = " + Numbers.count(one.nBefore())),
-                    Value.of(value(second, change, one.after()).text()).note("n = " + Numbers.count(one.nAfter())),
-                    Value.of(ratio(change)).note(one.ratio().bounded() ? "CI " + interval(one) : ""),
-                    change.differs() ? Value.of(answer(one.answer())) : Value.missing(answer(one.answer()))));
-        }
-        top.heading(changes.get(0).differs() ? "Largest differences" : "Main figures");
+        changes.stream().sorted(Comparator.comparingDouble(Change::size).reversed()
+                .thenComparing(one -> one.bounds().isEmpty())).limit(FIRST_SCREEN_ROWS)
+                .forEach(one -> grid.row(List.of(
+                        Value.of(one.name()).note(first.label(one.cell())).link(id(one.cell())),
+                        Value.of(one.first().text()).note("n = " + Numbers.count(one.first().n())),
+                        Value.of(one.second().text()).note("n = " + Numbers.count(one.second().n())),
+                        Value.of(ratio(one)).note(interval(one).map(text -> "CI " + text).orElse("")),
+                        one.differs() ? Value.of(answer(one)) : Value.missing(answer(one)))));
+        top.heading(count(Answer.DIFFERENT) > 0 ? "Largest differences" : "Main figures");
         top.grid(grid).note(CHANCE);
     }
 
@@ -158,18 +172,13 @@ public final class ComparisonPage {
         Grid grid = new Grid(List.of(Value.of("Configuration"), head("First", first), head("Second", second),
                 Value.of("Changed"))).compact();
         for (CellComparison cell : comparison.cells()) {
-            Optional<Status> before = status(first, cell.cell());
-            Optional<Status> after = status(second, cell.cell());
+            Optional<Status> before = cell.before().map(first::status);
+            Optional<Status> after = cell.after().map(second::status);
             boolean both = before.isPresent() && after.isPresent();
             grid.row(List.of(Value.of(first.label(cell.cell())), verdict(before), verdict(after),
-                    both && !before.equals(after) ? Value.of("Yes") : Value.missing(both ? "No" : "–")));
+                    verdictChanged(cell) ? Value.of("Yes") : Value.missing(both ? "No" : "–")));
         }
         section.grid(grid);
-    }
-
-    private static Optional<Status> status(Facts run, Cell cell) {
-        return run.analysis.cell(cell)
-                .map(run::status);
     }
 
     private static Value verdict(Optional<Status> status) {
@@ -179,21 +188,21 @@ public final class ComparisonPage {
     private Picture chart(CellComparison cell) {
         Table data = new Table("Figure", "First run", "Second run", "n", "Second ÷ first", "95% CI", "Result");
         List<BarChart.Bar> bars = new ArrayList<>();
-        for (Difference one : cell.differences()) {
-            Change change = new Change(cell.cell(), one);
-            boolean bounded = one.ratio().bounded();
-            data.row(name(one), value(first, change, one.before()), value(second, change, one.after()),
-                    Numbers.count(one.nBefore()) + " / " + Numbers.count(one.nAfter()),
-                    Table.Cell.of(ratio(change), change.ratio()), bounded ? interval(one) : "–", answer(one.answer()));
-            if (DRAWN.contains(one.figure())) {
-                bars.add(new BarChart.Bar(Words.sentence(name(one).replace(" time to leader", "")),
-                        change.differs() ? 1 : 0, change.ratio(), bounded ? one.ratio().low() : Double.NaN,
-                        bounded ? one.ratio().high() : Double.NaN, 1,
-                        Double.isNaN(change.ratio()) ? "0 in the first run" : answer(one.answer())));
+        for (Change one : changes(cell)) {
+            data.row(one.name(), Table.Cell.of(one.first().text(), one.first().value()),
+                    Table.Cell.of(one.second().text(), one.second().value()),
+                    Numbers.count(one.first().n()) + " / " + Numbers.count(one.second().n()),
+                    Table.Cell.of(ratio(one), one.ratio()), interval(one).orElse("–"), answer(one));
+            if (one.answer().isPresent() && DRAWN.matcher(one.key()).matches()) {
+                bars.add(new BarChart.Bar(
+                        Words.sentence(one.name().replaceFirst(" time to leader|^Median write ", "")),
+                        one.differs() ? 1 : 0, one.ratio(), one.bounds().map(Interval::low).orElse(Double.NaN),
+                        one.bounds().map(Interval::high).orElse(Double.NaN), 1,
+                        Double.isNaN(one.ratio()) ? "0 in the first run" : answer(one)));
             }
         }
         for (Distance distance : cell.distances()) {
-            data.row("Kolmogorov-Smirnov distance of time to leader, " + fault(distance.about()), "–", "–", "–",
+            data.row("Kolmogorov-Smirnov distance of time to leader, " + Change.fault(distance.about()), "–", "–", "–",
                     Table.Cell.of(Numbers.significant(distance.distance()), distance.distance()),
                     "0–" + Numbers.significant(distance.critical()),
                     distance.distance() > distance.critical() ? answer(Answer.DIFFERENT) : "No difference found");
@@ -203,7 +212,7 @@ public final class ComparisonPage {
         String description = "Each bar is the second run’s figure divided by the first run’s, with its 95% confidence "
                 + "interval. The dashed mark at 1 means no difference.";
         return new Picture(id, title, description,
-                BarChart.draw(id, title, description, "time to leader, elections: second ÷ first", bars), false, data);
+                BarChart.draw(id, title, description, "downtime, time to leader: second ÷ first", bars), false, data);
     }
 
     private Table setup() {
@@ -241,49 +250,23 @@ public final class ComparisonPage {
     }
 
     private long count(Answer answer) {
-        return changes.stream().filter(change -> change.difference().answer() == answer).count();
+        return changes.stream().filter(change -> change.answer().equals(Optional.of(answer))).count();
     }
 
     private String id(Cell cell) {
         return "cell-" + comparison.cells().stream().map(CellComparison::cell).toList().indexOf(cell);
     }
 
-    private static String name(Difference one) {
-        return switch (one.figure()) {
-            case TIME_TO_LEADER -> "Median time to leader, " + fault(one.about());
-            case MEAN_TIME_TO_LEADER -> "Mean time to leader, " + fault(one.about());
-            case TIME_TO_FIRST_WRITE -> "Median time to first write, " + fault(one.about());
-            case WRITE_LATENCY -> "Median write latency from " + one.about();
-            case SERVICE_RECOVERY, REDUNDANCY_RECOVERY ->
-                "Median recovery of " + RecoveryText.key(one.figure().stage().orElseThrow()) + ", " + one.about();
-            case ELECTIONS -> "Election frequency";
-            case CAMPAIGNS -> "Campaign frequency";
-        };
-    }
-
-    /** Turns "cut_off, eu-west-1" into "leader partition, eu-west-1". */
-    private static String fault(String about) {
-        String kind = about.split(",")[0];
-        return Words.kind(TrialKind.valueOf(kind.toUpperCase(Locale.ROOT))) + about.substring(kind.length());
-    }
-
-    private static Table.Cell value(Facts run, Change change, double value) {
-        Difference one = change.difference();
-        if (one.figure().stage().isPresent()) {
-            return Table.Cell.of(RecoveryText.compared(run.analysis, change.cell(), one), value);
-        }
-        if (one.figure() == Figure.ELECTIONS || one.figure() == Figure.CAMPAIGNS) {
-            return Table.Cell.of(Numbers.significant(value) + " per hour", value);
-        }
-        return Table.Cell.of(value == 0 ? Words.BEFORE_LAST_UP : Numbers.duration(value), value);
-    }
-
     private static String ratio(Change change) {
         return Double.isNaN(change.ratio()) ? "–" : Numbers.significant(change.ratio());
     }
 
-    private static String interval(Difference one) {
-        return Numbers.significant(one.ratio().low()) + "–" + Numbers.significant(one.ratio().high());
+    private static Optional<String> interval(Change change) {
+        return change.bounds().map(one -> Numbers.significant(one.low()) + "–" + Numbers.significant(one.high()));
+    }
+
+    private static String answer(Change change) {
+        return change.answer().map(ComparisonPage::answer).orElse("No test");
     }
 
     private static String answer(Answer answer) {

@@ -107,7 +107,7 @@ public final class ProtocolsPage {
     private void summary(Section top, WorldRecord topology) {
         Grid grid = new Grid(List.of(Value.of("System"), Value.of("Write latency, shared keys").note("slowest region"),
                 Value.of("Write latency, per-region keys").note("slowest region"),
-                Value.of("Write downtime after a kill").note("slowest region"))).bars();
+                Value.of("Write downtime after a kill").note("slowest region, all kills"))).bars();
         String rtt = RunNotes.roundTrips(topology);
         top.heading("Medians in " + topology.name() + (rtt.isEmpty() ? "" : " (" + rtt + ")"));
         for (Cell cell : runs.cells(topology.name())) {

@@ -1,9 +1,7 @@
 package dev.longhaul.results.report.compare;
 
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -41,9 +39,7 @@ final class RecoveryComparison {
     }
 
     private static Optional<Value> value(Facts run, Cell cell, Stage stage) {
-        KeyFigures figures = run.figures(cell);
-        Optional<RecoveryTimes> headline = figures == null ? Optional.empty() : figures.recovery(stage);
-        return headline
-                .map(times -> RecoveryText.median(times, stage).note(RecoveryText.headlineFault(figures, times)));
+        return run.analysis.cell(cell).flatMap(any -> run.figures(cell).recovery(stage)).map(
+                times -> RecoveryText.median(times, stage).note(RecoveryText.headlineFault(run.figures(cell), times)));
     }
 }

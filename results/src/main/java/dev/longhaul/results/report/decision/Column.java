@@ -1,48 +1,69 @@
 package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.decision.Question;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The figures by which products are compared, each with the section that explains it. */
-enum Column {
-    KILL(Question.DIES, "downtime", product -> product.downtime(TrialKind.KILL)),
-    REGION_LOSS(Question.REGION, "downtime", product -> product.downtime(TrialKind.REGION_LOSS)),
-    PARTITION(Question.CUT_OFF, "downtime", product -> product.downtime(TrialKind.CUT_OFF)),
-    SINGLE_POINTS("single_points", "Single points of failure", "downtime", Product::singlePoints),
-    RECOVERY("recovery", RecoveryText.name(Stage.SERVICE), "recovery", product -> product.recovery(Stage.SERVICE)),
-    REDUNDANCY("redundancy", RecoveryText.name(Stage.REDUNDANCY), "recovery",
-            product -> product.recovery(Stage.REDUNDANCY)),
-    LATENCY(Question.WRITE, "cost", Product::writeLatency),
-    LOST_WRITES(Question.LOST, "safety", Product::lostWrites),
-    REVOCATION(Question.WITHDRAWN, "safety", Product::revocation),
-    SPLIT_BRAIN(Question.TWO_ACTIVE, "safety", Product::splitBrain),
-    STEPS("steps", "Manual steps", "cost", Product::manualSteps),
-    MACHINES(Question.RUN, "cost", Product::machines),
-    TRAFFIC("traffic", "Inter-region traffic", "cost", Product::traffic);
+/**
+ * A figure by which products are compared.
+ *
+ * @param key the figure's key in a file of documented products
+ * @param section the section that explains it
+ */
+record Column(String key, String head, String section, Function<Product, Answer> answer) {
+    static final Column RECOVERY = new Column("recovery", Figures.SERVICE_RECOVERY.label(), "recovery",
+            product -> product.recovery(Figures.SERVICE_RECOVERY, Stage.SERVICE));
+    private static final Column LATENCY = of(Question.WRITE, "cost", Product::writeLatency);
+    private static final Column SINGLE_POINTS = new Column("single_points", "Single points of failure", "downtime",
+            Product::singlePoints);
+    private static final Column STEPS = new Column("steps", "Manual steps", "cost", Product::manualSteps);
+    /** The columns whose answers have details of their own. */
+    private static final List<Column> DETAILED = List.of(
+            of(Question.DIES, "downtime", product -> product.downtime(TrialKind.KILL)),
+            of(Question.REGION, "downtime", product -> product.downtime(TrialKind.REGION_LOSS)),
+            of(Question.CUT_OFF, "downtime", product -> product.downtime(TrialKind.CUT_OFF)),
+            SINGLE_POINTS, RECOVERY,
+            new Column("redundancy", Figures.REDUNDANCY_RECOVERY.label(), "recovery",
+                    product -> product.recovery(Figures.REDUNDANCY_RECOVERY, Stage.REDUNDANCY)),
+            LATENCY, of(Question.LOST, "safety", Product::lostWrites),
+            of(Question.WITHDRAWN, "safety", Product::revocation),
+            of(Question.TWO_ACTIVE, "safety", Product::splitBrain));
+    /** The headline figures that have such a column or a section, and those that clients do not notice. */
+    private static final Figure[] COVERED = {Figures.writeDowntime(TrialKind.KILL), Figures.SERVICE_RECOVERY,
+            Figures.REDUNDANCY_RECOVERY, Figures.WRITE_LATENCY, Figures.LOST_WRITES, Figures.SPLIT_BRAIN,
+            Figures.CATCH_UP, Figures.TIME_TO_LEADER, Figures.SPURIOUS_ELECTIONS};
 
-    /** The key of the figure in a file of documented products. */
-    final String key;
-    final String section;
-    final Function<Product, Answer> answer;
-    private final String head;
-
-    Column(Question question, String section, Function<Product, Answer> answer) {
-        this(question.key(), question.head(), section, answer);
+    private static Column of(Question question, String section, Function<Product, Answer> answer) {
+        return new Column(question.key(), question.head(), section, answer);
     }
 
-    Column(String key, String head, String section, Function<Product, Answer> answer) {
-        this.key = key;
-        this.head = head;
-        this.section = section;
-        this.answer = answer;
+    /** Returns the columns of the first screen. Only a Compose project has each of its services tested. */
+    static List<Column> headline(Facts facts) {
+        List<Column> columns = new ArrayList<>(DETAILED);
+        columns.removeIf(column -> column == SINGLE_POINTS && facts.projects().isEmpty());
+        Figures.columns(facts.analysis.cells().stream().map(one -> facts.figures(one.cell())).toList(), COVERED)
+                .forEach(figure -> columns.add(new Column(figure.key(), FigureText.name(figure, facts.header()),
+                        figure.scope().fault().isPresent() ? "downtime" : "cost", product -> product.plain(figure))));
+        columns.add(STEPS);
+        return columns;
+    }
+
+    static List<Column> in(String section, Facts facts) {
+        return Stream.concat(headline(facts).stream(), Stream.of(of(Question.RUN, "cost", Product::machines),
+                new Column("traffic", "Inter-region traffic", "cost", Product::traffic)))
+                .filter(column -> column.section.equals(section)).toList();
     }
 
     /** Returns the heading, with what a reader must know before comparing the figures of these products. */
@@ -54,13 +75,8 @@ enum Column {
                 .note(unlike ? Words.LEADERS_DIFFER : "");
     }
 
-    /** Only a Compose project has each of its services tested. */
-    boolean appliesTo(Facts facts) {
-        return this != SINGLE_POINTS || !facts.projects().isEmpty();
-    }
-
     boolean isRecovery() {
-        return this == RECOVERY || this == REDUNDANCY;
+        return section.equals(RECOVERY.section);
     }
 
     String head(Facts facts) {

@@ -3,6 +3,7 @@ package dev.longhaul.results.report.decision;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Ranking;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.finding.RecordInputs;
@@ -20,7 +21,6 @@ import dev.longhaul.results.report.size.DataSizeSection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** {@code decision.html}: which product to choose, for a reader who must defend the choice. */
@@ -63,7 +63,7 @@ public final class DecisionPage {
     }
 
     private List<Product> products(Ranking ranking, List<Assessment> all) {
-        List<Assessment> best = ranking.best();
+        List<Assessment> best = ranking.recommended(facts.header());
         return all.stream().map(one -> new Product(facts, one, new ChoiceNames(facts.header()).of(one.choice().cell()
                 .cell()) + (rankings.size() > 1 ? " in " + ranking.topology() : ""), best.contains(one))).toList();
     }
@@ -82,9 +82,10 @@ public final class DecisionPage {
         downtime.grid(figures("downtime")).details("", DEFINITIONS)
                 .text("Downtime is the longest period after a fault in which a client had no successful request. "
                         + "Clients that could not reach a quorum are excluded. The table shows the median downtime "
-                        + "over all trials. If the downtimes are bimodal, the table shows their range instead, "
-                        + "because a median would mislead. The RTO applies to the longest write or read downtime, not "
-                        + "to the median.");
+                        + "over all trials. Where faults hit each node or service in turn, it shows the highest "
+                        + "median of any target. If the downtimes are bimodal, the table shows their range "
+                        + "instead, because a median would mislead. The RTO applies to the longest write or read "
+                        + "downtime, not to the median.");
         new Differences(facts, products).write(downtime);
         LeaderRegions.write(downtime, facts, products, references);
         recovery(page.section("recovery", "Recovery"));
@@ -105,8 +106,11 @@ public final class DecisionPage {
 
     private void recovery(Section section) {
         RecoverySection details = new RecoverySection(facts);
-        if (details.measured() || !facts.projects().isEmpty() || Stream.of(Column.values()).filter(Column::isRecovery)
-                .anyMatch(column -> documented.stream().anyMatch(one -> one.figures().containsKey(column.key)))) {
+        if (details.measured()
+                || products.stream().anyMatch(one -> one.figures().get(Figures.SERVICE_RECOVERY).measured())
+                || Column.in("recovery", facts).stream()
+                        .anyMatch(column -> documented.stream()
+                                .anyMatch(one -> one.figures().containsKey(column.key())))) {
             section.grid(figures("recovery"));
         }
         details.write(section);
@@ -134,21 +138,19 @@ public final class DecisionPage {
     }
 
     private Grid figures(String section) {
-        List<Column> columns = Stream.of(Column.values())
-                .filter(column -> column.section.equals(section) && column.appliesTo(facts))
-                .toList();
+        List<Column> columns = Column.in(section, facts);
         Grid grid = new Grid(
                 FirstScreen.line(Value.of("Product"), columns, column -> column.heading(facts, products)));
         products.forEach(product -> grid.row(figures(product, columns)));
         documented.forEach(one -> grid.row(FirstScreen.line(label(one), columns,
-                column -> Value.missing(one.figures().getOrDefault(column.key, "Not documented")))));
+                column -> Value.missing(one.figures().getOrDefault(column.key(), "Not documented")))));
         references.forEach(reference -> grid.row(figures(reference, columns)));
         return grid;
     }
 
     private List<Value> figures(Product product, List<Column> columns) {
         return FirstScreen.line(label(product), columns,
-                column -> column.answer.apply(product).detailed(product.cell()));
+                column -> column.answer().apply(product).detailed(product.cell()));
     }
 
     private Value label(Product product) {

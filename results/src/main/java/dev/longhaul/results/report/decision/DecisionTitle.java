@@ -75,21 +75,42 @@ public final class DecisionTitle {
         }
         String passed = names(passing) + met(passing);
         Assessment first = best.get(0);
+        if (passing.size() > 1 && ranking.byCategory(run).size() > 1) {
+            return "Write downtime is " + downtime(first) + " for " + name(first) + " and "
+                    + downtime(passing.get(1), first) + " for " + name(passing.get(1))
+                    + timeouts(passing.subList(0, 2)) + ". " + (passing.size() > 2 ? passed : "Both" + met(passing))
+                    + bestByCategory(ranking);
+        }
         if (best.size() > 1) {
             return passed
                     + (passing.size() > best.size()
                             ? "; " + fastest(best)
                             : " with no clear difference in write downtime")
                     + ": " + downtime(first) + " for " + name(first) + ", " + downtime(best.get(1), first) + " for "
-                    + name(best.get(1));
+                    + name(best.get(1)) + timeouts(passing);
         }
         if (passing.size() > 1) {
             return "Use " + name(first) + ": write downtime is " + downtime(first) + " ("
                     + (passing.size() > 2 ? "next is " : "") + name(passing.get(1)) + ": "
-                    + downtime(passing.get(1), first) + "). " + (passing.size() > 2 ? passed : "Both" + met(passing));
+                    + downtime(passing.get(1), first) + ")" + timeouts(passing.subList(0, 2)) + ". "
+                    + (passing.size() > 2 ? passed : "Both" + met(passing));
         }
         boolean only = ranking.products().size() > 1 && unknown(ranking.products()) == 0;
-        return (only ? "Only " : "") + passed + ": write downtime is " + downtime(first);
+        return (only ? "Only " : "") + passed + ": write downtime is " + downtime(first)
+                + (only && Ranking.timeoutsDiffer(ranking.products())
+                        ? ". The products’ election timeouts differ"
+                        : "");
+    }
+
+    private String bestByCategory(Ranking ranking) {
+        return ranking.byCategory(run).entrySet().stream().filter(rivals -> rivals.getValue().products().size() > 1
+                && rivals.getValue().best().size() == 1)
+                .map(rivals -> ". Best " + rivals.getKey() + ": " + names(rivals.getValue().best()))
+                .collect(Collectors.joining());
+    }
+
+    private static String timeouts(List<Assessment> compared) {
+        return Ranking.timeoutsDiffer(compared) ? ", but their election timeouts differ" : "";
     }
 
     private String of(List<Ranking> rankings) {
@@ -97,18 +118,21 @@ public final class DecisionTitle {
         if (best.isEmpty()) {
             return none(rankings.stream().flatMap(ranking -> ranking.products().stream()).toList());
         }
+        String timeouts = timeouts(rankings.stream().flatMap(ranking -> ranking.passing().stream()).toList());
         if (rankings.stream().map(ranking -> ranking.best().stream().map(this::name).toList()).distinct()
                 .count() == 1) {
             List<Assessment> same = rankings.get(0).best();
             boolean rivals = rankings.stream().anyMatch(ranking -> ranking.passing().size() > same.size());
             String met = met(rankings.stream().flatMap(ranking -> ranking.passing().stream()).toList());
             return (rivals ? "Of the products that" + met + ", " + fastest(same) : names(same) + met) + " in "
-                    + (rankings.size() == 2 ? "both" : "all " + rankings.size()) + " topologies";
+                    + (rankings.size() == 2 ? "both" : "all " + rankings.size()) + " topologies"
+                    + (rivals ? timeouts : "");
         }
-        return "The best product depends on the topology: " + rankings.stream().map(ranking -> {
-            String none = unknown(ranking.products()) > 0 ? "not enough data" : "none";
-            return (ranking.best().isEmpty() ? none : names(ranking.best())) + " in " + ranking.topology();
-        }).collect(Collectors.joining("; "));
+        return "The product with the least write downtime depends on the topology: "
+                + rankings.stream().map(ranking -> {
+                    String none = unknown(ranking.products()) > 0 ? "not enough data" : "none";
+                    return (ranking.best().isEmpty() ? none : names(ranking.best())) + " in " + ranking.topology();
+                }).collect(Collectors.joining("; ")) + timeouts;
     }
 
     private String none(List<Assessment> products) {

@@ -5,10 +5,12 @@ import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -21,12 +23,10 @@ import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.KernelAdvice;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.LongSummaryStatistics;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
@@ -65,11 +65,9 @@ final class FirstScreen {
         DowntimeChart.of(facts, "write-downtime", products).ifPresent(top::chart);
         List<Column> columns = new ArrayList<>();
         Set<String> unmeasured = new LinkedHashSet<>();
-        for (Column column : EnumSet.range(Column.KILL, Column.STEPS)) {
-            if (!column.appliesTo(facts)) {
-                continue;
-            }
-            if (products.stream().allMatch(product -> column.answer.apply(product).text.equals(Answer.NOT_MEASURED))) {
+        for (Column column : Column.headline(facts)) {
+            if (products.stream()
+                    .allMatch(product -> column.answer().apply(product).text.equals(Answer.NOT_MEASURED))) {
                 unmeasured.add(column.isRecovery() && !columns.contains(Column.RECOVERY)
                         ? "recovery"
                         : column.head(facts).toLowerCase(Locale.ROOT).replace(",", " after a"));
@@ -83,7 +81,10 @@ final class FirstScreen {
                 product -> new Prose().figure(product.name(), "verdicts").text(": " + Reasons.of(product).get(0)))
                 .toList());
         top.note(Stream
-                .of(few ? "" : legend(columns), RecoveryText.caveat(facts), timeoutsDiffer() ? UNEQUAL_TIMEOUTS : "",
+                .of(few ? "" : legend(columns), RecoveryText.caveat(facts), categories(),
+                        Ranking.timeoutsDiffer(products.stream().map(Product::assessment).toList())
+                                ? UNEQUAL_TIMEOUTS
+                                : "",
                         more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts).",
                         unmeasured.isEmpty() || columns.isEmpty()
                                 ? ""
@@ -95,13 +96,18 @@ final class FirstScreen {
                 .filter(note -> !note.isEmpty()).collect(Collectors.joining(" ")));
     }
 
-    /** Returns whether the settings, and not only the products, may explain a difference in downtime. */
-    private boolean timeoutsDiffer() {
-        List<Product> timed = products.stream().filter(product -> !facts.header().leaderless(product.cell())).toList();
-        LongSummaryStatistics least = timed.stream().mapToLong(product -> product.cell().timeouts().min())
-                .summaryStatistics();
-        return timed.stream().map(product -> product.cell().system()).distinct().count() > 1
-                && least.getMax() >= 2 * least.getMin();
+    /** Explains why the fastest product is not recommended over all others. */
+    private String categories() {
+        RunHeader run = facts.header();
+        if (facts.evaluation().rankings().stream().allMatch(ranking -> ranking.byCategory(run).size() < 2)) {
+            return "";
+        }
+        List<String> categories = facts.featured().stream()
+                .map(one -> run.system(one.cell()).map(SystemRecord::category).orElse("")).distinct().toList();
+        return categories.contains("")
+                ? "For a recommendation, give alternatives the same “category” in their YAML files."
+                : "These products do different jobs (" + String.join(", ", categories)
+                        + "), so none is recommended overall.";
     }
 
     private Prose confidence() {
@@ -155,7 +161,7 @@ final class FirstScreen {
                 .compact();
         columns.forEach(column -> grid.row(line(
                 head(column).note(column == Column.RECOVERY ? "of the healed node" : ""), products,
-                product -> column.answer.apply(product).brief(product.cell()).link(column.section))));
+                product -> column.answer().apply(product).brief(product.cell()).link(column.section()))));
         if (!facts.nobodyLeads() && !facts.backend().existingCluster()) {
             grid.row(line(Product.timeoutsHead(), products,
                     product -> product.timeouts().brief(product.cell()).link("verdicts")));
@@ -166,7 +172,7 @@ final class FirstScreen {
     private Grid productRows(List<Column> columns) {
         Grid grid = new Grid(line(Value.of("Product"), columns, this::head)).compact();
         products.forEach(product -> grid.row(line(name(product), columns,
-                column -> column.answer.apply(product).terse(product.cell()).link(column.section))));
+                column -> column.answer().apply(product).terse(product.cell()).link(column.section()))));
         return grid;
     }
 

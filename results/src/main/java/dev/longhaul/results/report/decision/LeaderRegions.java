@@ -62,8 +62,7 @@ final class LeaderRegions {
 
     /** A leaderless system, a Compose project and a single region give no choice of leader region. */
     private static Stream<String> regions(Product product) {
-        boolean led = product.assessment().applies(TrialKind.REGION_LOSS) && !product.choice().cell().leaderless()
-                && product.choice().cell().project().isEmpty();
+        boolean led = product.assessment().applies(TrialKind.REGION_LOSS) && !product.choice().cell().leaderless();
         return product.choice().interruptions().trials().stream().map(Interruption::region)
                 .filter(region -> led && !region.isEmpty()).distinct().sorted();
     }

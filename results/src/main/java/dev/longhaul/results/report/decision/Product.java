@@ -10,19 +10,22 @@ import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.FigureValue;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceFault;
 import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Value;
@@ -30,7 +33,6 @@ import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
@@ -38,7 +40,7 @@ import java.util.stream.Stream;
 /**
  * A product in one topology, and its figures in words.
  *
- * @param best whether the title recommends it
+ * @param best whether it is the best of its category
  */
 record Product(Facts facts, Assessment assessment, String name, boolean best) {
     Choice choice() {
@@ -63,7 +65,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                         + Words.kind(kind, facts.header(), cell());
     }
 
-    private KeyFigures figures() {
+    FigureSet figures() {
         return facts.figures(cell());
     }
 
@@ -74,16 +76,14 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         Answer answer = Answer.missing(assessment.applies(fault) ? Answer.NOT_MEASURED : "Single region");
         if (!writes.isEmpty()) {
             boolean range = Assessment.bimodal(writes);
-            String n = project().flatMap(project -> project.worst(fault))
-                    .map(worst -> "worst trial: " + worst.target().name())
-                    .orElse("n = " + writes.n());
-            String max = project().isEmpty() && writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "";
+            String target = figures().get(Figures.writeDowntime(fault)).note();
+            String n = "n = " + writes.n() + (target.isEmpty() ? "" : " · " + target);
+            String max = writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "";
             String interval = Words.interval(writes.median().orElseThrow());
             answer = Answer.of(Answer.typical(writes))
-                    .brief(n + (missed(rto) ? max : "")
-                            + (choice().cell().leaderless() && project().isEmpty() ? " · worst node" : ""))
+                    .brief(n + (missed(rto) ? max : ""))
                     .detail(n + max + (interval.isEmpty() ? "" : " · 95% CI " + interval))
-                    .figure(range ? "" : "write-downtime-" + fault.name().toLowerCase(Locale.ROOT));
+                    .figure(range ? "" : Figures.writeDowntime(fault).key());
         }
         if (!reads.isEmpty()) {
             answer.detail("Read downtime: " + Answer.typical(reads)
@@ -154,29 +154,34 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         }).orElse("");
     }
 
-    Answer recovery(Stage stage) {
-        Sample healed = project().map(project -> ServiceFaults.pooled(project.faults(), ServiceFault::recovery))
-                .orElse(Sample.EMPTY);
-        if (stage == Stage.SERVICE && !healed.isEmpty()) {
-            String note = "n = " + Words.n(healed) + " · all faults · max " + Words.longest(healed);
-            return Answer.of(Words.middle(healed)).brief(note).detail(note);
+    /** Returns a figure as the registry describes it. */
+    Answer plain(Figure figure) {
+        FigureValue value = figures().get(figure);
+        if (!value.measured()) {
+            return Answer.missing(value.note().isEmpty() ? Answer.NOT_MEASURED : Words.sentence(value.note()));
         }
+        String basis = FigureText.basis(figure, value);
+        return Answer.of(FigureText.value(figure, value)).figure(figure.key()).brief(basis).detail(basis)
+                .detail(value.note());
+    }
+
+    Answer recovery(Figure figure, Stage stage) {
         return figures().recovery(stage).map(times -> {
             Sample sample = times.times(stage);
             String n = "n = " + Words.n(sample);
             String fault = RecoveryText.headlineFault(figures(), times);
             String doubt = RecoveryText.doubt(times, stage);
             String more = doubt.isEmpty() ? "" : " · " + doubt;
-            return Answer.of(Words.middle(sample)).figure("recovery-" + RecoveryText.key(stage))
+            return Answer.of(Words.middle(sample)).figure(figure.key())
                     .condition(RecoveryText.fault(times, choice().cell().leaderless()) + more)
                     .brief(n + " · " + fault + more)
                     .detail(n + (sample.n() > 1 ? " · max " + Words.longest(sample) : "") + more)
                     .detail(Words.sentence(fault));
-        }).orElseGet(() -> Answer.missing(Answer.NOT_MEASURED));
+        }).orElseGet(() -> plain(figure));
     }
 
     Answer lostWrites() {
-        KeyFigures.LostWrites writes = figures().lostWrites();
+        FigureSet.LostWrites writes = figures().lostWrites();
         if (writes.checked() == 0 && writes.lost() == 0) {
             return project().filter(ServiceFaults::localReads).isPresent()
                     ? Answer.missing("Not checked").brief("reads are local").detail("Reads are local")
@@ -197,7 +202,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
 
     Answer revocation() {
         Optional<Claim> claim = assessment.claims(Criterion.REVOCATION).stream().findFirst();
-        Sample delay = claim.map(Claim::observed).orElse(Sample.EMPTY);
+        Sample delay = figures().get(Figures.REVOCATION_DELAY).times();
         Answer answer = delay.isEmpty() ? Answer.missing(Answer.NOT_MEASURED) : Answer.of(delay(delay));
         for (Withdrawn slowest : assessment.slowestRevocations()) {
             String when = slowest.honoured().longest() == 0 ? "" : switch (slowest.meanwhile()) {
@@ -228,18 +233,9 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     }
 
     Answer splitBrain() {
-        KeyFigures.TwoLeaders two = figures().twoLeaders();
-        if (project().isPresent()) {
-            return project().filter(ServiceFaults::leaderSeen)
-                    .map(project -> Answer.of(ServiceText.splitBrain(project.splitBrain()))
-                            .detail("by leader polls every 100 ms"))
-                    .orElseGet(() -> Answer.missing(Answer.NOT_MEASURED));
-        }
-        if (choice().cell().leaderless()) {
-            return Answer.missing("Leaderless");
-        }
-        if (choice().cell().splitBrain().isEmpty() || !choice().seenToLead()) {
-            return Answer.missing(Answer.NOT_MEASURED)
+        FigureSet.TwoLeaders two = figures().twoLeaders();
+        if (choice().cell().leaderless() || !figures().get(Figures.SPLIT_BRAIN).measured()) {
+            return plain(Figures.SPLIT_BRAIN)
                     .detail(two.trials() == 0 ? "" : "Longhaul never saw a node become leader");
         }
         if (two.sameTerm() > 0) {

@@ -2,8 +2,8 @@ package dev.longhaul.results.report.distance;
 
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.measure.summary.RttFigures;
 import dev.longhaul.results.measure.summary.RttSeries;
 import dev.longhaul.results.record.Cell;
@@ -73,7 +73,7 @@ public final class DistancePage {
         simulated.cells().forEach(cell -> points.get(Setting.of(cell.cell()))
                 .add(RttFigures.simulated(cell, simulated.header().worlds())));
         for (Analysis run : runs.values()) {
-            KeyFigures.of(run)
+            FigureSet.of(run)
                     .forEach((cell, figures) -> points.computeIfAbsent(Setting.of(cell), any -> new ArrayList<>())
                             .add(RttFigures.real(figures, run.run().header().worlds())));
         }

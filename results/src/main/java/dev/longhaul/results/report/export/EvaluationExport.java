@@ -3,7 +3,12 @@ package dev.longhaul.results.report.export;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.FigureValue;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.CellResult;
+import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.report.page.Facts;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +21,28 @@ final class EvaluationExport {
     }
 
     static Stream<String> head() {
-        return Stream.of("status");
+        return Stream.concat(Stream.of("status"), Figures.all().stream().flatMap(figure -> {
+            String name = "figure_" + figure.key().replace('-', '_');
+            return Stream.of(name + (figure.unit() == Figure.Unit.NANOSECONDS ? "_ms" : ""),
+                    name + (figure.statistic() == Figure.Statistic.EVENTS ? "_observed_s" : "_n"));
+        }));
     }
 
     static List<String> row(Facts facts, CellResult configuration) {
         List<String> row = new ArrayList<>(List.of(facts.status(configuration).key()));
+        for (Figure figure : Figures.all()) {
+            FigureValue value = facts.figures(configuration.cell()).get(figure);
+            Estimate estimate = figure.estimate(value);
+            // As in the other columns, a lower bound is left out, so that nobody takes it for the value.
+            row.add(!value.measured() || estimate.beyond() ? "" : switch (figure.unit()) {
+                case NANOSECONDS -> SummaryCsv.milliseconds(estimate.value());
+                case COUNT -> Long.toString(value.count());
+                case SHARE -> SummaryCsv.number(estimate.value());
+            });
+            row.add(figure.statistic() == Figure.Statistic.EVENTS
+                    ? SummaryCsv.number(value.total() / 1e9)
+                    : Long.toString(estimate.n()));
+        }
         return row;
     }
 
@@ -32,6 +54,22 @@ final class EvaluationExport {
             MetricsJson.number(one, "value", result.value());
             one.put("limit", result.limit().value()).put("n", result.n()).put("simulated", result.simulated())
                     .put("chosen", result.limit().chosen()).put("enforced", result.limit().enforced());
+        }
+        ObjectNode figures = node.putObject("figures");
+        FigureSet values = facts.figures(configuration.cell());
+        Figures.all().stream().filter(figure -> values.get(figure).measured())
+                .forEach(figure -> figure(figures.putObject(figure.key()), figure, values.get(figure)));
+    }
+
+    private static void figure(ObjectNode node, Figure figure, FigureValue value) {
+        Estimate estimate = figure.estimate(value);
+        node.put("unit", name(figure.unit())).put("statistic", name(figure.statistic()))
+                .put("scope", figure.scope().text()).put("note", value.note()).put("value", estimate.value())
+                .put("beyond", estimate.beyond()).put("n", estimate.n()).put("simulated", value.simulated());
+        MetricsJson.number(node, "low", estimate.low());
+        MetricsJson.number(node, "high", estimate.high());
+        if (figure.statistic() == Figure.Statistic.EVENTS) {
+            node.put("observed", value.total());
         }
     }
 

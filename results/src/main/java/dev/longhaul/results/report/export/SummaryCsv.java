@@ -1,11 +1,11 @@
 package dev.longhaul.results.report.export;
 
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.WriteLatency;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.report.page.Csv;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.VerdictWords;
@@ -49,7 +49,7 @@ public final class SummaryCsv {
             List<String> row = new ArrayList<>();
             names(row, facts, cell);
             quiet(row, cell);
-            KeyFigures.LEADER_FAILURES
+            FigureSet.LEADER_FAILURES
                     .forEach(fault -> timeToLeader(row, facts.figures(cell.cell()).timeToLeader(fault)));
             clients(row, facts, cell);
             row.add(facts.header().backend());
@@ -105,14 +105,14 @@ public final class SummaryCsv {
     }
 
     private static void clients(List<String> row, Facts facts, CellResult cell) {
-        KeyFigures figures = facts.figures(cell.cell());
-        row.add(worst(cell.recoveries().stream().filter(r -> KeyFigures.LEADER_FAILURES.contains(r.kind()))
+        FigureSet figures = facts.figures(cell.cell());
+        row.add(worst(cell.recoveries().stream().filter(r -> FigureSet.LEADER_FAILURES.contains(r.kind()))
                 .flatMap(r -> r.firstWrite().values().stream()).toList()));
-        // KeyFigures pools the clients of an existing cluster; this column has always kept them apart.
+        // FigureSet pools the clients of an existing cluster; this column has always kept them apart.
         row.add(worst(facts.backend().existingCluster()
                 ? cell.writes().stream().map(WriteLatency::latency).toList()
                 : List.of(figures.writeLatency())));
-        KeyFigures.TwoLeaders twoLeaders = figures.twoLeaders();
+        FigureSet.TwoLeaders twoLeaders = figures.twoLeaders();
         boolean measured = !cell.splitBrain().isEmpty();
         row.add(measured ? Long.toString(twoLeaders.stale().n()) : "");
         row.add(twoLeaders.stale().max().map(SummaryCsv::milliseconds).orElse(""));

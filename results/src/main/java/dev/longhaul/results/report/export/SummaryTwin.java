@@ -1,12 +1,12 @@
 package dev.longhaul.results.report.export;
 
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Difference.Answer;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Twin;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ final class SummaryTwin {
         row.add(quiet ? Long.toString(twin.spurious().events()) : "");
         daily(row, twin.spurious());
         row.add(quiet ? SummaryCsv.number(twin.leaderlessShare()) : "");
-        KeyFigures.LEADER_FAILURES.forEach(kind -> times(row, twin, kind));
+        FigureSet.LEADER_FAILURES.forEach(kind -> times(row, twin, kind));
         row.add(Integer.toString(twin.losses().stream().mapToInt(Twin.Loss::sameTerm).sum()));
         row.add(agrees(twin));
         return row;

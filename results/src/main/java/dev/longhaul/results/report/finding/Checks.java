@@ -21,6 +21,7 @@ import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TransferRecord.Keys;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
@@ -298,7 +299,7 @@ final class Checks {
                 .forEach((kind, ran) -> {
                     List<TrialRecord> stuck = ran.stream()
                             .filter(trial -> trial.outcome() == TrialRecord.Outcome.NOT_RECOVERED
-                                    || trial.reason().contains(TrialRecord.NO_RESTART))
+                                    || trial.cause() == TrialCause.NO_RESTART)
                             .toList();
                     Check check = Check.of(name("no-recovery", kind), stuck.size()
                             + ran.stream().filter(trial -> trial.outcome() == TrialRecord.Outcome.OK).count());

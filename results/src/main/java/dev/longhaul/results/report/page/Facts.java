@@ -5,11 +5,11 @@ import dev.longhaul.results.decision.OwnState;
 import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
@@ -17,6 +17,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +35,7 @@ public final class Facts {
     private final List<String> systems;
     private final List<String> protections;
     private RunEvaluation evaluation;
-    private Map<Cell, KeyFigures> figures;
+    private final Map<Cell, FigureSet> figures = new HashMap<>();
     private Set<Cell> ownState;
 
     public Facts(Analysis analysis) {
@@ -99,9 +100,8 @@ public final class Facts {
     }
 
     /** Returns the headline figures of a configuration. */
-    public KeyFigures figures(Cell cell) {
-        figures = figures == null ? KeyFigures.of(analysis) : figures;
-        return figures.get(cell);
+    public FigureSet figures(Cell cell) {
+        return figures.computeIfAbsent(cell, any -> FigureSet.of(analysis, evaluation().assessment(cell).choice()));
     }
 
     /** Returns the configurations that offer only local reads. */

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -111,7 +112,7 @@ public final class ObjectiveText {
         facts.evaluation().unmet().stream().filter(one -> one.result().limit().enforced() || all == 1)
                 .collect(Collectors.groupingBy(one -> result(one.result()), LinkedHashMap::new, Collectors.counting()))
                 .forEach((result, n) -> parts.add(result + (all == 1 ? "" : " in " + share(n, all))));
-        if (facts.analysis.safety().answer() == CheckResult.Answer.UNKNOWN
+        if (facts.analysis.safety().answer() == CheckResult.Answer.UNKNOWN && !facts.analysis.trials().isEmpty()
                 && !ScenarioFigures.onlySchedules(facts.analysis)) {
             parts.add("a safety check was inconclusive");
         }
@@ -178,8 +179,12 @@ public final class ObjectiveText {
                 + Words.list(cells.stream().map(cell -> byTopology ? cell.world() : names.of(cell)).toList());
     }
 
-    /** Returns a warning for each objective of the user's that a planned run cannot measure. */
-    public static List<String> warnings(RunHeader run) {
+    /**
+     * Returns a warning for each objective of the user's that a planned run cannot measure.
+     *
+     * @param unpolled the Compose projects without a leader request, which a run's header does not record
+     */
+    public static List<String> warnings(RunHeader run, List<String> unpolled) {
         Applicability plan = new Applicability(run);
         List<Cell> cells = run.cells().stream().map(RunHeader.PlannedCell::cell)
                 .filter(cell -> !plan.isAddedControl(cell)).toList();
@@ -187,6 +192,8 @@ public final class ObjectiveText {
         for (Criterion objective : Criterion.chosen(run)) {
             Map<String, List<String>> affected = new LinkedHashMap<>();
             cells.forEach(cell -> plan.obstacle(objective, cell)
+                    .or(() -> Optional.of("the project's file has no 'leader' request")
+                            .filter(any -> objective == Criterion.TIME_TO_LEADER && unpolled.contains(cell.system())))
                     .ifPresent(why -> affected.computeIfAbsent(why, any -> new ArrayList<>()).add(run.label(cell))));
             affected.forEach((why, names) -> warnings.add("Warning: this run cannot measure -Dobjective."
                     + objective.key() + (names.size() == cells.size() ? "" : " in " + Words.list(names)) + ": " + why

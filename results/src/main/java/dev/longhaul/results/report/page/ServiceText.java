@@ -1,11 +1,13 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.ServiceFault;
 import dev.longhaul.results.measure.ServiceFault.Target;
 import dev.longhaul.results.measure.ServiceFaults;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -99,9 +101,15 @@ public final class ServiceText {
                 .orElse("");
     }
 
+    /** Returns the headline figures that a project's own tables do not show. */
+    public static List<Figure> otherFigures(FigureSet figures) {
+        return Figures.columns(List.of(figures), Figures.writeDowntime(TrialKind.KILL), Figures.SERVICE_RECOVERY,
+                Figures.WRITE_LATENCY, Figures.LOST_WRITES);
+    }
+
     /** Returns "0 of 1,200", or "not checked" with the reason if it is known. */
-    public static String lostWrites(KeyFigures figures) {
-        KeyFigures.LostWrites writes = figures.lostWrites();
+    public static String lostWrites(FigureSet figures) {
+        FigureSet.LostWrites writes = figures.lostWrites();
         if (writes.checked() > 0 || writes.lost() > 0) {
             return Numbers.count(writes.lost()) + " of " + Numbers.count(writes.checked());
         }
@@ -109,7 +117,7 @@ public final class ServiceText {
     }
 
     /** Returns "3 of 1,200", with the kind of read if staleness is allowed. */
-    public static String staleReads(KeyFigures figures) {
+    public static String staleReads(FigureSet figures) {
         Proportion stale = figures.staleReads();
         return stale.n() == 0
                 ? "not checked"
@@ -117,7 +125,7 @@ public final class ServiceText {
                         + (localReads(figures) ? " local reads" : "");
     }
 
-    private static boolean localReads(KeyFigures figures) {
+    private static boolean localReads(FigureSet figures) {
         return figures.result().project().filter(ServiceFaults::localReads).isPresent();
     }
 

@@ -1,11 +1,12 @@
 package dev.longhaul.results.report.recovery;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Difference;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
@@ -32,7 +33,7 @@ public final class RecoveryText {
 
     /** Returns "Recovery of service". */
     public static String name(Stage stage) {
-        return "Recovery of " + key(stage);
+        return (stage == Stage.SERVICE ? Figures.SERVICE_RECOVERY : Figures.REDUNDANCY_RECOVERY).label();
     }
 
     /** Returns "service", as exported files name the stage. */
@@ -52,13 +53,13 @@ public final class RecoveryText {
     }
 
     /** Returns the fault of a headline figure: "30 s partition, worst of 4 lengths". */
-    public static String headlineFault(KeyFigures figures, RecoveryTimes times) {
+    public static String headlineFault(FigureSet figures, RecoveryTimes times) {
         long lengths = figures.recoveries().stream().filter(RecoveryTimes::fixedLength).count();
         return fault(times, figures.result().leaderless()) + (lengths > 1 ? ", worst of " + lengths + " lengths" : "");
     }
 
     /** Returns the fault that several headline figures have in common, for their column's heading, or nothing. */
-    public static String sharedFault(List<KeyFigures> rows, Stage stage) {
+    public static String sharedFault(List<FigureSet> rows, Stage stage) {
         List<RecoveryTimes> all = rows.stream().flatMap(row -> row.recovery(stage).stream()).toList();
         long longest = all.stream().mapToLong(times -> times.lengths().longest()).max().orElse(0);
         List<String> faults = rows.stream().flatMap(row -> row.recovery(stage).map(times -> times.fixedLength()

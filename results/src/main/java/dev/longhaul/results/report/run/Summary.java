@@ -122,7 +122,8 @@ final class Summary {
     }
 
     private Prose legend() {
-        Prose legend = Prose.of(("Times are medians. CI: 95% confidence interval. " + RecoveryText.caveat(facts))
+        Prose legend = Prose.of(("Times are medians. CI: 95% confidence interval. "
+                + (CostTable.showsRecovery(facts) ? RecoveryText.caveat(facts) : ""))
                 .strip());
         List<CellResult> shown = facts.products() ? List.of() : facts.featured();
         if (shown.stream().map(facts::status).anyMatch(Status.PROVISIONAL::equals)) {

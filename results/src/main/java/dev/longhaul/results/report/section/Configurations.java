@@ -1,9 +1,9 @@
 package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.measure.summary.RoundTrips;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.page.ChoiceNames;
@@ -66,7 +66,7 @@ record Configurations(Facts facts, boolean projects) {
                 name -> -facts.world(name).map(RoundTrips::betweenNodes).orElse(Sample.EMPTY).longest())).toList();
     }
 
-    KeyFigures figures(CellResult configuration) {
+    FigureSet figures(CellResult configuration) {
         return facts.figures(configuration.cell());
     }
 

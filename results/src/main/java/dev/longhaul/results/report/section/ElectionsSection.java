@@ -4,12 +4,12 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.RateChart;
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Quiet;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.TrafficRate;
 import dev.longhaul.results.measure.Twin;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Section;
@@ -50,7 +50,7 @@ record ElectionsSection(Configurations run) {
         Grid grid = new Grid(List.of(Value.of("Configuration"), Value.of("Spurious elections"),
                 Value.of("Time without a leader"))).compact();
         for (CellResult one : observed) {
-            KeyFigures.SpuriousElections spurious = run.figures(one).spuriousElections().orElseThrow();
+            FigureSet.SpuriousElections spurious = run.figures(one).spuriousElections().orElseThrow();
             Rate rate = spurious.rate();
             String during = "in " + Numbers.duration(rate.nanos()) + (spurious.simulated() ? ", simulated" : "");
             Quiet real = one.quiet();

@@ -5,11 +5,11 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Picture;
 import dev.longhaul.results.chart.StackChart;
 import dev.longhaul.results.chart.Table;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.summary.FailoverPhases;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Words;
@@ -41,7 +41,7 @@ record FailoverCharts(Configurations run, String topology) {
             boolean few = part.stream()
                     .allMatch(one -> run.figures(one).timeToLeader(TrialKind.KILL).n() < LEAST_FOR_CURVE);
             int first = charts.size();
-            KeyFigures.LEADER_FAILURES.forEach(fault -> distribution(part, fault, number).ifPresent(charts::add));
+            FigureSet.LEADER_FAILURES.forEach(fault -> distribution(part, fault, number).ifPresent(charts::add));
             charts.add(few ? first : charts.size(), phases(part, number));
         }
         return charts;
@@ -84,7 +84,7 @@ record FailoverCharts(Configurations run, String topology) {
         Table data = new Table("Configuration", "Fault", "Trial", "Detection", "Election", "Recognition",
                 "First write", "Measurement error", "Outcome");
         for (CellResult one : configurations) {
-            for (TrialKind fault : KeyFigures.LEADER_FAILURES) {
+            for (TrialKind fault : FigureSet.LEADER_FAILURES) {
                 List<StackChart.Row> rows = new ArrayList<>();
                 for (FailoverPhases phases : FailoverPhases.of(run.facts().trials(one.cell(), fault),
                         TRIALS_PER_GROUP)) {

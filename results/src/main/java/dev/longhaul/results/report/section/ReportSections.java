@@ -29,6 +29,7 @@ public final class ReportSections {
         new SafetySection(all, false).write(page.section("safety", "Safety"));
         new SimulationSection(run).write(page.section("simulation", "Simulation"));
         Section method = page.section("method", "Method");
+        new FigureList(all).write(method.details("figures", "All figures"));
         new VerdictsAndTrials(all).write(method);
         new TestSetup(facts, false).write(method);
     }

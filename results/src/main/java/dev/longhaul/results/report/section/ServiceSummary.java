@@ -2,6 +2,8 @@ package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
@@ -9,10 +11,10 @@ import dev.longhaul.results.measure.ServiceFault;
 import dev.longhaul.results.measure.ServiceFault.Target;
 import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.WriteLatency;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
@@ -30,7 +32,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ServiceSummary {
     private final Facts facts;
-    private final KeyFigures figures;
+    private final FigureSet figures;
     private final ServiceFaults project;
 
     public ServiceSummary(Facts facts, CellResult result) {
@@ -124,19 +126,17 @@ public final class ServiceSummary {
     }
 
     private List<Value> safety() {
-        KeyFigures.LostWrites lost = figures.lostWrites();
+        FigureSet.LostWrites lost = figures.lostWrites();
         Proportion stale = figures.staleReads();
         List<Value> all = new ArrayList<>(List.of(
                 Value.of("Lost writes: " + ServiceText.lostWrites(figures)).link("safety")
                         .status(status(lost.lost(), lost.checked())),
                 Value.of("Stale reads: " + ServiceText.staleReads(figures)).link("safety")
                         .status(project.localReads() ? null : status(stale.hits(), stale.n()))));
-        if (!project.timeToLeader().isEmpty()) {
-            all.add(Value.of("Time to leader: " + Words.middle(project.timeToLeader())).link("faults")
-                    .note("median, n = " + project.timeToLeader().n()));
-        }
-        if (project.leaderSeen() && !project.faults().isEmpty()) {
-            all.add(Value.of("Split-brain: " + ServiceText.splitBrain(project.splitBrain())).link("faults"));
+        for (Figure figure : ServiceText.otherFigures(figures)) {
+            all.add(Value.of(figure.label() + ": " + FigureText.value(figure, figures.get(figure))).link("figures")
+                    .note((figure.statistic() == Figure.Statistic.MEDIAN ? "median, " : "")
+                            + FigureText.basis(figure, figures.get(figure))));
         }
         return all;
     }

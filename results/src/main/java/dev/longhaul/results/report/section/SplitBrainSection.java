@@ -3,11 +3,11 @@ package dev.longhaul.results.report.section;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.SplitWindow;
-import dev.longhaul.results.measure.summary.KeyFigures;
 import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultNature;
@@ -60,7 +60,7 @@ record SplitBrainSection(Configurations run) {
         Grid grid = new Grid(List.of(Value.of("Configuration"), Value.of("Two leaders in one term"),
                 Value.of("Longest stale leader"), Value.of("Served by the stale leader"))).compact();
         for (CellResult one : run.all()) {
-            KeyFigures.TwoLeaders two = run.figures(one).twoLeaders();
+            FigureSet.TwoLeaders two = run.figures(one).twoLeaders();
             if (two.sameTerm() > 0 || !two.stale().isEmpty()) {
                 grid.row(List.of(run.label(one).note(Words.count(two.trials(), "trial", "trials")),
                         two.sameTerm() == 0

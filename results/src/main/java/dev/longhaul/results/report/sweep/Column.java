@@ -25,8 +25,9 @@ record Column(Metric metric, String id, String fault, Function<SweepFigures, Est
         for (TrialKind kind : Stream.of(TrialKind.values()).filter(TrialKind::takesTheLeader).toList()) {
             String id = kind.name().toLowerCase(Locale.ROOT);
             String name = Words.kind(kind);
-            all.add(of(Metric.MEDIAN_TIME_TO_LEADER, id, name, f -> Estimate.of(f.timeToLeader(kind).median())));
-            all.add(of(Metric.P99_TIME_TO_LEADER, id, name, f -> Estimate.of(f.timeToLeader(kind).p99())));
+            all.add(of(Metric.MEDIAN_TIME_TO_LEADER, id, name,
+                    f -> Estimate.of(f.figures().timeToLeader(kind).median())));
+            all.add(of(Metric.P99_TIME_TO_LEADER, id, name, f -> Estimate.of(f.figures().timeToLeader(kind).p99())));
             all.add(of(Metric.FAILED_TERMS, id, name, f -> f.failedTerms(kind)));
         }
         for (String name : configurations.stream().flatMap(figures -> figures.disturbances().stream())
@@ -38,7 +39,7 @@ record Column(Metric metric, String id, String fault, Function<SweepFigures, Est
         }
         all.add(of(Metric.ELECTIONS_PER_DAY, "", "", SweepFigures::electionsPerDay));
         all.add(of(Metric.LEADERLESS_PER_YEAR, "", "", SweepFigures::leaderlessMinutesPerYear));
-        all.add(of(Metric.WRITE_LATENCY, "", "", f -> Estimate.of(f.writeLatency().median())));
+        all.add(of(Metric.WRITE_LATENCY, "", "", f -> Estimate.of(f.figures().writeLatency().median())));
         all.add(of(Metric.WRITES_STOPPED, "", "", SweepFigures::writesStopped));
         return all.stream().filter(column -> configurations.stream().map(column.estimate).anyMatch(Estimate::measured))
                 .toList();

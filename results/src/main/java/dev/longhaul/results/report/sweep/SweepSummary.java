@@ -1,13 +1,15 @@
 package dev.longhaul.results.report.sweep;
 
-import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.evaluation.Status;
-import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.summary.SweepFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
@@ -16,7 +18,6 @@ import dev.longhaul.results.report.page.Words;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -29,8 +30,6 @@ final class SweepSummary {
     private static final int DETAILED_ROWS = 5;
     private static final int VIOLATIONS = 3;
     private static final Pattern SYNTHETIC = Pattern.compile("(\\d+)@([\\d.]+)ms");
-
-    private record Figure(Value head, Function<SweepFigures, Optional<Value>> value) {}
 
     private final Sweep sweep;
     private final List<String> shown;
@@ -136,10 +135,9 @@ final class SweepSummary {
 
     private Grid grid() {
         List<SweepFigures> rows = shown.stream().map(this::described).toList();
-        List<Figure> figures = figures(rows).stream()
-                .filter(figure -> rows.stream().map(figure.value()).anyMatch(Optional::isPresent)).toList();
+        List<Figure> figures = figures(rows.stream().map(SweepFigures::figures).toList());
         Grid grid = new Grid(Stream.concat(Stream.of(Value.of("Topology"), Value.of("Election timeout")),
-                figures.stream().map(Figure::head)).toList()).bars();
+                figures.stream().map(figure -> Value.of(figure.label()).note(figure.scope().text()))).toList()).bars();
         for (SweepFigures row : rows) {
             Cell cell = row.result().cell();
             Status status = Evaluation.tuning(row.result()).status();
@@ -147,7 +145,7 @@ final class SweepSummary {
                     Stream.of(Value.of(cell.world()),
                             Value.of(cell.timeouts().text()).status(status).note(status.label())),
                     figures.stream()
-                            .map(figure -> figure.value().apply(row).orElseGet(() -> Value.missing("Not measured"))))
+                            .map(figure -> FigureText.cell(figure, row.figures(), rows.size() <= DETAILED_ROWS)))
                     .toList());
         }
         return rows.size() <= DETAILED_ROWS ? grid : grid.compact();
@@ -162,23 +160,14 @@ final class SweepSummary {
                 .orElseThrow());
     }
 
-    private List<Figure> figures(List<SweepFigures> rows) {
+    /** A sweep may test any fault, so the first two columns are those of the first fault that it has. */
+    private static List<Figure> figures(List<FigureSet> rows) {
         TrialKind fault = Stream.of(TrialKind.values()).filter(TrialKind::takesTheLeader)
                 .filter(kind -> rows.stream().anyMatch(row -> !row.timeToLeader(kind).isEmpty())).findFirst()
                 .orElse(TrialKind.KILL);
-        String after = "after " + Words.kind(fault);
-        return List.of(new Figure(Value.of("Time to leader").note(after), row -> median(row.timeToLeader(fault), true)),
-                new Figure(Value.of("Write downtime").note(after), row -> median(row.writeDowntime(fault), true)),
-                new Figure(Value.of("Write latency").note("slowest region"), row -> median(row.writeLatency(), false)),
-                new Figure(Value.of("Spurious elections"),
-                        row -> Optional.of(row.result().quiet().spurious()).filter(any -> row.steadyStateObserved())
-                                .map(rate -> Value.of(Numbers.count(rate.events()))
-                                        .note("in " + Numbers.duration(rate.nanos())))));
-    }
-
-    private Optional<Value> median(Sample sample, boolean interval) {
-        return sample.median().map(median -> interval && shown.size() <= DETAILED_ROWS
-                ? Value.median(sample)
-                : Value.of(Words.middle(sample)).bar(median.value()).note("n = " + Numbers.count(sample.n())));
+        Figure downtime = Figures.writeDowntime(fault);
+        return Stream.concat(Stream.of(Figures.timeToLeader(fault), downtime),
+                Figures.columns(rows, Figures.TIME_TO_LEADER, downtime, Figures.SPLIT_BRAIN).stream())
+                .filter(figure -> rows.stream().anyMatch(row -> row.get(figure).measured())).toList();
     }
 }

@@ -36,7 +36,7 @@ class SweepPageTest {
                 .filter(cell -> cell.cell().timeouts().label().equals("800-1200")).findFirst().orElseThrow());
         assertTrue(screen.contains("us-eu-ap " + Evaluation.tuning(best.result()).status().symbol() + " 800-1200 ms"),
                 screen);
-        assertTrue(screen.contains(Words.middle(best.timeToLeader(TrialKind.KILL)) + " n = 12"), screen);
+        assertTrue(screen.contains(Words.middle(best.figures().timeToLeader(TrialKind.KILL)) + " n = 12"), screen);
         assertFalse(screen.contains("incomplete"), screen);
         assertTrue(screen.split(" ").length <= 300, screen);
     }

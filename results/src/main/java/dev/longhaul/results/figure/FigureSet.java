@@ -1,48 +1,59 @@
-package dev.longhaul.results.measure.summary;
+package dev.longhaul.results.figure;
 
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
+import dev.longhaul.results.decision.Choice;
+import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Interruptions;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellClients;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceFault;
+import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.StaleReads;
 import dev.longhaul.results.measure.TransferTimes;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
+import dev.longhaul.results.measure.summary.RunTotals;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * The headline figures of one configuration. A {@link Sample} holds nanoseconds and gives n, the median and its
- * confidence interval. An empty sample means that the run did not measure the figure.
+ * One configuration's value of each {@link Figure}, and the measurements behind them. A {@link Sample} holds
+ * nanoseconds, and is empty if the run did not measure it.
  */
 @API(status = API.Status.INTERNAL)
-public final class KeyFigures {
+public final class FigureSet {
     /** The leader failures that {@link #timeToLeader()} pools. */
     public static final List<TrialKind> LEADER_FAILURES = List.of(TrialKind.KILL, TrialKind.CUT_OFF);
 
     /** Stands for the region of all clients of an existing cluster, which run on Longhaul's host. */
     public static final String TEST_HOST = "the test host";
 
-    private final Analysis analysis;
+    /** Empty in a sweep, which stores totals and no single trials. */
+    private final Optional<Analysis> analysis;
+    private final Optional<Choice> choice;
     private final CellResult result;
-    private final Interruptions interruptions;
+    private final Map<String, FigureValue> values = new HashMap<>();
     private final List<RecoveryTimes> recoveries;
     private final List<TransferTimes> transfers;
 
@@ -66,24 +77,47 @@ public final class KeyFigures {
     /** Spurious elections in steady state, and whether the simulation counted them. */
     public record SpuriousElections(Rate rate, boolean simulated) {}
 
-    private KeyFigures(Analysis analysis, CellResult result, Interruptions interruptions) {
+    private FigureSet(Optional<Analysis> analysis, Optional<Choice> choice, CellResult result) {
         this.analysis = analysis;
+        this.choice = choice;
         this.result = result;
-        this.interruptions = interruptions;
         // Healthy containers prove no redundancy, so a Compose project has only the recovery of each of its faults.
-        recoveries = result.project().isPresent() ? List.of() : RecoveryTimes.of(analysis, result.cell());
-        transfers = TransferTimes.of(analysis.run(), result.cell());
+        recoveries = analysis.filter(any -> result.project().isEmpty())
+                .map(run -> RecoveryTimes.of(run, result.cell())).orElse(List.of());
+        transfers = analysis.map(run -> TransferTimes.of(run.run(), result.cell())).orElse(List.of());
+    }
+
+    public static FigureSet of(Analysis analysis, Choice choice) {
+        return new FigureSet(Optional.of(analysis), Optional.of(choice), choice.cell());
+    }
+
+    /** Returns the figures that the totals of a sweep allow. */
+    public static FigureSet ofTotals(CellResult result) {
+        return new FigureSet(Optional.empty(), Optional.empty(), result);
     }
 
     /** Returns the figures of each configuration, in the order of the run. */
-    public static Map<Cell, KeyFigures> of(Analysis analysis) {
-        Map<Cell, Interruptions> interruptions = Interruptions.of(analysis);
-        Map<Cell, KeyFigures> all = new LinkedHashMap<>();
-        for (CellResult result : analysis.cells()) {
-            all.put(result.cell(), new KeyFigures(analysis, result,
-                    interruptions.getOrDefault(result.cell(), new Interruptions(List.of()))));
-        }
+    public static Map<Cell, FigureSet> of(Analysis analysis) {
+        Map<Cell, FigureSet> all = new LinkedHashMap<>();
+        Decision.everyChoice(analysis).forEach(choice -> all.put(choice.cell().cell(), of(analysis, choice)));
         return all;
+    }
+
+    public FigureValue get(Figure figure) {
+        if (!values.containsKey(figure.key())) {
+            values.put(figure.key(), figure.measure().apply(this));
+        }
+        return values.get(figure.key());
+    }
+
+    /** Returns the whole run, for figures that need its requests or events. */
+    Optional<Analysis> analysis() {
+        return analysis;
+    }
+
+    /** Replaces a value about leaders if the system has none. */
+    FigureValue ofLeader(FigureValue value) {
+        return result.leaderless() && result.project().isEmpty() ? FigureValue.NONE.with("leaderless") : value;
     }
 
     /** Returns everything else that was measured in the configuration. */
@@ -93,12 +127,12 @@ public final class KeyFigures {
 
     /** Returns the downtime of each trial and client region. */
     public Interruptions interruptions() {
-        return interruptions;
+        return choice.map(Choice::interruptions).orElse(new Interruptions(List.of()));
     }
 
     /** Returns the time to leader of all leader kills and leader partitions. Verdicts judge the same sample. */
     public Sample timeToLeader() {
-        return result.timeToLeader();
+        return result.project().map(ServiceFaults::timeToLeader).orElseGet(result::timeToLeader);
     }
 
     /** Returns the time from one kind of fault until a quorum follows a new leader. */
@@ -114,17 +148,69 @@ public final class KeyFigures {
 
     /** Returns the write downtime after a fault: see {@link Interruptions#downtime}. */
     public Sample writeDowntime(TrialKind fault) {
-        return downtime(fault, true);
+        return get(Figures.writeDowntime(fault)).times();
     }
 
     /** Returns the read downtime after a fault: see {@link Interruptions#downtime}. */
     public Sample readDowntime(TrialKind fault) {
-        return downtime(fault, false);
+        return downtime(fault, false).times();
     }
 
-    private Sample downtime(TrialKind fault, boolean writes) {
-        return result.project().map(project -> project.downtime(fault, writes))
-                .orElseGet(() -> interruptions.downtime(fault, writes, result.leaderless()));
+    FigureValue downtime(TrialKind fault, boolean writes) {
+        if (choice.isEmpty()) {
+            return FigureValue.of(writes ? firstWrite(fault) : Sample.EMPTY);
+        }
+        String target = result.project().flatMap(project -> project.worstTarget(fault, writes))
+                .map(worst -> "worst target: " + worst.name()).orElse(result.leaderless() ? "worst node" : "");
+        return choice.get().downtime(fault, writes).map(times -> FigureValue.of(times).with(target))
+                .orElse(FigureValue.NONE);
+    }
+
+    /** Without single trials, the client region with the highest median time to first write gives the downtime. */
+    private Sample firstWrite(TrialKind fault) {
+        return result.recovery(fault).stream().flatMap(recovery -> recovery.firstWrite().values().stream())
+                .filter(sample -> !sample.isEmpty())
+                .max(Comparator.comparing((Sample sample) -> sample.median().orElseThrow(),
+                        Comparator.comparing(Quantile::beyond).thenComparing(Quantile::value)))
+                .orElse(Sample.EMPTY);
+    }
+
+    Sample scheduleDowntime() {
+        return analysis.filter(any -> result.trials().containsKey(TrialKind.SCHEDULE)).stream()
+                .flatMap(run -> ScenarioFigures.of(run).stream())
+                .filter(one -> one.trial().trial().valid() && one.trial().trial().cell().equals(result.cell()))
+                .flatMap(one -> one.worst().stream()).map(ScenarioFigures.Region::downtime)
+                .reduce(Sample.EMPTY, Sample::plus);
+    }
+
+    FigureValue recoveryTime(RecoveryTimes.Stage stage) {
+        return result.project().filter(any -> stage == RecoveryTimes.Stage.SERVICE)
+                .map(project -> FigureValue.of(ServiceFaults.pooled(project.faults(), ServiceFault::recovery)))
+                .filter(FigureValue::measured).map(value -> value.with("all faults"))
+                .or(() -> recovery(stage).map(times -> FigureValue.of(times.times(stage))
+                        .with(times.fixedLength() ? times.label() : times.kind().label())))
+                .orElse(FigureValue.NONE);
+    }
+
+    /** Nothing is known about split-brain unless Longhaul has seen a leader. */
+    FigureValue splitBrain() {
+        return result.project().filter(project -> project.leaderSeen() && !project.faults().isEmpty())
+                .map(project -> FigureValue
+                        .of(Sample.of(LongStream.of(project.splitBrain()).filter(time -> time > 0)),
+                                project.faults().size())
+                        .with("by leader polls every 100 ms"))
+                .orElseGet(() -> choice.stream().allMatch(Choice::seenToLead)
+                        ? FigureValue.of(twoLeaders().stale(), twoLeaders().trials())
+                        : FigureValue.NONE);
+    }
+
+    Sample revocationDelay() {
+        return choice.stream().flatMap(one -> one.revocations().stream()).reduce(Sample.EMPTY, Sample::plus)
+                .longestOfEachTrial();
+    }
+
+    private Optional<CellClients> clients() {
+        return analysis.flatMap(run -> run.clients(result.cell()));
     }
 
     /** Returns the recovery times after each kind of fault and each length of partition. */
@@ -145,7 +231,7 @@ public final class KeyFigures {
     /** Returns the write latency of each pair of client region and leader region, by rising median. */
     public List<WriteLatency> writeLatencies() {
         Stream<WriteLatency> pairs = result.writes().stream();
-        if (analysis.run().header().backendDescription().existingCluster()) {
+        if (analysis.filter(run -> run.run().header().backendDescription().existingCluster()).isPresent()) {
             pairs = pairs.map(pair -> new WriteLatency(TEST_HOST, pair.leader(), pair.bound(), pair.latency(),
                     pair.refused(), pair.unknown(), pair.moved()));
         }
@@ -169,7 +255,8 @@ public final class KeyFigures {
                 .filter(rate -> rate.nanos() > 0 && (rate.events() > 0 || real.events() == 0))
                 .map(rate -> new SpuriousElections(rate, true))
                 .or(() -> Optional.of(new SpuriousElections(real, false)).filter(any -> !result.quiet().tooShort()))
-                .filter(any -> !result.leaderless());
+                .filter(any -> !result.leaderless())
+                .filter(any -> analysis.isPresent() || result.trials().containsKey(TrialKind.QUIET));
     }
 
     /** Returns the periods with two leaders, over all kinds of trial. */
@@ -188,15 +275,15 @@ public final class KeyFigures {
 
     /** Returns the lost writes of all trials. */
     public LostWrites lostWrites() {
-        return analysis.clients(result.cell()).stream().flatMap(clients -> clients.safety().checks().stream())
-                .filter(check -> check.name().equals(Safety.NOTHING_LOST)).findFirst().map(KeyFigures::lost)
+        return clients().stream().flatMap(clients -> clients.safety().checks().stream())
+                .filter(check -> check.name().equals(Safety.NOTHING_LOST)).findFirst().map(FigureSet::lost)
                 .orElse(new LostWrites(0, 0));
     }
 
     /** Returns how many reads were stale, of all local reads and the linearizable reads that could be checked. */
     public Proportion staleReads() {
-        List<StaleReads> all = analysis.clients(result.cell()).map(CellClients::staleReads).orElse(List.of());
-        long checked = analysis.clients(result.cell()).stream().flatMap(clients -> clients.safety().checks().stream())
+        List<StaleReads> all = clients().map(CellClients::staleReads).orElse(List.of());
+        long checked = clients().stream().flatMap(clients -> clients.safety().checks().stream())
                 .filter(check -> check.name().equals(Safety.NOTHING_STALE)).mapToLong(RunTotals::decided).sum();
         return Proportion.of(all.stream().mapToLong(reads -> reads.ages().n()).sum(),
                 checked + all.stream().filter(StaleReads::local).mapToLong(StaleReads::reads).sum());

@@ -1,0 +1,125 @@
+package dev.longhaul.results.figure;
+
+import dev.longhaul.results.figure.Figure.Scope;
+import dev.longhaul.results.figure.Figure.Statistic;
+import dev.longhaul.results.measure.RecoveryTimes.Stage;
+import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * Every figure, in the order of the columns. To add one, declare a constant after the others. It then appears in
+ * {@code summary.csv}, {@code metrics.json}, {@code longhaul compare} and the report's list of figures. A headline
+ * figure also appears in the summary tables of the console and the pages.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Figures {
+    private static final List<Figure> ALL = new ArrayList<>();
+    private static final List<Figure> HEADLINE = new ArrayList<>();
+    private static final List<TrialKind> FAULTS = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS);
+
+    public static final Figure TIME_TO_LEADER = headline(new Figure("time-to-leader", "Time to leader",
+            "median time until a quorum follows a new leader, over all kills and partitions of the leader",
+            Statistic.MEDIAN, Scope.of("kill or partition"),
+            set -> set.ofLeader(FigureValue.of(set.timeToLeader()))));
+    /** After a kill, a partition and a region loss. */
+    public static final List<Figure> WRITE_DOWNTIME = FAULTS.stream().map(fault -> headline(downtime(fault, true)))
+            .toList();
+    public static final List<Figure> READ_DOWNTIME = FAULTS.stream().map(fault -> detail(downtime(fault, false)))
+            .toList();
+    public static final Figure SCHEDULE_DOWNTIME = detail(new Figure("write-downtime-schedule", "Write downtime",
+            "longest time for which any client region cannot write during a schedule", Statistic.MAXIMUM,
+            Scope.of("during a schedule"), set -> FigureValue.of(set.scheduleDowntime())));
+    public static final Figure SERVICE_RECOVERY = headline(new Figure("recovery-service", "Recovery of service",
+            "median time from the heal until the affected nodes serve clients again", Statistic.MEDIAN, Scope.ALL,
+            set -> set.recoveryTime(Stage.SERVICE)));
+    public static final Figure REDUNDANCY_RECOVERY = headline(new Figure("recovery-redundancy",
+            "Recovery of redundancy", "median time from the heal until the cluster can survive another failure",
+            Statistic.MEDIAN, Scope.ALL, set -> set.recoveryTime(Stage.REDUNDANCY)));
+    public static final Figure CATCH_UP = headline(new Figure("catch-up", "Catch-up",
+            "median time that a follower needs to catch up from a snapshot", Statistic.MEDIAN,
+            Scope.of("of a follower"), set -> set.transfers().stream().filter(one -> one.kind() == TrialKind.CATCH_UP)
+                    .findFirst().map(one -> FigureValue.of(one.times())).orElse(FigureValue.NONE)));
+    public static final Figure WRITE_LATENCY = headline(new Figure("write-latency", "Write latency",
+            "median time that a write takes, for the client region and leader region where writes are slowest",
+            Statistic.MEDIAN, Scope.of("slowest region"), set -> FigureValue.of(set.writeLatency())));
+    public static final Figure SPURIOUS_ELECTIONS = headline(new Figure("spurious-elections", "Spurious elections",
+            "elections that replaced a healthy leader in steady state", Statistic.EVENTS, Scope.ALL,
+            set -> set.spuriousElections().map(found -> FigureValue.of(found.rate(), found.simulated()))
+                    .orElse(FigureValue.NONE)));
+    public static final Figure SPLIT_BRAIN = headline(new Figure("split-brain", "Split-brain",
+            "longest time for which an old leader kept its role after a new leader was elected", Statistic.MAXIMUM,
+            Scope.ALL, set -> set.ofLeader(set.splitBrain())));
+    public static final Figure LOST_WRITES = headline(new Figure("lost-writes", "Lost writes",
+            "acknowledged writes that a later read did not find, of those that were checked", Statistic.TOTAL,
+            Scope.ALL, set -> FigureValue.counted(set.lostWrites().lost(), set.lostWrites().checked())));
+    public static final Figure REVOCATION_DELAY = detail(new Figure("revocation-delay", "Revocation delay",
+            "longest time for which a revoked token or a replaced secret still worked", Statistic.MAXIMUM, Scope.ALL,
+            set -> FigureValue.of(set.revocationDelay())));
+
+    private Figures() {
+    }
+
+    public static List<Figure> all() {
+        return List.copyOf(ALL);
+    }
+
+    public static List<Figure> headlines() {
+        return List.copyOf(HEADLINE);
+    }
+
+    /**
+     * Returns the columns of a summary table: the headline figures that some row has, each for its first fault.
+     *
+     * @param elsewhere figures to leave out, for every fault
+     */
+    public static List<Figure> columns(List<FigureSet> rows, Figure... elsewhere) {
+        Set<String> labels = Stream.of(elsewhere).map(Figure::label).collect(Collectors.toCollection(HashSet::new));
+        List<Figure> columns = new ArrayList<>();
+        for (Figure figure : HEADLINE) {
+            if (rows.stream().anyMatch(row -> row.get(figure).measured()) && labels.add(figure.label())) {
+                columns.add(figure);
+            }
+        }
+        return columns;
+    }
+
+    /** Returns the write downtime after any fault, registered or not. */
+    public static Figure writeDowntime(TrialKind fault) {
+        return FAULTS.contains(fault) ? WRITE_DOWNTIME.get(FAULTS.indexOf(fault)) : downtime(fault, true);
+    }
+
+    /** Returns the time to leader after one kind of fault. */
+    public static Figure timeToLeader(TrialKind fault) {
+        return new Figure(key(TIME_TO_LEADER.key(), fault), TIME_TO_LEADER.label(),
+                "median time until a quorum follows a new leader", Statistic.MEDIAN, Scope.after(fault),
+                set -> FigureValue.of(set.timeToLeader(fault)));
+    }
+
+    private static Figure downtime(TrialKind fault, boolean writes) {
+        String verb = writes ? "write" : "read";
+        return new Figure(key(verb + "-downtime", fault), writes ? "Write downtime" : "Read downtime",
+                "median time for which clients cannot " + verb + " after a " + fault.label(), Statistic.MEDIAN,
+                Scope.after(fault), set -> set.downtime(fault, writes));
+    }
+
+    private static String key(String figure, TrialKind fault) {
+        return figure + "-" + fault.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static Figure headline(Figure figure) {
+        HEADLINE.add(figure);
+        return detail(figure);
+    }
+
+    private static Figure detail(Figure figure) {
+        ALL.add(figure);
+        return figure;
+    }
+}

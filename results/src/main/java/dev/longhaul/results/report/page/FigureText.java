@@ -1,0 +1,95 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.figure.FigureValue;
+import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.measure.summary.Estimate;
+import dev.longhaul.results.record.RunHeader;
+import org.apiguardian.api.API;
+
+/** Formats any registered figure for pages and the console. */
+@API(status = API.Status.INTERNAL)
+public final class FigureText {
+    private FigureText() {
+    }
+
+    /** Returns the scope for a column heading: "after node kill". */
+    public static String scope(Figure figure, RunHeader run) {
+        return forRun(figure.scope().text(), figure, run);
+    }
+
+    /** Returns "Write downtime (after leader kill)". */
+    public static String name(Figure figure, RunHeader run) {
+        return figure.label() + (figure.scope().text().isEmpty() ? "" : " (" + scope(figure, run) + ")");
+    }
+
+    /** Returns the label and the definition, as a sentence. */
+    public static String definition(Figure figure, RunHeader run) {
+        return figure.label() + ": " + forRun(figure.definition(), figure, run) + ".";
+    }
+
+    private static String forRun(String text, Figure figure, RunHeader run) {
+        return figure.scope().fault().map(fault -> text.replace(fault.label(), Words.kind(fault, run))).orElse(text);
+    }
+
+    /** Returns a measured value alone: "1.62 s", "over 10 s", "none", "3" or "12%". */
+    public static String value(Figure figure, FigureValue value) {
+        Estimate estimate = figure.estimate(value);
+        return switch (figure.unit()) {
+            case NANOSECONDS -> figure.statistic() == Figure.Statistic.MAXIMUM && estimate.value() == 0
+                    ? "none"
+                    : (estimate.beyond() ? "over " : "") + Numbers.duration(estimate.value());
+            case COUNT -> Numbers.count(value.count());
+            case SHARE -> Numbers.percent(estimate.value());
+        };
+    }
+
+    /** Returns what a value rests on: "n = 9", "of 1,200" or "in 4 d, simulated". */
+    public static String basis(Figure figure, FigureValue value) {
+        return switch (figure.statistic()) {
+            case MEDIAN -> "n = " + Numbers.count(value.total());
+            case MAXIMUM -> value.times().longest() == 0 ? "" : "longest";
+            case TOTAL, PROPORTION -> "of " + Numbers.count(value.total());
+            case EVENTS -> "in " + Numbers.duration(value.total());
+        } + (value.simulated() ? ", simulated" : "");
+    }
+
+    /** Returns a cell of a grid. A detailed one has the confidence interval. */
+    public static Value cell(Figure figure, FigureSet figures, boolean detailed) {
+        FigureValue value = figures.get(figure);
+        if (!value.measured()) {
+            return Value.missing(value.note().isEmpty() ? "Not measured" : Words.sentence(value.note()));
+        }
+        if (sameTerm(figure, figures)) {
+            return Value.of("Two leaders in one term").status(Status.UNSAFE);
+        }
+        boolean median = figure.statistic() == Figure.Statistic.MEDIAN;
+        Value cell = median && detailed && figure != Figures.WRITE_LATENCY
+                ? Value.median(value.times())
+                : Value.of(value(figure, value).replace("none", "None")).note(basis(figure, value))
+                        .bar(median ? figure.estimate(value).value() : Double.NaN);
+        return cell.note(value.note()).figure(figure.key(), figures.result().cell());
+    }
+
+    /** Returns a cell of a console table. An asterisk marks a simulated value. */
+    public static String terminal(Figure figure, FigureSet figures) {
+        FigureValue value = figures.get(figure);
+        if (!value.measured() || sameTerm(figure, figures)) {
+            return value.measured() ? "same term" : "-";
+        }
+        return value(figure, value).replace("over ", ">") + switch (figure.statistic()) {
+            case MEDIAN -> " n=" + value.total();
+            case TOTAL -> "/" + Numbers.count(value.total());
+            case EVENTS -> " in " + Numbers.duration(value.total());
+            case MAXIMUM, PROPORTION -> "";
+        } + (value.simulated() ? "*" : "");
+    }
+
+    /** Two leaders in one term are a safety violation, whose duration does not matter. */
+    private static boolean sameTerm(Figure figure, FigureSet figures) {
+        return figure == Figures.SPLIT_BRAIN && figures.twoLeaders().sameTerm() > 0;
+    }
+}
