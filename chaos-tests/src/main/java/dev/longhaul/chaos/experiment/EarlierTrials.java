@@ -1,9 +1,11 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.TrialSettings;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DelayChange;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
@@ -22,13 +24,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -98,17 +104,20 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
     /**
      * Copies all lines, in the format that is written today; a line that was torn is left out.
      *
+     * @param later the header of the later run alone
      * @param twins whether those of the earlier run stay: the later one has none
      */
-    void copyTo(RunWriter writer, boolean twins) throws IOException {
+    void copyTo(RunWriter writer, RunHeader later, boolean twins) throws IOException {
         Run run = RunReader.read(directory);
-        Stream.<List<? extends RunLine>>of(run.trials(), run.events(), run.faults(), run.accesses(), run.steps())
+        UnaryOperator<Cell> moved = renaming(later);
+        run.trials().forEach(trial -> writer.accept(trial.withCell(moved.apply(trial.cell()))));
+        Stream.<List<? extends RunLine>>of(run.events(), run.faults(), run.accesses(), run.steps())
                 .flatMap(List::stream).forEach(writer::accept);
         run.links().stream().filter(link -> twins || !link.cause().equals(DelayChange.MEASURED))
                 .forEach(writer::accept);
         RunReader.historyLines(directory, writer::accept);
         if (twins) {
-            run.twins().forEach(writer::accept);
+            run.twins().forEach(twin -> writer.accept(twin.withCell(moved.apply(twin.cell()))));
         }
         for (String name : BESIDE) {
             copy(directory.resolve(name), writer.directory().resolve(name));
@@ -130,10 +139,11 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
 
     /** The header of a run that has both. */
     RunHeader with(RunHeader later) {
-        List<PlannedCell> cells = new ArrayList<>(header.cells().stream()
-                .map(before -> later.cells().stream().filter(now -> now.cell().equals(before.cell())).findFirst()
-                        .map(now -> both(before, now)).orElse(before))
-                .toList());
+        Map<Cell, PlannedCell> cells = new LinkedHashMap<>();
+        UnaryOperator<Cell> moved = renaming(later);
+        Stream.concat(header.cells().stream()
+                .map(before -> new PlannedCell(moved.apply(before.cell()), before.trials(), before.leftOut())),
+                later.cells().stream()).forEach(planned -> cells.merge(planned.cell(), planned, EarlierTrials::both));
         List<EarlierRun> runs = new ArrayList<>(header.earlierRuns());
         runs.add(new EarlierRun(header.id(), header.startedAt(), header.command(), header.seed()));
         double inside = later.wall() == 0
@@ -141,17 +151,62 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
                 : (header.insideTrials() * header.wall() + later.insideTrials() * (later.wall() - end)) / later.wall();
         return new RunHeader(later.format(), later.id(), later.startedAt(), later.command(), later.seed(),
                 later.backend(), later.backendReason(), later.backendFacts(), header.worlds(),
-                systems(later), cells, later.objectives(),
+                systems(later), List.copyOf(cells.values()), later.objectives(),
                 later.machine(), later.versions(), later.status(), later.exitCode(), later.wall(), inside, runs,
                 later.harnessFailures(), later.backendDescription(), later.settings());
     }
 
     private List<SystemRecord> systems(RunHeader later) {
-        return header.systems().isEmpty()
-                ? later.systems()
-                : header.systems().stream().map(before -> later.systems().stream()
-                        .filter(now -> now.name().equals(before.name())).findFirst()
-                        .map(now -> both(before, now)).orElse(before)).toList();
+        Map<String, SystemRecord> systems = new LinkedHashMap<>();
+        Map<String, String> settings = TrialSettings.of(later).values();
+        Stream.concat(variants(later).values().stream(),
+                later.systems().stream().map(now -> now.withTrialSettings(now.name(), settings)))
+                .forEach(system -> systems.merge(system.name(), system, EarlierTrials::both));
+        return List.copyOf(systems.values());
+    }
+
+    /** Returns the earlier systems by their old names, each renamed after the settings that the later run changes. */
+    private Map<String, SystemRecord> variants(RunHeader later) {
+        TrialSettings now = TrialSettings.of(later);
+        Map<String, SystemRecord> variants = new LinkedHashMap<>();
+        // Format 5 lists no systems, and has only the built-in node.
+        for (SystemRecord system : header.systems().isEmpty() ? later.systems() : header.systems()) {
+            TrialSettings before = TrialSettings.of(header, system);
+            List<String> differing = before.differences(now).stream().map(before::assignment).toList();
+            variants.put(system.name(),
+                    system.withTrialSettings(EarlierVariant.name(system.name(), differing), before.values()));
+        }
+        return variants;
+    }
+
+    private UnaryOperator<Cell> renaming(RunHeader later) {
+        Map<String, SystemRecord> variants = variants(later);
+        return cell -> cell.withSystem(variants.get(cell.system()).name());
+    }
+
+    /** Says which settings of the earlier trials are assumed, and which differ from those of the later run. */
+    List<String> warnings(RunHeader later) {
+        List<String> warnings = new ArrayList<>();
+        if (header.settings().isEmpty()) {
+            TrialSettings assumed = TrialSettings.of(header);
+            warnings.add("Warning: run " + header.id() + " recorded no settings. From its command line and the defaults"
+                    + " of older releases, Longhaul assumes " + flags(assumed, assumed.values().keySet()) + ".");
+        }
+        TrialSettings now = TrialSettings.of(later);
+        for (SystemRecord system : variants(later).values()) {
+            TrialSettings before = new TrialSettings(system.trialSettings());
+            List<String> names = before.differences(now);
+            if (!names.isEmpty()) {
+                warnings.add("Warning: earlier trials used " + flags(before, names) + ", but this run uses "
+                        + flags(now, names) + ". This changes the figures, so those trials are reported separately."
+                        + " To pool trials, use the same settings.");
+            }
+        }
+        return warnings.stream().distinct().toList();
+    }
+
+    private static String flags(TrialSettings settings, Collection<String> names) {
+        return names.stream().map(name -> "-D" + settings.assignment(name)).collect(Collectors.joining(" "));
     }
 
     /** Keeps both values where the kernel has changed between the runs. */

@@ -183,7 +183,7 @@ public final class Experiment {
                 Closeable lines = writer::end;
                 try (lines) {
                     if (earlier.isPresent()) {
-                        earlier.get().copyTo(writer, config.get(Settings.TWIN) == 0 || fellBack(backend));
+                        earlier.get().copyTo(writer, header.own(), config.get(Settings.TWIN) == 0 || fellBack(backend));
                     }
                     failed = trials(backend, host, limit, systems, writer, header,
                             earlier.map(EarlierTrials::trials).orElse(0), stop);

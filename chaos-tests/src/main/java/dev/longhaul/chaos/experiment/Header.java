@@ -112,19 +112,28 @@ final class Header {
         return header(exit == ExitCode.HARNESS_FAILED ? "failed" : "complete", exit.code());
     }
 
+    /** Returns the header of the running run without the earlier trials. */
+    RunHeader own() {
+        return own("running", -1);
+    }
+
     private RunHeader header(String status, int exitCode) {
+        RunHeader own = own(status, exitCode);
+        return earlier.map(before -> before.with(own)).orElse(own);
+    }
+
+    private RunHeader own(String status, int exitCode) {
         List<PlannedCell> cells = plan.cells().stream()
                 .map(cell -> new PlannedCell(cell.cell(), cell.trials(), Stream.concat(cell.never().stream(),
                         leftOut.getOrDefault(cell.cell(), List.of()).stream()).toList()))
                 .toList();
         List<SystemRecord> withKernels = systems.stream()
                 .map(system -> system.withKernel(backend.kernel(system.name()))).toList();
-        RunHeader own = new RunHeader(RunHeader.FORMAT, id, startedAt, config.command(), config.seed(),
+        return new RunHeader(RunHeader.FORMAT, id, startedAt, config.command(), config.seed(),
                 backend.name(), backend.reason(), backend.facts(), worlds, withKernels, cells, config.objectives(),
                 new TreeMap<>(machine), new TreeMap<>(versions), status, exitCode, wall, insideTrials, List.of(),
                 failures,
                 backend.description(), config.settings());
-        return earlier.map(before -> before.with(own)).orElse(own);
     }
 
     /**
@@ -152,6 +161,7 @@ final class Header {
                             + TrialWords.byKind(cell.trials(), kind -> Words.kind(kind, run, cell.cell()))));
         }
         earlier.ifPresent(before -> lines.add(before.told()));
+        earlier.ifPresent(before -> before.warnings(own()).stream().map(TerminalText::paragraph).forEach(lines::add));
         LinkNotes.warning(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         ImitatedTimers.notice(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         lines.addAll(ImitatedTimers.settings(running()));

@@ -26,6 +26,7 @@ import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.raft.ReadKind;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.LinkKind;
@@ -189,7 +190,8 @@ public final class RunSystems {
 
     /** An image that Longhaul builds, such as Patroni's, has a tag that the descriptor does not list. */
     private List<String> earlierFirst(SystemDescriptor system, List<String> listed) {
-        Stream<String> used = earlier.stream().filter(record -> record.name().equals(system.name()))
+        Stream<String> used = earlier.stream()
+                .filter(record -> EarlierVariant.base(record.name()).equals(system.name()))
                 .flatMap(record -> Stream.of(record.image().split(" "))).filter(name -> listed.contains(name)
                         || name.matches("longhaul/\\w+:[0-9a-f]{12}")
                                 && listed.stream().anyMatch(other -> other.startsWith(name.split(":")[0] + ":")));

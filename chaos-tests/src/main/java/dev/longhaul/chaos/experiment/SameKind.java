@@ -2,6 +2,7 @@ package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.system.EarlierText;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
@@ -85,14 +86,17 @@ final class SameKind {
     }
 
     private static Optional<String> system(RunHeader before, SystemRecord now) {
-        Optional<SystemRecord> there = before.systems().stream().filter(one -> one.name().equals(now.name()))
+        Optional<SystemRecord> there = before.systems().stream()
+                .filter(one -> EarlierVariant.base(one.name()).equals(now.name()))
                 .findFirst();
         if (there.isEmpty() && before.systems().isEmpty() && now.name().equals(Cell.OWN)) {
-            return other(now.name() + "'s version", before.versions().get(Cell.OWN), now.version());
+            return other(now.name() + "'s version", before.versions().get(Cell.OWN), now.version())
+                    .or(() -> other(now.name() + "'s kind", RunSystems.OWN_TITLE, now.title()));
         }
         if (there.isEmpty()) {
             return Optional.of("the earlier run has no system " + now.name() + ". Use -Dsystems="
-                    + before.systems().stream().map(system -> system.name().replaceFirst("\\+\\w+=.*", "")).distinct()
+                    + before.systems().stream().map(system -> EarlierVariant.base(system.name())
+                            .replaceFirst("\\+\\w+=.*", "")).distinct()
                             .collect(Collectors.joining(","))
                     + sysctls(before, now));
         }
@@ -124,7 +128,8 @@ final class SameKind {
     }
 
     private static Optional<String> cell(RunHeader before, Cell now) {
-        List<Cell> cells = before.cells().stream().map(PlannedCell::cell).toList();
+        List<Cell> cells = before.cells().stream().map(PlannedCell::cell)
+                .map(cell -> cell.withSystem(EarlierVariant.base(cell.system()))).distinct().toList();
         return cells.contains(now)
                 ? Optional.empty()
                 : Optional

@@ -7,8 +7,10 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes the links and images of the run in {@code -Dadd} the defaults, because only equal setups can be pooled. They
@@ -35,6 +37,20 @@ final class EarlierSettings {
         } catch (IOException unreadable) {
             throw new BadChoice(Settings.ADD.name(), directory.toString(), unreadable.getMessage());
         }
+    }
+
+    /**
+     * Keeps the client settings that the earlier run had by default. These defaults depend on the systems of a run, so
+     * they could change when trials are added for only some systems.
+     */
+    static void takeClientDefaults(SettingValues values) {
+        values.find(Settings.ADD).map(EarlierSettings::read).ifPresent(run -> {
+            Map<String, String> defaults = new HashMap<>(TrialSettings.of(run).values());
+            defaults.keySet().removeAll(TrialSettings.given(run.command()).keySet());
+            Stream.of(Settings.CLIENT_RATE, Settings.CLIENT_KEYS, Settings.CLIENT_TIMEOUT)
+                    .filter(setting -> defaults.containsKey(setting.name()))
+                    .forEach(setting -> values.defaultTo(setting, defaults.get(setting.name())));
+        });
     }
 
     /** Takes the links and their image. Returns the value of {@code -Dlinks}, unless the user gave one. */

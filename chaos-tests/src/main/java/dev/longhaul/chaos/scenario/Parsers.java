@@ -1,16 +1,23 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.scenario.Setting.Parser;
+import dev.longhaul.chaos.system.InstallationFile;
+import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.text.Durations;
 import dev.longhaul.text.NumberText;
 import dev.longhaul.text.UserPaths;
 import dev.longhaul.text.WordList;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Parsers for the value formats that several settings share. Each parser throws {@link BadChoice} on invalid text. */
 final class Parsers {
@@ -103,5 +110,19 @@ final class Parsers {
                         "'" + entries.get(i) + "' is listed twice. Remove one entry.");
             }
         }
+    }
+
+    static InstalledSystem existingCluster(String name, String text) {
+        return InstallationFile.read(path(name, text), key -> Optional.ofNullable(System.getenv(key)));
+    }
+
+    static List<String> suiteNames() {
+        return Stream.of(Suite.values()).map(Suite::text).toList();
+    }
+
+    static Set<Suite> suites(String name, String text) {
+        return words(name, text).stream()
+                .map(word -> Suite.values()[suiteNames().indexOf(Choices.oneOf(name, word, suiteNames()))])
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(Suite.class)));
     }
 }

@@ -75,6 +75,7 @@ final class RunConfigReader {
             values.set(Settings.SUITES, values.text(Settings.SUITES) + "," + Suite.RECOVERY.text());
         }
         values.find(Settings.INSTALLATION).ifPresentOrElse(this::readExistingCluster, this::readNewCluster);
+        EarlierSettings.takeClientDefaults(values);
         return config(freshSeed, rounds());
     }
 

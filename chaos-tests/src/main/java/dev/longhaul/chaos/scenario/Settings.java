@@ -6,6 +6,9 @@ import static dev.longhaul.chaos.scenario.Mode.DEPLOYMENTS;
 import static dev.longhaul.chaos.scenario.Mode.EXISTING_CLUSTER;
 import static dev.longhaul.chaos.scenario.Mode.NO_PROXY;
 import static dev.longhaul.chaos.scenario.Mode.SCENARIO;
+import static dev.longhaul.chaos.scenario.Pooling.POOLED;
+import static dev.longhaul.chaos.scenario.Pooling.SEPARATE;
+import static dev.longhaul.chaos.scenario.Pooling.SETUP;
 
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.NodeParameter;
@@ -15,7 +18,6 @@ import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.Sysctls;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
-import dev.longhaul.chaos.system.InstallationFile;
 import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
@@ -24,8 +26,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -48,7 +48,7 @@ public final class Settings {
     static final String BUILT_IN_ONLY = "this setting applies only to the built-in node. Remove it, or add longhaul to"
             + " -Dsystems.";
 
-    private static final List<Setting<?>> ALL = new ArrayList<>();
+    private static final Map<Setting<?>, Pooling> ALL = new LinkedHashMap<>();
     private static final String SUBJECT = "What to test";
     private static final String TRIAL = "Faults and trials";
     private static final String CLIENT = "Clients";
@@ -72,20 +72,21 @@ public final class Settings {
     /** A pass for spurious elections needs four days of steady state. */
     private static final Map<String, Long> SIMULATED_DAYS = Map.of("month", 30L, "off", 0L, "on", 4L);
 
-    public static final Setting<List<World>> REGIONS = add(Setting
+    public static final Setting<List<World>> REGIONS = add(SETUP, Setting
             .of(SUBJECT, "regions", "NAMES", TopologyChoices::topologies).spelled("regions", "topology", "topologies")
             .byDefault("single-zone,three-az,us-eu-ap").defaultIn(DECISION, "us-eu-ap")
             .defaultIn(NO_PROXY, "single-zone").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER).listing(World::names)
             .help("Topologies to test: names from `longhaul topologies`, or"
                     + " [YAML files](../guides/define-a-topology.md)."));
-    public static final Setting<List<World>> SITES = add(Setting.of(SUBJECT, "sites", "SITES", TopologyChoices::sites)
+    public static final Setting<List<World>> SITES = add(SETUP, Setting
+            .of(SUBJECT, "sites", "SITES", TopologyChoices::sites)
             .conflictsWith(REGIONS, "cannot be combined with -Dregions, because each of them selects the topology."
                     + " Remove one of the two.")
             .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER).details(SiteHelp::text)
             .help("[Cloud regions](../guides/define-a-topology.md#list-cloud-regions) of the nodes, one entry per "
                     + "node, such as `aws:eu-west-1,aws:eu-west-1,gcp:europe-west4`. Use this property instead of "
                     + "`-Dregions`. `longhaul topologies --sites` lists the known regions."));
-    public static final Setting<List<String>> SYSTEMS = add(Setting
+    public static final Setting<List<String>> SYSTEMS = add(SETUP, Setting
             .of(SUBJECT, "systems", "NAMES", Parsers.namesOrPaths(SystemChoices::names)).byDefault(Cell.OWN)
             .defaultIn(DECISION, "longhaul,etcd,openbao").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .listing(SystemChoices::names)
@@ -94,28 +95,29 @@ public final class Settings {
                     + "name `longhaul` selects the built-in Raft node. Third-party products need a container engine. "
                     + "With `-Dcluster=simulated`, Longhaul runs its own node with the product's election timers "
                     + "instead."));
-    public static final Setting<List<String>> OPTIONS = add(Setting.of(SUBJECT, "options", "NAMES", Parsers::words)
+    public static final Setting<List<String>> OPTIONS = add(SETUP, Setting
+            .of(SUBJECT, "options", "NAMES", Parsers::words)
             .spelled("deployments", "options", "deployment").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .listing(OptionChoices::names)
             .help("[Deployments](../guides/compare-systems.md#compare-deployments) to compare: names, YAML files or "
                     + "`all`. A deployment is a system with specific settings and node placement. To test Longhaul's "
                     + "built-in node alongside the deployments, add `-Dsystems=longhaul`."));
-    public static final Setting<Boolean> PRIVILEGED = add(Setting.flag(SUBJECT, "privileged")
+    public static final Setting<Boolean> PRIVILEGED = add(POOLED, Setting.flag(SUBJECT, "privileged")
             .help("Allows [Compose services](compose.md#safety) that could take control of the host, such as "
                     + "privileged containers or those that mount the Docker socket."));
-    public static final Setting<InstalledSystem> INSTALLATION = add(Setting
-            .of(SUBJECT, "installation", "FILE", Settings::existingCluster).spelled("existing-cluster", "installation")
+    public static final Setting<InstalledSystem> INSTALLATION = add(SETUP, Setting
+            .of(SUBJECT, "installation", "FILE", Parsers::existingCluster).spelled("existing-cluster", "installation")
             .refusedIn(CHAOS, "chaos mode" + OWN_NODES).refusedIn(SCENARIO, "a scenario" + OWN_NODES)
             .help("A YAML file that describes [a running cluster](../guides/existing-cluster.md) to test. Use this "
                     + "property instead of `-Dsystems` and `-Dregions`."));
-    public static final Setting<List<String>> TIMEOUTS = add(Setting
+    public static final Setting<List<String>> TIMEOUTS = add(SETUP, Setting
             .of(SUBJECT, "timeouts", "RANGES", SystemChoices::timeoutWords).byDefault("50-100,150-300,800-1200")
             .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("Election timeouts in ms, as `MIN-MAX` or `MIN-MAX/HEARTBEAT`. HEARTBEAT defaults to half of MIN. "
                     + "`adaptive` makes the built-in Raft node derive its timeouts from the RTT. `default` selects the "
                     + "timeouts that each system ships with. Third-party products keep their own timeouts unless you "
                     + "set this property."));
-    public static final Setting<List<Map<String, String>>> SYSCTLS = add(Setting
+    public static final Setting<List<Map<String, String>>> SYSCTLS = add(SETUP, Setting
             .of(SUBJECT, "sysctls", "LIST", SysctlChoices::parse).shownDefault(SystemChoices.SHIPPED)
             .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .refusedIn(CHAOS, "chaos mode tests only the built-in node, and sysctls apply only to products.")
@@ -125,7 +127,8 @@ public final class Settings {
                     + "product, such as `default,tcp_retries2=5`. To apply several sysctls together, join them with "
                     + "`+`."));
 
-    public static final Setting<List<FillRecord>> FILL = add(Setting.of(SUBJECT, "fill", "SIZES", FillChoices::parse)
+    public static final Setting<List<FillRecord>> FILL = add(SETUP, Setting
+            .of(SUBJECT, "fill", "SIZES", FillChoices::parse)
             .refusedIn(EXISTING_CLUSTER, "Longhaul loads data only into clusters that it starts. Remove this property.")
             .refusedIn(CHAOS, "chaos mode starts with empty clusters. Use 'longhaul run'.")
             .refusedIn(Mode.SIMULATED, "the simulation holds no real data. Use -Dcluster=containers.")
@@ -134,13 +137,14 @@ public final class Settings {
                     + "property, the run by default also measures catch-up, node replacement and restore, and has no "
                     + "time limit."));
 
-    public static final Setting<Long> BANDWIDTH = add(Setting.of(SUBJECT, "bandwidth", "RATE", FillChoices::bandwidth)
+    public static final Setting<Long> BANDWIDTH = add(SEPARATE, Setting
+            .of(SUBJECT, "bandwidth", "RATE", FillChoices::bandwidth)
             .shownDefault(FillChoices.DEFAULT_BANDWIDTH).refusedIn(CHAOS, "chaos mode does not use this property.")
             .ignoredIn(SCENARIO)
             .help("Bandwidth between nodes while Longhaul measures [catch-up, node replacement and restore](#suites), "
                     + "from 1Mbit to 10Gbit."));
 
-    public static final Setting<List<String>> FAULTS = add(Setting.of(TRIAL, "faults", "NAMES", Parsers::words)
+    public static final Setting<List<String>> FAULTS = add(POOLED, Setting.of(TRIAL, "faults", "NAMES", Parsers::words)
             .byDefault("cold-start,kill,cut-off,one-way,bridge").defaultIn(DECISION, "kill,region,cut-off")
             .defaultIn(Mode.COMPOSE, "kill,region,cut-off")
             .defaultIn(CHAOS, ScheduleChoice.RANDOM).defaultIn(NO_PROXY, "cold-start,kill").ignoredIn(SCENARIO)
@@ -148,48 +152,54 @@ public final class Settings {
             .help("[Faults](faults.md) to inject, such as `kill,partition`. `each` injects every supported fault, and "
                     + "`random` injects a random sequence. You can also give a YAML file with your own schedule of "
                     + "faults."));
-    public static final Setting<Set<Suite>> SUITES = add(Setting.of(TRIAL, "suites", "NAMES", Settings::suites)
+    public static final Setting<Set<Suite>> SUITES = add(POOLED, Setting.of(TRIAL, "suites", "NAMES", Parsers::suites)
             .byDefault(DEFAULT_SUITES).defaultIn(Mode.COMPOSE, "TimeToLeader,WriteLatency")
             .defaultIn(DECISION, "TimeToLeader,SplitBrain,WriteLatency,ElectionFrequency,Revocation,Recovery")
-            .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO).listing(Settings::suiteNames)
-            .help("[What to measure](#suites). Besides the default suites, you can choose " + suiteNames().stream()
-                    .filter(suite -> !DEFAULT_SUITES.contains(suite)).collect(Collectors.joining(", ")) + "."));
-    public static final Setting<Long> TRIALS = add(Setting.of(TRIAL, "trials", "N", Parsers.whole(0, MAX_TRIALS))
+            .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO).listing(Parsers::suiteNames)
+            .help("[What to measure](#suites). Besides the default suites, you can choose "
+                    + Parsers.suiteNames().stream()
+                            .filter(suite -> !DEFAULT_SUITES.contains(suite)).collect(Collectors.joining(", "))
+                    + "."));
+    public static final Setting<Long> TRIALS = add(POOLED, Setting
+            .of(TRIAL, "trials", "N", Parsers.whole(0, MAX_TRIALS))
             .shownDefault("10").refusedIn(CHAOS, NOT_IN_CHAOS)
             .help("How many times to repeat each leader failure (such as a kill), for each system, topology and "
                     + "timeout setting. For a third-party product, the default is 6 in `longhaul run` and 20 in "
                     + "`longhaul decision`. If you set this property, the run has no time limit unless you also set "
                     + "`-Dbudget`."));
-    public static final Setting<List<Long>> PARTITIONS = add(Setting
+    public static final Setting<List<Long>> PARTITIONS = add(POOLED, Setting
             .of(TRIAL, "partitions", "TIMES", RecoveryTrial::parse).shownDefault(RecoveryTrial.DEFAULT_LENGTHS)
             .defaultIn(DECISION, "30s").refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("How long each network partition lasts in the [recovery tests](#suites), from 1s to 1h. Setting this "
                     + "property turns those tests on."));
-    public static final Setting<Long> BUDGET = add(Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
+    public static final Setting<Long> BUDGET = add(POOLED, Setting.of(TRIAL, "budget", "TIME", Parsers::duration)
             .byDefault("290s").defaultIn(DECISION, "18m").defaultIn(Mode.WITH_PRODUCTS, "10m")
             .defaultIn(Mode.COMPOSE, Setting.UNSET)
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("[Time limit](#time-budget) for all trials together. Trials that do not fit are skipped. When "
                     + "`longhaul run` tests a third-party product, the default is `10m`."));
-    public static final Setting<Boolean> UNTIL_CONFIDENT = add(Setting.flag(TRIAL, "until-confident")
+    public static final Setting<Boolean> UNTIL_CONFIDENT = add(POOLED, Setting.flag(TRIAL, "until-confident")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("[Adds trials](../guides/compare-systems.md#run-until-the-result-is-certain) until there is enough "
                     + "evidence to confirm or disprove each objective, such as the RTO. The run stops after 2 hours "
                     + "unless you set `-Dbudget`."));
-    public static final Setting<Long> CONCURRENCY = add(Setting.of(TRIAL, "concurrency", "N", Parsers.whole(1, 64))
+    public static final Setting<Long> CONCURRENCY = add(POOLED, Setting
+            .of(TRIAL, "concurrency", "N", Parsers.whole(1, 64))
             .shownDefault("automatic")
             .refusedIn(EXISTING_CLUSTER, "there is only one existing cluster. Remove this property.")
             .help("Maximum number of [clusters that run at the same time](#concurrency). By default, the number "
                     + "depends on the host's cores."));
-    public static final Setting<Long> FOR = add(Setting.of(TRIAL, "for", "TIME", Parsers::duration).byDefault("30m")
-            .refusedIn(Mode.RUN, ONLY_IN_CHAOS).refusedIn(DECISION, ONLY_IN_CHAOS).ignoredIn(SCENARIO, EXISTING_CLUSTER)
-            .help("Duration of `longhaul chaos`."));
-    public static final Setting<Long> SEED = add(Setting
+    public static final Setting<Long> FOR = add(POOLED,
+            Setting.of(TRIAL, "for", "TIME", Parsers::duration).byDefault("30m")
+                    .refusedIn(Mode.RUN, ONLY_IN_CHAOS).refusedIn(DECISION, ONLY_IN_CHAOS)
+                    .ignoredIn(SCENARIO, EXISTING_CLUSTER)
+                    .help("Duration of `longhaul chaos`."));
+    public static final Setting<Long> SEED = add(POOLED, Setting
             .of(TRIAL, "seed", "N", Parsers.whole(Long.MIN_VALUE, Long.MAX_VALUE)).shownDefault("random")
             .help("Seed for every random choice. On real nodes, two runs with the same seed can still have different "
                     + "results."));
     /** The value is the length of the simulated steady state; 0 turns the simulations off. */
-    public static final Setting<Long> TWIN = add(Setting.of(TRIAL, "twin", "MODE", Settings::simulatedTime)
+    public static final Setting<Long> TWIN = add(POOLED, Setting.of(TRIAL, "twin", "MODE", Settings::simulatedTime)
             .spelled("simulation", "twin").byDefault("on").defaultIn(DECISION, "off").defaultIn(CHAOS, "off")
             .defaultIn(Mode.COMPOSE, "off").defaultIn(SCENARIO, "off").defaultIn(EXISTING_CLUSTER, "off")
             .ignoredIn(EXISTING_CLUSTER)
@@ -197,83 +207,87 @@ public final class Settings {
                     + "the real trials: `on`, `month` or `off`. To find rare spurious elections, `on` simulates 4 "
                     + "days of normal operation, and `month` simulates 30 days."));
 
-    public static final Setting<Workload.Kind> WORKLOAD = add(Setting
+    public static final Setting<Workload.Kind> WORKLOAD = add(SEPARATE, Setting
             .of(CLIENT, "workload", "NAME", ClientChoices::kind).byDefault("mixed").listing(Workload.Kind::names)
             .help("The [operations](faults.md#workloads) that clients send during fault trials. Write latency trials"
                     + " ignore this property."));
-    public static final Setting<Boolean> LOAD = add(Setting.of(CLIENT, "load", "on/off", Choices::isOn).byDefault("on")
+    public static final Setting<Boolean> LOAD = add(SEPARATE, Setting.of(CLIENT, "load", "on/off", Choices::isOn)
+            .byDefault("on")
             .refusedIn(CHAOS, NOT_IN_CHAOS).ignoredIn(SCENARIO)
             .help("Whether clients keep sending requests during a failover trial. Use `off` to measure the failover of "
                     + "an idle cluster."));
-    public static final Setting<Double> CLIENT_RATE = add(Setting.of(CLIENT, "client.rate", "N", ClientChoices::rate)
+    public static final Setting<Double> CLIENT_RATE = add(SEPARATE, Setting
+            .of(CLIENT, "client.rate", "N", ClientChoices::rate)
             .byDefault("20").defaultIn(DEPLOYMENTS, "1")
             .help("Requests per second from each client, 0.1 to 1000. With a Compose project, the default is 5."));
     /** The value is empty if each region has its own keys. */
-    public static final Setting<OptionalInt> CLIENT_KEYS = add(Setting
+    public static final Setting<OptionalInt> CLIENT_KEYS = add(SEPARATE, Setting
             .of(CLIENT, "client.keys", "N", ClientChoices::keys).byDefault("4").defaultIn(DEPLOYMENTS, "100")
             .help("Number of keys that all clients share, 1 to 1000. With OpenBao on Raft, Vault, Galera or Cassandra, "
                     + "the default is 100. To give each region separate keys, pass `own` instead of a number."));
-    public static final Setting<Long> CLIENT_TIMEOUT = add(Setting
+    public static final Setting<Long> CLIENT_TIMEOUT = add(SEPARATE, Setting
             .of(CLIENT, "client.timeout", "TIME", ClientChoices::timeout).byDefault("2s").defaultIn(DEPLOYMENTS, "10s")
             .help("How long a client waits for a response, at most 60s. With a Compose project, the default is `5s`."));
 
     /** The objectives that the user sets go to {@code run.json}. The results module applies the defaults. */
     static final List<Setting<Long>> OBJECTIVES = List.of(
-            add(objective("timeToLeader", "TIME", Parsers::duration)
+            add(POOLED, objective("timeToLeader", "TIME", Parsers::duration)
                     .spelled("objective.timeToLeader", "objective.failover")
                     .help("Maximum median time to leader, such as `2s`.")),
-            add(objective("timeToFirstWrite", "TIME", Parsers::duration)
+            add(POOLED, objective("timeToFirstWrite", "TIME", Parsers::duration)
                     .help("Maximum time from a leader failure to the next successful write, at p99. If the run has too "
                             + "few trials for a p99 (under 299), the limit applies to the slowest trial.")),
-            add(objective("spuriousPerDay", "N", Parsers.whole(1, MAX_OBJECTIVE))
+            add(POOLED, objective("spuriousPerDay", "N", Parsers.whole(1, MAX_OBJECTIVE))
                     .help("Maximum number of spurious elections per day.")),
-            add(objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE))
+            add(POOLED, objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE))
                     .help("Maximum write latency, relative to the fastest write that the network allows. For example, "
                             + "`3` lets writes take three times that long.")),
-            add(objective("rto", "TIME", Parsers::durationOrZero).shownDefault("60s")
+            add(POOLED, objective("rto", "TIME", Parsers::durationOrZero).shownDefault("60s")
                     .help("Recovery time objective for product comparisons: the longest acceptable downtime.")),
-            add(objective("rpo", "TIME", Parsers::durationOrZero).shownDefault("0")
+            add(POOLED, objective("rpo", "TIME", Parsers::durationOrZero).shownDefault("0")
                     .help("Recovery point objective for product comparisons: `5s` allows the loss of 5 seconds of "
                             + "acknowledged writes.")),
-            add(objective("revocation", "TIME", Parsers::durationOrZero).shownDefault("30s")
+            add(POOLED, objective("revocation", "TIME", Parsers::durationOrZero).shownDefault("30s")
                     .help("How long a revoked token or a replaced secret may still be accepted.")),
-            add(objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L).shownDefault("off")
-                    .help("With `on`, a missed RTO, RPO or revocation objective fails the run.")));
+            add(POOLED,
+                    objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L)
+                            .shownDefault("off")
+                            .help("With `on`, a missed RTO, RPO or revocation objective fails the run.")));
 
-    public static final Setting<Protections> PROTECTION = add(Setting
+    public static final Setting<Protections> PROTECTION = add(SETUP, Setting
             .of(NODE, "protection", "NAMES", NodeSettings::protections)
             .byDefault("all").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("Raft extensions against spurious elections and stale leaders: `all`, `none`, or a list of"
                     + " `prevote`, `checkquorum` and `stickiness`."));
     // run.json lists the node settings in this order in the title of the built-in node. Add new ones at the end.
-    public static final Setting<NodeParameter.Reads> NODE_READS = add(node("reads", "MODE", NodeSettings::reads)
+    public static final Setting<NodeParameter.Reads> NODE_READS = add(SETUP, node("reads", "MODE", NodeSettings::reads)
             .shownDefault("log").refusedIn(Mode.SIMULATED, NOT_SIMULATED)
             .help("How [nodes](node.md) serve reads: `log`, `index`, `lease` or `follower`. Not available for"
                     + " simulated nodes."));
-    public static final Setting<NodeParameter.PreferredLeaders> NODE_PREFERRED_LEADERS = add(
+    public static final Setting<NodeParameter.PreferredLeaders> NODE_PREFERRED_LEADERS = add(SETUP,
             node("preferred-leaders", "IDS", NodeSettings::preferredLeaders)
                     .help("IDs of the nodes that should be leader, such as `0,1`."));
-    public static final Setting<NodeParameter.SegmentBytes> NODE_SEGMENT_BYTES = add(
+    public static final Setting<NodeParameter.SegmentBytes> NODE_SEGMENT_BYTES = add(SETUP,
             node("segment-bytes", "N", NodeSettings::segmentBytes).shownDefault("16777216")
                     .refusedIn(Mode.SIMULATED, NOT_SIMULATED)
                     .help("Size of a log segment in bytes. Not available for simulated nodes."));
-    public static final Setting<NodeParameter.Timer> NODE_ELECTION_TIMER = add(
+    public static final Setting<NodeParameter.Timer> NODE_ELECTION_TIMER = add(SETUP,
             node("election-timer", "MODE", NodeSettings::timer).shownDefault("reset")
                     .help("How followers [detect a failed leader](node.md#election-timer). `reset` follows the Raft "
                             + "paper: each heartbeat restarts the election timer. `last-contact` imitates OpenBao, "
                             + "Vault and Consul, whose followers check periodically for a recent heartbeat."));
-    public static final Setting<NodeParameter.NodeTimeouts> NODE_TIMEOUTS = add(
+    public static final Setting<NodeParameter.NodeTimeouts> NODE_TIMEOUTS = add(SETUP,
             node("timeouts", "LIST", NodeSettings::timeouts)
                     .help("Election timeouts of individual nodes, as `ID:MIN-MAX/HEARTBEAT` in ms, such as "
                             + "`0:1000-2000/100`. Node IDs start at 0. A node's maximum timeout must not exceed the "
                             + "maximum in `-Dtimeouts`."));
 
-    public static final Setting<String> CLUSTER = add(Setting
+    public static final Setting<String> CLUSTER = add(SETUP, Setting
             .of(BACKEND, "cluster", "NAME", Parsers.oneOf(Backend::names)).byDefault(Backend.AUTO)
             .refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("Where nodes run: `containers`, `processes` or `simulated`. `auto` takes the first of these that"
                     + " the [operating system](#operating-systems) supports."));
-    public static final Setting<String> LINKS = add(Setting
+    public static final Setting<String> LINKS = add(SETUP, Setting
             .of(BACKEND, "links", "NAME", Parsers.oneOf(LinkServer::names)).spelled("proxy", "links", "proxies")
             .shownDefault("toxiproxy").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .help("How to emulate the network between containers. `packets` delays and drops IP packets. `toxiproxy` "
@@ -281,37 +295,38 @@ public final class Settings {
                     + "latency and allows no network faults. Unless you set this property, Longhaul [switches from "
                     + "Toxiproxy to another method](systems.md#links) when the run's products or faults call for "
                     + "one."));
-    public static final Setting<String> IMAGE_NODE = add(image("node", ImageNames.NODE)
+    public static final Setting<String> IMAGE_NODE = add(SETUP, image("node", ImageNames.NODE)
             .help("[Image](../guides/install.md#images) of the built-in node. If the default image is missing, "
                     + "Longhaul builds it."));
-    public static final Setting<String> IMAGE_TOXIPROXY = add(
+    public static final Setting<String> IMAGE_TOXIPROXY = add(SETUP,
             image("toxiproxy", ImageNames.TOXIPROXY).help("Image of Toxiproxy."));
-    public static final Setting<String> IMAGE_JRE = add(
+    public static final Setting<String> IMAGE_JRE = add(SETUP,
             image("jre", ImageNames.JRE).help("Base image for the images that Longhaul builds."));
-    public static final Setting<String> IMAGE_LINKS = add(
+    public static final Setting<String> IMAGE_LINKS = add(SETUP,
             image("links", "longhaul/links:TAG").shownDefault("built")
                     .help("Container image of Longhaul's own TCP proxy, which `-Dlinks=longhaul` selects."));
-    public static final Setting<String> IMAGE_PACKETS = add(
+    public static final Setting<String> IMAGE_PACKETS = add(SETUP,
             image("packets", "longhaul/packets:TAG").shownDefault("built").help("Container image of the packet router, "
                     + "which `-Dlinks=packets` selects."));
 
-    public static final Setting<Boolean> VERBOSE = add(Setting.flag(OUTPUT, "verbose")
+    public static final Setting<Boolean> VERBOSE = add(POOLED, Setting.flag(OUTPUT, "verbose")
             .help("Prints one line per trial."));
-    public static final Setting<Path> ADD = add(Setting.of(OUTPUT, "add", "DIR", Parsers::path)
+    public static final Setting<Path> ADD = add(POOLED, Setting.of(OUTPUT, "add", "DIR", Parsers::path)
             .refusedIn(CHAOS, "chaos mode" + NO_EARLIER_RUN).refusedIn(SCENARIO, "a scenario" + NO_EARLIER_RUN)
             .help("[Merges the results](../guides/compare-systems.md#add-more-trials) of an earlier run into this "
                     + "run's report."));
-    public static final Setting<List<Documented>> DOCUMENTED = add(Setting
+    public static final Setting<List<Documented>> DOCUMENTED = add(POOLED, Setting
             .of(OUTPUT, "documented", "FILE", (name, text) -> DocumentedFile.read(Parsers.path(name, text)))
             .ignoredIn(CHAOS, SCENARIO)
             .help("A YAML file of [vendor-documented "
                     + "figures](../guides/compare-systems.md#include-a-product-that-longhaul-cannot-start) to show "
                     + "beside the measured products."));
 
-    public static final Setting<String> AUTHOR = add(Setting.of(OUTPUT, "author", "TEXT", Parsers::line)
+    public static final Setting<String> AUTHOR = add(POOLED, Setting.of(OUTPUT, "author", "TEXT", Parsers::line)
             .ignoredIn(CHAOS, SCENARIO).help("The name to print as the author of the run's [test "
                     + "record](../guides/test-record.md)."));
-    public static final Setting<Baseline> BASELINE = add(Setting.of(OUTPUT, "baseline", "DIR", BaselineRun::read)
+    public static final Setting<Baseline> BASELINE = add(POOLED, Setting
+            .of(OUTPUT, "baseline", "DIR", BaselineRun::read)
             .ignoredIn(CHAOS, SCENARIO)
             .help("An earlier run to compare with. This run's [test record](../guides/test-record.md) (`record.html`) "
                     + "marks each finding as new, unchanged or fixed."));
@@ -326,18 +341,18 @@ public final class Settings {
 
     /** Every setting, in the order of declaration. */
     public static List<Setting<?>> all() {
-        return List.copyOf(ALL);
+        return List.copyOf(ALL.keySet());
     }
 
     /** The settings that have an effect in a mode, with the defaults of that mode. */
     public static List<Setting<?>> in(Mode mode) {
-        return ALL.stream().filter(setting -> setting.isUsedIn(mode)).<Setting<?>>map(setting -> setting.in(mode))
+        return all().stream().filter(setting -> setting.isUsedIn(mode)).<Setting<?>>map(setting -> setting.in(mode))
                 .toList();
     }
 
     /** The setting with this name or alias. Case, {@code -} and {@code _} do not matter in an alias. */
     public static Optional<Setting<?>> named(String spelling) {
-        return ALL.stream().filter(setting -> setting.spellings().stream().anyMatch(known -> known.equals(spelling)
+        return all().stream().filter(setting -> setting.spellings().stream().anyMatch(known -> known.equals(spelling)
                 || !known.equals(setting.name()) && Choices.plain(known).equals(Choices.plain(spelling)))).findFirst();
     }
 
@@ -346,8 +361,12 @@ public final class Settings {
         return named(spelling).map(Setting::name).orElse(spelling);
     }
 
-    private static <T> Setting<T> add(Setting<T> setting) {
-        ALL.add(setting);
+    static Pooling pooling(Setting<?> setting) {
+        return ALL.get(setting);
+    }
+
+    private static <T> Setting<T> add(Pooling pooling, Setting<T> setting) {
+        ALL.put(setting, pooling);
         return setting;
     }
 
@@ -367,20 +386,6 @@ public final class Settings {
             }
             return text;
         }).shownDefault(usual);
-    }
-
-    private static InstalledSystem existingCluster(String name, String text) {
-        return InstallationFile.read(Parsers.path(name, text), key -> Optional.ofNullable(System.getenv(key)));
-    }
-
-    private static List<String> suiteNames() {
-        return Stream.of(Suite.values()).map(Suite::text).toList();
-    }
-
-    private static Set<Suite> suites(String name, String text) {
-        return Parsers.words(name, text).stream()
-                .map(word -> Suite.values()[suiteNames().indexOf(Choices.oneOf(name, word, suiteNames()))])
-                .collect(Collectors.toCollection(() -> EnumSet.noneOf(Suite.class)));
     }
 
     private static long simulatedTime(String name, String text) {

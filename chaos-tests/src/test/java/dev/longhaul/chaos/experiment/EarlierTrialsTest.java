@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,8 +17,8 @@ import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.LinkNotes;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,7 @@ class EarlierTrialsTest {
     @TempDir
     private Path folder;
     private Path first;
+    private final ByteArrayOutputStream console = new ByteArrayOutputStream();
 
     @BeforeEach
     void runTheFirst() throws IOException {
@@ -52,7 +55,8 @@ class EarlierTrialsTest {
         for (int i = 0; i < given.length; i += 2) {
             all.put(given[i], given[i + 1]);
         }
-        return new Experiment(new RunProperties(all).run(2), new PrintStream(OutputStream.nullOutputStream()))
+        console.reset();
+        return new Experiment(new RunProperties(all).run(2), new PrintStream(console))
                 .run(folder.resolve("runs")).directory();
     }
 
@@ -200,5 +204,77 @@ class EarlierTrialsTest {
     void whatIsNoRunIsRefused() {
         String message = assertThrows(BadChoice.class, () -> run("add", folder.toString())).getMessage();
         assertTrue(message.contains("is not a run directory"), message);
+    }
+
+    private String printed() {
+        return console.toString().replaceAll("\\s+", " ");
+    }
+
+    /** Returns the number of trials by system, which must agree with the plan and the list of systems. */
+    private static Map<String, Integer> pools(Path directory) throws IOException {
+        Run run = RunReader.read(directory);
+        Map<String, Integer> pools = new TreeMap<>();
+        run.trials().forEach(trial -> pools.merge(trial.cell().system(), 1, Integer::sum));
+        assertEquals(pools, run.header().cells().stream().collect(Collectors.toMap(
+                planned -> run.header().system(planned.cell()).orElseThrow().name(),
+                planned -> planned.trials().get(TrialKind.KILL))));
+        return pools;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"client.rate, 20, 0.5", "client.keys, 4, own", "client.timeout, 2s, 1s", "load, on, off"})
+    void trialsWithAnotherSettingAreReportedSeparately(String name, String before, String now) throws IOException {
+        Path both = run("add", first.toString(), name, now);
+        assertEquals(Map.of("longhaul", 2, "longhaul+earlier+" + name + "=" + before, 2), pools(both));
+        assertThat(printed()).containsSubsequence("Warning", "-D" + name + "=" + before, "-D" + name + "=" + now);
+        assertThat(RunReader.trials(both)).allMatch(trial -> trial.cell().own());
+        assertThat(both.resolve("report.html")).content().contains("Earlier trials had other settings");
+    }
+
+    @Test
+    void eachFurtherRunJoinsTheTrialsWithItsSettings() throws IOException {
+        Path second = run("add", first.toString(), "client.rate", "5");
+        Path third = run("add", second.toString(), "seed", "3");
+        assertEquals(Map.of("longhaul", 4, "longhaul+earlier+client.rate=5", 2), pools(third));
+        assertEquals(Map.of("longhaul", 2, "longhaul+earlier+load=on", 2, "longhaul+earlier+client.rate=20+load=on", 4),
+                pools(run("add", third.toString(), "seed", "4", "client.rate", "5", "load", "off")));
+    }
+
+    @Test
+    void spellingsAndHarmlessSettingsSeparateNothing() throws IOException {
+        assertEquals(Map.of("longhaul", 5), pools(run("add", first.toString(), "client.rate", "20.0", "client.timeout",
+                "2000ms", "trials", "3", "objective.rto", "5s")));
+        assertThat(printed()).doesNotContain("Warning");
+    }
+
+    @Test
+    void aRunWithoutRecordedSettingsIsJudgedByItsCommand() throws IOException {
+        header(run -> run.put("command", "longhaul run -Dclient.rate=5 -Dclient.timeout=2 s -Dauthor='A -Dload=off'")
+                .remove("settings"));
+        assertEquals(Map.of("longhaul", 2, "longhaul+earlier+client.rate=5", 2), pools(run("add", first.toString())));
+        assertEquals(Map.of("longhaul", 4), pools(run("add", first.toString(), "client.rate", "5")));
+        assertThat(printed()).contains("recorded no settings", "-Dclient.keys=4 -Dclient.rate=5");
+    }
+
+    @Test
+    void trialsThatAnOlderReleaseMixedGetNoFurtherOnes() throws IOException {
+        header(run -> run.putArray("earlier_runs").addObject().put("id", "a").put("started_at", "").put("seed", "9")
+                .put("command", "longhaul run -Dclient.rate=0.5"));
+        assertEquals(Map.of("longhaul", 2, "longhaul+earlier+client.rate=various", 2),
+                pools(run("add", first.toString())));
+    }
+
+    @Test
+    void nodeSettingsAreComparedWithARunThatListsNoSystems() throws IOException {
+        header(run -> run.remove("systems"));
+        assertThrows(BadChoice.class, () -> run("add", first.toString(), "node.election-timer", "last-contact"));
+    }
+
+    @Test
+    void aDefaultThatDependsOnTheSystemsIsKept() throws IOException {
+        header(run -> ((ObjectNode) run.path("settings")).put("client.keys", "100"));
+        Path both = run("add", first.toString());
+        assertEquals("100", RunReader.header(both).settings().get("client.keys"));
+        assertEquals(Map.of("longhaul", 4), pools(both));
     }
 }

@@ -28,6 +28,7 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.SkipCause;
+import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -296,7 +297,7 @@ class TrialRunnerTest {
         long start = ofProduct(new ScheduledRun(slow)).run(runs).trials().get(0).t();
 
         assertThat(ofProduct(new ScheduledRun(slow)).starvedUntil(start + 7 * SECOND).run(runs).trials())
-                .extracting(TrialRecord::valid).startsWith(false, true);
+                .extracting(TrialRecord::cause).startsWith(TrialCause.HOST_BUSY, TrialCause.NONE);
     }
 
     @Test
@@ -305,8 +306,8 @@ class TrialRunnerTest {
         long firstEnd = ofProduct(new ScheduledRun(writes)).run(runs).trials().get(0).phases().end();
         ScheduledRun crowded = ofProduct(new ScheduledRun(writes)).saturatedBy(2, firstEnd);
 
-        assertThat(crowded.run(runs).trials()).extracting(TrialRecord::valid).startsWith(false)
-                .filteredOn(valid -> valid).hasSize(6);
+        assertThat(crowded.run(runs).trials()).extracting(TrialRecord::cause).startsWith(TrialCause.CROWDED)
+                .filteredOn(TrialCause::valid).hasSize(6);
         assertThat(crowded.printed()).contains("discarded: other clusters were running, and the CPUs were saturated");
         assertThat(ofProduct(new ScheduledRun(writes)).saturatedBy(1, Long.MAX_VALUE).run(runs).trials()).hasSize(6)
                 .allMatch(TrialRecord::valid);

@@ -17,6 +17,12 @@ class EarlierSettingsTest {
     }
 
     @Test
+    void anOlderRunKeepsTheNumberOfKeysThatItsReleaseHad() {
+        assertThat(adding("products", Map.of("systems", "openbao")).workload().keys()).isEqualTo(4);
+        assertThat(adding("products", Map.of("systems", "openbao", "client.keys", "9")).workload().keys()).isEqualTo(9);
+    }
+
+    @Test
     void productsStayOnTheProxyAndTheImageOfTheEarlierRun() {
         RunConfig run = adding("products", Map.of("systems", "etcd"));
 

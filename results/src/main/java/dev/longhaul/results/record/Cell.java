@@ -57,18 +57,32 @@ public record Cell(String world, String system, Timeouts timeouts, String protec
     /** Returns the label of the data that its clusters were loaded with, such as "100MB"; empty if there was none. */
     public String fillLabel() {
         int fill = system.indexOf(FillRecord.SEPARATOR);
-        return fill < 0 ? "" : system.substring(fill + FillRecord.SEPARATOR.length());
+        return fill < 0 ? "" : EarlierVariant.base(system).substring(fill + FillRecord.SEPARATOR.length());
     }
 
-    /** Returns the name of a system without its fill. */
+    /**
+     * Returns the settings in which its trials differ from those of the run that merged them, such as "client.rate=20";
+     * usually empty. Configurations that differ in this value are not alternatives.
+     */
+    public String earlierSettings() {
+        return EarlierVariant.settings(system);
+    }
+
+    /** Returns this configuration with another name for its system. */
+    public Cell withSystem(String name) {
+        return new Cell(world, name, timeouts, protection, timersOf);
+    }
+
+    /** Returns the name of a system without its fill and its {@link #earlierSettings()}. */
     public static String withoutFill(String system) {
         int fill = system.indexOf(FillRecord.SEPARATOR);
-        return fill < 0 ? system : system.substring(0, fill);
+        return fill < 0 ? EarlierVariant.base(system) : system.substring(0, fill);
     }
 
     /** For example "us-eu-ap 150-300", with the system before the timeouts where it is another, and the protection appended where it is not "all". */
     public String label() {
-        return world + " " + (OWN.equals(system) ? "" : system + " ") + timeouts.label()
+        String name = EarlierVariant.base(system);
+        return world + " " + (OWN.equals(name) ? "" : name + " ") + timeouts.label() + EarlierVariant.note(system)
                 + ("all".equals(protection) ? "" : " protection=" + protection);
     }
 

@@ -146,6 +146,7 @@ final class OlderLines {
         if (system instanceof ObjectNode older) {
             older.putIfAbsent("descriptor", older.textNode(""));
             older.putIfAbsent("sysctls", older.objectNode());
+            older.putIfAbsent("trial_settings", older.objectNode());
             older.putIfAbsent("kernel", older.objectNode());
             older.putIfAbsent("services", older.arrayNode());
             older.putIfAbsent("fill", older.nullNode());

@@ -126,7 +126,7 @@ public record RunHeader(int format, String id, String startedAt, String command,
         return system(cell).map(SystemRecord::descriptor).filter(file -> !file.isEmpty())
                 .flatMap(file -> worlds.stream().filter(world -> world.name().equals(cell.world())).findFirst()
                         .map(world -> List.of(file, cell.timeouts(), cell.protection(), world.nodesWithRoles(),
-                                world.links(), world.clientLinks())));
+                                world.links(), world.clientLinks(), cell.earlierSettings())));
     }
 
     /** Returns the {@link Cell#timersOf() product} of each system that has only a product's timers, by system name. */
@@ -154,7 +154,7 @@ public record RunHeader(int format, String id, String startedAt, String command,
 
     /** Returns the configuration's label for people. A Compose project has no timeouts to show. */
     public String label(Cell cell) {
-        return compose(cell) ? cell.world() : cell.label();
+        return compose(cell) ? cell.world() + EarlierVariant.note(cell.system()) : cell.label();
     }
 
     /** A run whose trials a later one has, too; the fields are those of its {@code run.json}. */

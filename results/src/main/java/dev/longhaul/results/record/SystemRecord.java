@@ -27,6 +27,7 @@ import java.util.TreeMap;
  * @param services the service name of node 0, 1, ... if the system is a Compose project; otherwise empty
  * @param fill the data that its clusters were loaded with; empty if they started empty
  * @param category the job that the system does, such as "secrets manager"; empty if unknown
+ * @param trialSettings the properties that all of its trials share, such as the client rate; only in merged runs
  */
 public record SystemRecord(String name, String title, String version, String licence, String image, String links,
         Timeouts shipped, boolean alone, FollowerTimer timer, Map<String, String> settings, boolean leaderless,
@@ -34,7 +35,7 @@ public record SystemRecord(String name, String title, String version, String lic
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> sysctls,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> kernel,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> services, Optional<FillRecord> fill,
-        String category) {
+        String category, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> trialSettings) {
     /** The category of the built-in Raft and Paxos nodes. */
     public static final String BUILT_IN_CATEGORY = "key-value store";
 
@@ -43,6 +44,7 @@ public record SystemRecord(String name, String title, String version, String lic
         sysctls = Collections.unmodifiableSortedMap(new TreeMap<>(sysctls));
         kernel = Collections.unmodifiableSortedMap(new TreeMap<>(kernel));
         services = List.copyOf(services);
+        trialSettings = Collections.unmodifiableSortedMap(new TreeMap<>(trialSettings));
     }
 
     /** Creates the record of a system whose category is unknown. */
@@ -51,7 +53,7 @@ public record SystemRecord(String name, String title, String version, String lic
             String descriptor, Map<String, String> sysctls, Map<String, String> kernel, List<String> services,
             Optional<FillRecord> fill) {
         this(name, title, version, licence, image, links, shipped, alone, timer, settings, leaderless, descriptor,
-                sysctls, kernel, services, fill, "");
+                sysctls, kernel, services, fill, "", Map.of());
     }
 
     /** Creates the record of a system without a fill. */
@@ -99,31 +101,37 @@ public record SystemRecord(String name, String title, String version, String lic
     /** Returns this record with the given descriptor file and sysctls. */
     public SystemRecord withSysctls(String file, Map<String, String> chosen) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, file, chosen, kernel, services, fill, category);
+                leaderless, file, chosen, kernel, services, fill, category, trialSettings);
     }
 
     /** Returns this record with the values that were read from the kernel. */
     public SystemRecord withKernel(Map<String, String> read) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, read, services, fill, category);
+                leaderless, descriptor, sysctls, read, services, fill, category, trialSettings);
     }
 
     /** Returns this record as that of a Compose project whose node {@code i} is the service {@code names.get(i)}. */
     public SystemRecord withServices(List<String> names) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, names, fill, category);
+                leaderless, descriptor, sysctls, kernel, names, fill, category, trialSettings);
     }
 
     /** Returns the record of this system with a fill, under the name that the fill gives it. */
     public SystemRecord withFill(FillRecord data) {
         return new SystemRecord(data.variant(), title + ", filled with " + data.label(), version, licence, image, links,
                 shipped, alone, timer, settings, leaderless, descriptor, sysctls, kernel, services, Optional.of(data),
-                category);
+                category, trialSettings);
     }
 
     /** Returns this record with the given category. */
     public SystemRecord withCategory(String job) {
         return new SystemRecord(name, title, version, licence, image, links, shipped, alone, timer, settings,
-                leaderless, descriptor, sysctls, kernel, services, fill, job);
+                leaderless, descriptor, sysctls, kernel, services, fill, job, trialSettings);
+    }
+
+    /** Returns this record as a merged run has it: with the settings of its trials, and the name that they give it. */
+    public SystemRecord withTrialSettings(String variant, Map<String, String> shared) {
+        return new SystemRecord(variant, title, version, licence, image, links, shipped, alone, timer, settings,
+                leaderless, descriptor, sysctls, kernel, services, fill, category, shared);
     }
 }

@@ -72,6 +72,12 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
                 reason, leader, before, after, traffic, recovery, Optional.of(measured), cause);
     }
 
+    /** Returns this trial as one of another configuration. */
+    public TrialRecord withCell(Cell other) {
+        return new TrialRecord(t, cluster, trial, other, backend, kind, suites, seed, cap, phases, outcome, valid,
+                reason, leader, before, after, traffic, recovery, transfer, cause);
+    }
+
     /** The same with no more of its links than those that were not as configured. */
     public TrialRecord withoutLinks() {
         return new TrialRecord(t, cluster, trial, cell, backend, kind, suites, seed, cap, phases, outcome, valid,

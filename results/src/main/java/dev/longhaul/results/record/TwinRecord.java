@@ -121,4 +121,10 @@ public record TwinRecord(long t, String cluster, String trial, Cell cell, long s
                     name + " is " + value + "; it must be from 0 to " + bound + ", which is " + most);
         }
     }
+
+    /** Returns this simulation as that of another configuration. */
+    public TwinRecord withCell(Cell other) {
+        return new TwinRecord(t, cluster, trial, other, seed, syncs, losses, lostRegions, quiet, elections, campaigns,
+                spurious, failedRounds, leaderless, open, episodes, violations, events, wall);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
@@ -33,14 +34,15 @@ public final class ChoiceNames {
     }
 
     private static String fill(String system) {
-        String[] parts = system.split(Pattern.quote(FillRecord.SEPARATOR), 2);
+        String[] parts = EarlierVariant.base(system).split(Pattern.quote(FillRecord.SEPARATOR), 2);
         return parts.length == 1 ? "" : " (fill " + parts[1] + ")";
     }
 
     /** Returns the name without timeouts. An existing cluster has the title that its file gives it. */
     public String system(Cell cell) {
         if (run.backendDescription().existingCluster()) {
-            return run.system(cell).map(SystemRecord::title).orElse(cell.system());
+            return run.system(cell).map(SystemRecord::title).orElse(cell.system())
+                    + EarlierVariant.note(cell.system());
         }
         return cell.yardstick() ? builtIn(cell.system()) : run.system(cell).map(this::of).orElse(cell.system());
     }
@@ -56,13 +58,13 @@ public final class ChoiceNames {
         String[] parts = Cell.withoutFill(system.name()).split("\\+(?=\\w+=)", 2);
         return Arrays.stream(parts[0].split("(?<=-)")).map(part -> spelled(part, system.title()))
                 .collect(Collectors.joining()) + (parts.length == 1 ? "" : " with " + parts[1].replace("+", ", "))
-                + fill(system.name());
+                + fill(system.name()) + EarlierVariant.note(system.name());
     }
 
     private String builtIn(String system) {
         String product = run.imitatedProducts().get(system);
         return "Built-in " + (Cell.OWN_PAXOS.equals(Cell.withoutFill(system)) ? "Paxos" : "Raft") + " node"
-                + (product == null ? "" : " with " + product + " timers") + fill(system);
+                + (product == null ? "" : " with " + product + " timers") + fill(system) + EarlierVariant.note(system);
     }
 
     private static String spelled(String part, String title) {

@@ -49,6 +49,7 @@ public final class RunNotes {
         top.error(Prose.of(unfinished(facts.header())));
         ImitatedTimers.addTo(top, facts.header());
         LinkNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
+        addEarlierSettings(top, facts.header());
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
         if (facts.analysis.trials().isEmpty() && HarnessNotes.title(facts.header()).isEmpty()) {
             facts.header().cells().stream()
@@ -74,6 +75,13 @@ public final class RunNotes {
             top.warning(new Prose().strong("The host was busy when the run started:").text(" " + load
                     + ". The products may look slower than they are. Repeat the run on an idle host."));
         }
+    }
+
+    private static void addEarlierSettings(Section top, RunHeader run) {
+        run.cells().stream().map(planned -> planned.cell().earlierSettings()).filter(text -> !text.isEmpty()).distinct()
+                .reduce((first, second) -> first + "; " + second)
+                .ifPresent(settings -> top.warning(new Prose().strong("Earlier trials had other settings:").text(" "
+                        + settings + ". These settings change the figures, so those trials are shown separately.")));
     }
 
     private static String unfinished(RunHeader run) {

@@ -1,6 +1,7 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.Timeouts;
 import org.apiguardian.api.API;
 
@@ -13,11 +14,16 @@ public record Setting(String system, Timeouts timeouts) {
 
     /** Returns "150-300" for the built-in node and "etcd 1000-2000/100" for a product, in milliseconds. */
     public String label() {
-        return (Cell.OWN.equals(system) ? "" : system + " ") + timeouts.label();
+        return label("");
     }
 
     /** Returns the label with its unit. */
     public String text() {
-        return label() + (timeouts.adaptive() ? "" : " ms");
+        return label(timeouts.adaptive() ? "" : " ms");
+    }
+
+    private String label(String unit) {
+        String name = EarlierVariant.base(system);
+        return (Cell.OWN.equals(name) ? "" : name + " ") + timeouts.label() + unit + EarlierVariant.note(system);
     }
 }
