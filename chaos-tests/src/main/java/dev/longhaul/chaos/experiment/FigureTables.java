@@ -9,6 +9,7 @@ import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
@@ -71,9 +72,8 @@ final class FigureTables {
                 .map(fault -> column(Words.sentence(Words.kind(fault).replace("leader ", "")),
                         Figures.writeDowntime(fault)))
                 .toList();
-        boolean wanted = all.stream().anyMatch(
-                figures -> !figures.result().cell().system().equals(Cell.OWN)
-                        || !figures.writeDowntime(TrialKind.REGION_LOSS).isEmpty());
+        boolean wanted = namesSystems()
+                || all.stream().anyMatch(figures -> !figures.writeDowntime(TrialKind.REGION_LOSS).isEmpty());
         return wanted && !measured(columns).isEmpty() ? table("Median write downtime", columns) + leaderlessNote() : "";
     }
 
@@ -143,9 +143,13 @@ final class FigureTables {
         return Stream.concat(Stream.of(first), columns.stream().map(text)).toList();
     }
 
+    private boolean namesSystems() {
+        return all.stream().anyMatch(row -> !EarlierVariant.base(row.result().cell().system()).equals(Cell.OWN));
+    }
+
     private String name(Cell cell) {
-        boolean products = all.stream().anyMatch(figures -> !figures.result().cell().system().equals(Cell.OWN));
-        return (products ? cell.system() + " " : "") + cell.timeouts().label() + switch (cell.protection()) {
+        String system = namesSystems() ? EarlierVariant.base(cell.system()) + " " : "";
+        return system + cell.timeouts().label() + EarlierVariant.note(cell.system()) + switch (cell.protection()) {
             case "all" -> "";
             case "none" -> " unprotected";
             default -> " " + cell.protection();

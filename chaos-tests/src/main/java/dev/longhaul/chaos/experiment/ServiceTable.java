@@ -25,7 +25,7 @@ final class ServiceTable {
     static String of(Facts facts, CellResult result) {
         ServiceFaults project = result.project().orElseThrow();
         FigureSet figures = facts.figures(result.cell());
-        List<List<String>> rows = new ArrayList<>(List.of(List.of("Write downtime in " + result.cell().world(),
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("Write downtime in " + facts.label(result.cell()),
                 "Kill or region loss", "Partition", "Longest recovery")));
         for (Target target : project.targets()) {
             Sample recovery = ServiceFaults.pooled(project.of(target), ServiceFault::recovery);

@@ -43,9 +43,9 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
 
     /** Returns the ranking of one topology. A run that compares only Raft and Paxos ranks those two. */
     private static Ranking of(String topology, List<Assessment> unranked) {
-        List<String> fills = unranked.stream().map(Ranking::fill).toList();
+        List<String> groups = unranked.stream().map(Ranking::conditions).toList();
         List<Assessment> all = unranked.stream()
-                .sorted(Comparator.comparing((Assessment one) -> fills.indexOf(fill(one))).thenComparing(ORDER))
+                .sorted(Comparator.comparing((Assessment one) -> groups.indexOf(conditions(one))).thenComparing(ORDER))
                 .toList();
         List<Assessment> builtIn = all.stream().filter(one -> one.cell().yardstick()).toList();
         boolean protocols = builtIn.size() == all.size()
@@ -56,12 +56,19 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
                         builtIn);
     }
 
-    private static Assessment fastest(List<Assessment> passing, String fill) {
-        return passing.stream().filter(one -> fill(one).equals(fill)).findFirst().orElseThrow();
+    private static Assessment fastest(List<Assessment> passing, String group) {
+        return passing.stream().filter(one -> conditions(one).equals(group)).findFirst().orElseThrow();
     }
 
-    private static String fill(Assessment product) {
-        return product.cell().fillLabel();
+    /** Products are rivals only if their trials had the same fill and the same settings. */
+    private static String conditions(Assessment product) {
+        return product.cell().fillLabel() + " " + product.cell().earlierSettings();
+    }
+
+    /** Returns this ranking without the trials that an earlier run made with other settings, if it has others. */
+    public Ranking current() {
+        List<Assessment> current = products.stream().filter(one -> one.cell().earlierSettings().isEmpty()).toList();
+        return current.isEmpty() ? this : new Ranking(topology, current, references);
     }
 
     /** Returns the products that meet the objectives, fastest first. */
@@ -73,7 +80,8 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
     public List<Assessment> best() {
         List<Assessment> passing = passing();
         return passing.stream()
-                .filter(one -> !clearlyShorter(fastest(passing, fill(one)).rankedDowntime(), one.rankedDowntime()))
+                .filter(one -> !clearlyShorter(fastest(passing, conditions(one)).rankedDowntime(),
+                        one.rankedDowntime()))
                 .toList();
     }
 
@@ -89,7 +97,7 @@ public record Ranking(String topology, List<Assessment> products, List<Assessmen
 
     /** Returns the best products of each category that offers a choice. */
     public List<Assessment> recommended(RunHeader run) {
-        return byCategory(run).values().stream().filter(rivals -> rivals.products.size() > 1)
+        return current().byCategory(run).values().stream().filter(rivals -> rivals.products.size() > 1)
                 .flatMap(rivals -> rivals.best().stream()).toList();
     }
 

@@ -69,6 +69,12 @@ class DecisionTitleTest {
     }
 
     @Test
+    void trialsWithOtherSettingsAreNoRival() {
+        Drill drill = tried(tried(new Drill(), "a+earlier+client.rate=1", "A", 2000), "a", "A", 9000);
+        assertEquals("A provisionally met the objectives: write downtime is 8 s after a leader kill", title(drill));
+    }
+
+    @Test
     void theTitleSaysWhenTimeoutsDiffer() {
         Drill drill = tried(new Drill(), "a", "A", 3200)
                 .system("b", "B", new Timeouts(5000 * Drill.MS, 10_000 * Drill.MS, 500 * Drill.MS))

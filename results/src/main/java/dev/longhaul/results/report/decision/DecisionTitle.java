@@ -52,7 +52,7 @@ public final class DecisionTitle {
 
     private static String ranked(Facts facts) {
         DecisionTitle title = new DecisionTitle(facts.header());
-        List<Ranking> rankings = facts.evaluation().rankings();
+        List<Ranking> rankings = facts.evaluation().rankings().stream().map(Ranking::current).toList();
         return SlowRecovery.append(rankings.size() == 1 ? title.of(rankings.get(0)) : title.of(rankings), facts,
                 rankings.stream().flatMap(ranking -> ranking.best().stream()).map(one -> one.choice().cell().cell()))
                 + title.singlePoints(facts);

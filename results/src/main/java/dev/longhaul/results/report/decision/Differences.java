@@ -70,7 +70,8 @@ final class Differences {
         this.facts = facts;
         rivals = products.stream().collect(Collectors.groupingBy(
                 product -> List.of(product.cell().world().replaceFirst("/.*", ""),
-                        product.cell().fillLabel()),
+                        product.cell().fillLabel(),
+                        product.cell().earlierSettings()),
                 LinkedHashMap::new, Collectors.toList())).values();
     }
 

@@ -13,6 +13,7 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
@@ -127,7 +128,7 @@ public final class Facts {
 
     /** Returns the name of a configuration with its topology. A Compose project has no timeouts to show. */
     public String label(Cell cell) {
-        return header().compose(cell) ? cell.world() : Words.cell(cell);
+        return header().compose(cell) ? header().label(cell) : Words.cell(cell);
     }
 
     /** Returns whether the run tested any system other than the built-in Raft node. */
@@ -182,21 +183,23 @@ public final class Facts {
         return cells(world).stream().filter(c -> c.cell().protection().equals(protections.get(0))).toList();
     }
 
-    private String name(Cell cell) {
-        return Setting.of(cell).label()
-                + (cell.protection().equals(protections.get(0)) ? "" : ", protection " + cell.protection());
-    }
-
     /** Returns the name of a configuration within its topology: "150-300 ms". */
     public String text(Cell cell) {
-        return name(cell) + (cell.timeouts().adaptive() ? "" : " ms");
+        return Setting.of(cell).text()
+                + (cell.protection().equals(protections.get(0)) ? "" : ", protection " + cell.protection());
     }
 
     /** Returns the recommended setting. A run with products has none, because the decision page ranks those. */
     public Optional<CellResult> recommended(String world) {
         return products() || severalFills()
                 ? Optional.empty()
-                : evaluation().best(world, any -> true).flatMap(analysis::cell);
+                : evaluation().best(world, cell -> cell.earlierSettings().isEmpty())
+                        .or(() -> evaluation().best(world, this::hasNoNewerVerdict)).flatMap(analysis::cell);
+    }
+
+    private boolean hasNoNewerVerdict(Cell earlier) {
+        return analysis.cell(earlier.withSystem(EarlierVariant.base(earlier.system()))).map(this::status)
+                .orElse(Status.UNKNOWN) == Status.UNKNOWN;
     }
 
     /** Returns whether the run compares election timeouts of the built-in node. */

@@ -77,7 +77,7 @@ record Configurations(Facts facts, boolean projects) {
     /** Returns "us-eu-ap, 800-1200 ms" or "us-eu-ap, etcd", without the topology if the run has only one. */
     String name(Cell cell) {
         if (facts.worlds().size() > 1 && cell.world().endsWith("/" + cell.system()) && facts.header().compose(cell)) {
-            return cell.world();
+            return facts.label(cell);
         }
         return (facts.worlds().size() > 1 ? cell.world() + ", " : "") + setting(cell);
     }
