@@ -42,10 +42,7 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
      */
     public record Period(Sample writes, Sample reads, int requests, int failed) {
         private static Period of(List<Operation> all) {
-            // A refusal that names a version is the correct answer to a conditional write.
-            long failed = all.stream().filter(
-                    one -> one.outcome() == Outcome.UNKNOWN || one.outcome() == Outcome.REFUSED && one.version() == 0)
-                    .count();
+            long failed = all.stream().filter(RegionAway::failed).count();
             return new Period(latency(all, true), latency(all, false), all.size(), (int) failed);
         }
 
@@ -53,6 +50,11 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
             return Sample.of(all.stream().filter(one -> one.outcome() == Outcome.OK && one.writes() == writes)
                     .mapToLong(one -> one.end() - one.t()));
         }
+    }
+
+    /** Returns whether a request failed. A refusal that names a version is a correct answer to a conditional write. */
+    public static boolean failed(Operation request) {
+        return request.outcome() == Outcome.UNKNOWN || request.outcome() == Outcome.REFUSED && request.version() == 0;
     }
 
     /** Returns the figures of every configuration of a run. */

@@ -62,6 +62,10 @@ public final class Figures {
     public static final Figure REVOCATION_DELAY = detail(new Figure("revocation-delay", "Revocation delay",
             "longest time for which a revoked token or a replaced secret still worked", Statistic.MAXIMUM, Scope.ALL,
             set -> FigureValue.of(set.revocationDelay())));
+    /** No headline, because it depends on the client timeout and on how long the trial keeps the node down. */
+    public static final Figure FAILED_REQUESTS = detail(new Figure("failed-requests", "Failed requests",
+            "share of requests that were refused or timed out, from a leader kill until the restart",
+            Statistic.PROPORTION, Scope.after(TrialKind.KILL), FailedRequests::afterKill));
 
     private Figures() {
     }
