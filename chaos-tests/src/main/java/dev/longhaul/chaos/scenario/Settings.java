@@ -243,16 +243,16 @@ public final class Settings {
                     .help("Maximum write latency, relative to the fastest write that the network allows. For example, "
                             + "`3` lets writes take three times that long.")),
             add(POOLED, objective("rto", "TIME", Parsers::durationOrZero).shownDefault("60s")
-                    .help("Recovery time objective for product comparisons: the longest acceptable downtime.")),
+                    .help("Recovery time objective: the longest acceptable downtime.")),
             add(POOLED, objective("rpo", "TIME", Parsers::durationOrZero).shownDefault("0")
-                    .help("Recovery point objective for product comparisons: `5s` allows the loss of 5 seconds of "
+                    .help("Recovery point objective: `5s` allows the loss of 5 seconds of "
                             + "acknowledged writes.")),
             add(POOLED, objective("revocation", "TIME", Parsers::durationOrZero).shownDefault("30s")
                     .help("How long a revoked token or a replaced secret may still be accepted.")),
             add(POOLED,
                     objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L)
                             .shownDefault("off")
-                            .help("With `on`, a missed RTO, RPO or revocation objective fails the run.")));
+                            .help("With `on`, the RTO, RPO and revocation objectives decide the exit code.")));
 
     public static final Setting<Protections> PROTECTION = add(SETUP, Setting
             .of(NODE, "protection", "NAMES", NodeSettings::protections)

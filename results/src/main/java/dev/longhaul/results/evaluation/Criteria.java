@@ -2,12 +2,14 @@ package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.decision.Choice;
+import dev.longhaul.results.decision.Gap;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion.Role;
 import dev.longhaul.results.evaluation.CriterionResult.Limit;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Selects the criteria of a run, and applies them. Products and scenarios default to the service objectives, and other
@@ -56,14 +59,35 @@ final class Criteria {
             if (objective.role() == Role.SERVICE_OBJECTIVE && (chosen || isServiceDefault(objective, cell))) {
                 results.add(applied(service(objective, confidence, cell, chosen), cell));
             } else if (objective.role() == Role.TUNING_OBJECTIVE && chosen) {
-                results.add(applied(measured.result(objective)
+                results.add(applied(tuning(measured, objective, choice)
                         .orElse(CriterionResult.of(objective, Outcome.NOT_MEASURED))
                         .with(new Limit(run.objectives().get(objective.key()), true, true)), cell));
             } else if (objective.role() == Role.TUNING_OBJECTIVE && tuning) {
-                measured.result(objective).ifPresent(results::add);
+                tuning(measured, objective, choice).ifPresent(results::add);
             }
         }
         return new Evaluation(choice.cell(), results, !tuning || measured.thorough());
+    }
+
+    /** A few trials within the limit meet the p99 time to first write, but do not confirm it. */
+    private static Optional<CriterionResult> tuning(Evaluation measured, Criterion objective, Choice choice) {
+        return measured.result(objective).map(result -> {
+            boolean few = result.met() && result.n() < Sample.MIN_FOR_P99 && !measured.thorough();
+            return objective == Criterion.TIME_TO_FIRST_WRITE && (few || boundedByDowntime(result, choice))
+                    ? result.with(Outcome.MET, "")
+                    : result;
+        });
+    }
+
+    /**
+     * Longhaul may heal a fault before the farthest region has written, which censors its time to first write. Write
+     * downtime follows that region to the end of the trial, and is never shorter.
+     */
+    private static boolean boundedByDowntime(CriterionResult result, Choice choice) {
+        List<Gap> gaps = Stream.of(TrialKind.KILL, TrialKind.CUT_OFF).flatMap(choice::served).toList();
+        return result.outcome() == Outcome.UNDECIDED && choice.cell().project().isEmpty() && !gaps.isEmpty()
+                && gaps.stream().allMatch(gap -> !gap.writes().isEmpty() && gap.writes().censoredCount() == 0
+                        && gap.writes().longest() + gap.late() <= result.limit().value());
     }
 
     /** {@code -Dobjective.enforce} and {@code --until-confident} refer to these objectives in every kind of run. */

@@ -74,10 +74,6 @@ public final class Figures {
         return List.copyOf(ALL);
     }
 
-    public static List<Figure> headlines() {
-        return List.copyOf(HEADLINE);
-    }
-
     /**
      * Returns the columns of a summary table: the headline figures that some row has, each for its first fault.
      *

@@ -59,6 +59,9 @@ final class ScenarioSummary {
                     "Trial " + trial.trial() + (trial.valid() ? ": " + Words.outcome(trial.outcome()) : " is invalid")
                             + (trial.reason().isEmpty() ? "." : " (" + trial.reason() + ").")));
         }
+        top.strip(facts.analysis.cells().stream().map(one -> Value.of(facts.status(one).label())
+                .status(facts.status(one)).link("verdicts")
+                .note(facts.analysis.cells().size() > 1 ? facts.label(one.cell()) : "")).toList());
         ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), "objectives");
         if (trials.size() > 1) {
             top.table("Schedules", table(facts));

@@ -1,0 +1,203 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.longhaul.chaos.experiment.Experiment.Finished;
+import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.results.check.Safety;
+import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.Access;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.finding.RecordInputs;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The exit code, the console, every page and every export give one answer, for each objective and kind of run. */
+class OutputsAgreeTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Path STORED = Path.of("../results/src/test/resources/stored-runs");
+    private static final long HOUR = 3_600_000_000_000L;
+    private static final Map<String, String> LABELS = Stream.of(Status.values())
+            .collect(Collectors.toMap(Status::key, Status::label));
+
+    /** @param name how the outputs call the objective, in lower case */
+    private record Objective(String key, String name, long strict, long loose) {}
+
+    private static final List<Objective> OBJECTIVES = List.of(new Objective("rto", "rto", 1000, HOUR),
+            new Objective("rpo", "rpo", 0, HOUR), new Objective("revocation", "revocation", 1000, HOUR),
+            new Objective("timeToLeader", "median time to leader", 1000, HOUR),
+            new Objective("timeToFirstWrite", "time to first write", 1000, HOUR),
+            new Objective("spuriousPerDay", "spurious elections", 1, 1_000_000),
+            new Objective("writeFactor", "write latency", 1, 1_000_000));
+
+    @TempDir
+    private Path folder;
+
+    /** Each pair of digits is the exit code with an objective's strict and loose limit, in the order above. */
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"timeouts, 30 00 22 30 30 20 30", "products, 30 00 22 30 30 20 20",
+            "lost-writes, 11 11 11 11 11 11 11", "leaderless, 30 00 22 22 30 22 20"})
+    void storedRuns(String name, String exitCodes) throws IOException {
+        assertThat(exitCodes(RunReader.read(STORED.resolve(name)))).isEqualTo(exitCodes);
+    }
+
+    @Tag("long")
+    @Test
+    void aClusterThatCannotKeepItsLeader() throws IOException {
+        Finished run = simulate(new ByteArrayOutputStream(), "regions", "us-eu-ap", "timeouts", "50-100", "suites",
+                "ElectionFrequency");
+        assertThat(exitCodes(run.analysis().run())).isEqualTo("22 22 22 22 22 30 22");
+    }
+
+    @Test
+    void aRevocationThatComesLate() throws IOException {
+        Run run = RunReader.read(STORED.resolve("leaderless"));
+        TrialRecord trial = run.trials().stream().filter(one -> one.kind() == TrialKind.WRITES).findFirst()
+                .orElseThrow();
+        String client = run.header().worlds().get(0).clients().get(0);
+        List<Access> uses = new ArrayList<>();
+        for (Access.Answer answer : List.of(Access.Answer.HONOURED, Access.Answer.WITHDRAWN, Access.Answer.HONOURED,
+                Access.Answer.REFUSED)) {
+            long sent = trial.t() + uses.size() * 100_000_000L;
+            uses.add(new Access(sent, trial.cluster(), trial.trial(), "token-1", client, 0, sent + 1, answer));
+        }
+        assertThat(exitCodes(run.withAccesses(uses), Safety.of(run), OBJECTIVES.get(2))).isEqualTo("30");
+    }
+
+    @Test
+    void aLiveRunNamesTheMissedRtoAndWarnsOfWhatItCannotMeasure() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Finished run = simulate(out, "objective.rto", "100ms", "objective.enforce", "on", "objective.writeFactor", "3");
+        String console = out.toString(StandardCharsets.UTF_8);
+        assertThat(run.exit()).isEqualTo(ExitCode.OBJECTIVE_MISSED);
+        assertThat(console).containsSubsequence("cannot measure -Dobjective.writeFactor", "trials run",
+                "Misses an objective", "missed in 6 of 6 trials").doesNotContain("measure -Dobjective.rto");
+        assertStatusesAgree(run.directory(), console);
+    }
+
+    private Finished simulate(ByteArrayOutputStream out, String... more) throws IOException {
+        Map<String, String> properties = new HashMap<>(Map.of("cluster", "simulated", "regions", "single-zone",
+                "timeouts", "800-1200", "suites", "TimeToLeader,ElectionFrequency", "faults", "kill", "trials", "6",
+                "twin", "off", "author", "A"));
+        for (int i = 0; i < more.length; i += 2) {
+            properties.put(more[i], more[i + 1]);
+        }
+        return new Experiment(new RunProperties(properties).run(1), new PrintStream(out, true, StandardCharsets.UTF_8))
+                .run(folder.resolve("runs"));
+    }
+
+    private String exitCodes(Run run) throws IOException {
+        Safety safety = Safety.of(run);
+        List<String> codes = new ArrayList<>();
+        for (Objective objective : OBJECTIVES) {
+            codes.add(exitCodes(run, safety, objective));
+        }
+        return String.join(" ", codes);
+    }
+
+    private String exitCodes(Run run, Safety safety, Objective objective) throws IOException {
+        StringBuilder codes = new StringBuilder();
+        new RecordInputs("A", "", List.of()).write(folder);
+        for (long limit : List.of(objective.strict, objective.loose)) {
+            ObjectNode header = (ObjectNode) JSON.readTree(run.directory().resolve("run.json").toFile());
+            header.putObject("objectives").put(objective.key, limit).put("enforce", 1);
+            JSON.writeValue(folder.resolve("run.json").toFile(), header);
+            Analysis analysis = Analysis.of(run.withHeader(RunReader.header(folder)), safety);
+            String console = Summary.ending(analysis, Report.write(analysis, folder));
+            int exit = ExitCode.of(analysis, false).code();
+            assertStatusesAgree(folder, console);
+            assertObjectiveAgrees(objective, exit, console);
+            codes.append(exit);
+        }
+        return codes.toString();
+    }
+
+    private void assertObjectiveAgrees(Objective objective, int exit, String console) throws IOException {
+        List<String> outcomes = JSON.readTree(folder.resolve("metrics.json").toFile()).findParents("criterion").stream()
+                .filter(one -> one.get("criterion").asText().equals(objective.key) && one.get("chosen").asBoolean())
+                .map(one -> one.get("outcome").asText().replace('_', ' ')).toList();
+        assertThat(outcomes).isNotEmpty();
+        boolean missed = outcomes.contains("missed");
+        boolean open = outcomes.contains("undecided") || outcomes.contains("not measured");
+        String junit = Files.readString(folder.resolve("junit.xml")).toLowerCase(Locale.ROOT);
+        assertThat(exit).as(console).isEqualTo(junit.contains("safety violation") ? 1 : missed ? 3 : open ? 2 : 0);
+        assertThat(junit.contains("<failure")).as(junit).isEqualTo(exit == 1 || exit == 3);
+        for (String outcome : List.of("missed", "undecided", "not measured")) {
+            boolean expected = outcomes.contains(outcome);
+            Pattern named = Pattern.compile(objective.name + " (≤ |<= )?[\\d.,]+( \\S+){0,2}? " + outcome);
+            outputs(folder, console)
+                    .forEach((file, text) -> assertThat(named.matcher(text.toLowerCase(Locale.ROOT)).find())
+                            .as("%s says %s: %s", file, named, console).isEqualTo(expected));
+            assertThat(junit.contains((outcome.equals("missed") ? "<failure" : "<error") + " message=\"objective "
+                    + outcome + ": " + objective.name) || exit == 1 && expected).as(junit).isEqualTo(expected);
+        }
+        assertThat(JSON.readTree(folder.resolve("findings.json").toFile()).findValuesAsText("title").stream()
+                .anyMatch(title -> title.matches("(?i)" + objective.name + ".* missed.*|Revoked token accepted.*")
+                        || missed && objective.key.equals("rpo") && title.startsWith("Lost writes")))
+                .as("a finding for " + objective.key).isEqualTo(missed);
+    }
+
+    /** Each output names the status of every configuration, and no other status. */
+    private static void assertStatusesAgree(Path run, String console) throws IOException {
+        List<JsonNode> cells = JSON.readTree(run.resolve("metrics.json").toFile()).get("cells").valueStream().toList();
+        List<String> rows = Files.readAllLines(run.resolve("summary.csv"));
+        Set<String> all = new HashSet<>();
+        Set<String> assessed = new HashSet<>();
+        for (int i = 0; i < cells.size(); i++) {
+            String status = cells.get(i).get("status").asText();
+            assertThat(rows.get(i + 1)).contains("," + status + ",");
+            all.add(LABELS.get(status));
+            if (!cells.get(i).get("protection").asText().equals("none")) {
+                assessed.add(LABELS.get(status));
+            }
+        }
+        Map<String, String> outputs = outputs(run, console);
+        outputs.put("junit.xml", Files.readString(run.resolve("junit.xml")));
+        Pattern label = Pattern.compile("\\b(" + String.join("|", LABELS.values()) + ")\\b(?! if | Invalid| \\(95)");
+        outputs.forEach((file, text) -> assertThat(label.matcher(text).results().map(found -> found.group(1)).toList())
+                .as("%s: %s", file, console).containsAll(assessed).isSubsetOf(all));
+    }
+
+    /** Returns the plain text of the console and of each page, without the legend and the single safety checks. */
+    private static Map<String, String> outputs(Path run, String console) throws IOException {
+        Map<String, String> outputs = new TreeMap<>(Map.of("console", console));
+        for (String page : List.of(Report.PAGE, Report.DECISION, Report.RECORD, "report.md")) {
+            if (!page.equals(Report.DECISION) || Files.exists(run.resolve(page))) {
+                outputs.put(page, Files.readString(run.resolve(page))
+                        .replaceAll("(?s)Symbols\".*?</table| id=\"safety\".*?</section", "")
+                        .replaceAll("<[^>]*>", " "));
+            }
+        }
+        outputs.replaceAll((file, text) -> text.replaceAll("[\\s\\u00a0]+", " "));
+        return outputs;
+    }
+}
