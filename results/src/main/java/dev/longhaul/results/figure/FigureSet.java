@@ -201,6 +201,7 @@ public final class FigureSet {
                         .with("by leader polls every 100 ms"))
                 .orElseGet(() -> choice.stream().allMatch(Choice::seenToLead)
                         ? FigureValue.of(twoLeaders().stale(), twoLeaders().trials())
+                                .with(twoLeaders().stale().isEmpty() ? "" : "stale leader")
                         : FigureValue.NONE);
     }
 

@@ -47,7 +47,7 @@ class FirstScreenTest {
         assertEquals(3, screen.split("Recommended", -1).length - 1, screen);
         assertTrue(screen.contains("△ Fragile A 75 ms pause"), screen);
         assertTrue(screen.contains("simulated p99"), screen);
-        assertTrue(screen.contains("✓ Time to first write ≤ 10 s met"), screen);
+        assertTrue(screen.contains("○ Time to first write ≤ 10 s met"), screen);
         assertTrue(screen.contains("? Spurious elections ≤ 1 per day undecided in three-az"), screen);
     }
 
@@ -109,6 +109,15 @@ class FirstScreenTest {
         assertTrue(screen.contains("Longest write downtime 6.03 s, in us"), screen);
         assertTrue(screen.contains("eu 20 ms 20 ms n = 16 0 us 6.03 s 30 ms n = 4 12"), screen);
         assertFalse(screen.contains("recommend"), screen);
+    }
+
+    @Test
+    void theReportOfAFailedTestGivesNoVerdictOfItsOwn() {
+        Facts facts = new Facts(Analysis.of(new Drill().trial(TrialKind.SCHEDULE)
+                .write("eu", 1100, 1200, Operation.Outcome.OK).readBack("eu", 1300, 1310).run()));
+        assertTrue(new RunReport(facts, Optional.empty()).page().html().contains("Provisional pass"));
+        assertFalse(new RunReport(facts, Optional.of(new FailedTest("A.b", "AssertionError"))).page().html()
+                .contains("Provisional pass"));
     }
 
     @Test

@@ -39,7 +39,7 @@ public final class RunReport {
         if (!ScenarioFigures.onlySchedules(facts.analysis)) {
             page.section("schedules", "Schedules").table("Schedules", ScenarioSummary.table(facts));
         }
-        ReportSections.addTo(page, facts);
+        ReportSections.addTo(page, facts, test.isEmpty());
         return page;
     }
 

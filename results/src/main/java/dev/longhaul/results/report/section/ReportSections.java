@@ -13,8 +13,8 @@ public final class ReportSections {
     private ReportSections() {
     }
 
-    /** Adds all sections, from Faults to Method. */
-    public static void addTo(Document page, Facts facts) {
+    /** Adds all sections, from Faults to Method. A failed test is not {@code judged}: its assertion was the judge. */
+    public static void addTo(Document page, Facts facts, boolean judged) {
         Configurations all = new Configurations(facts, true);
         new FaultsSection(all).write(page.section("faults", "Faults"));
         // The next sections assume that all nodes are alike and that the leader is known, unlike in a Compose project.
@@ -30,7 +30,7 @@ public final class ReportSections {
         new SimulationSection(run).write(page.section("simulation", "Simulation"));
         Section method = page.section("method", "Method");
         new FigureList(all).write(method.details("figures", "All figures"));
-        new VerdictsAndTrials(all).write(method);
+        new VerdictsAndTrials(all).write(method, judged);
         new TestSetup(facts, false).write(method);
     }
 

@@ -25,9 +25,11 @@ import java.util.stream.Stream;
 
 /** The first half of Method: how each verdict came about, and which trials count. */
 record VerdictsAndTrials(Configurations run) {
-    void write(Section method) {
-        verdicts(method.details("verdicts", "Verdicts and symbols"));
-        objectives(method.details("objectives", "Objectives"));
+    void write(Section method, boolean judged) {
+        if (judged) {
+            verdicts(method.details("verdicts", "Verdicts and symbols"));
+            objectives(method.details("objectives", "Objectives"));
+        }
         method.details("trials", "Trials planned and run").table("Trials planned and run", trials());
         excluded(method);
     }
