@@ -7,6 +7,8 @@ import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.TrialKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,6 +64,16 @@ class ComposeFileIT {
                 Map.of(TrialKind.KILL, 4, TrialKind.CUT_OFF, 5, TrialKind.REGION_LOSS, 3, TrialKind.WRITES, 1));
         assertThat(run.budget()).isEqualTo(RunConfig.NO_BUDGET);
         assertThat(run.systems().get(0).compose().orElseThrow().stack().jobs()).hasToString("[certs]");
+    }
+
+    @Test
+    void theFileOfAReleasedRunStillGivesItsPlan() throws IOException {
+        Path stored = Path.of("../results/src/test/resources/stored-runs/compose");
+        RunHeader released = RunReader.header(stored);
+        RunConfig run = new RunProperties(Map.of()).scenario(stored.resolve("longhaul.yaml"), 1);
+
+        assertThat(Plan.of(run).cells().get(0).cell()).isEqualTo(released.cells().get(0).cell());
+        assertThat(run.systems().get(0).services()).isEqualTo(released.systems().get(0).services());
     }
 
     @Test
