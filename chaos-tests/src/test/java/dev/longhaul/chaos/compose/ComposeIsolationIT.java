@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 
-/** What a Compose project can and cannot do to its surroundings. {@code .ci/full compose} runs this class. */
-@Tag("acceptance")
+/** What a Compose project can and cannot do to its surroundings. {@code .ci/full compose} runs all cases. */
+@Tag("long")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ComposeIsolationIT {
     private static final String SECRET = "s3cret-from-env-file";
@@ -77,8 +77,16 @@ class ComposeIsolationIT {
                 () -> cluster.runtime().exec(node, List.of("bash", "-c", script), WAIT));
     }
 
+    private static void assertPartitionBlocks(RealCluster cluster, String host) {
+        String ping = "timeout 2 valkey-cli -h " + host + " ping";
+        Effect partition = cluster.apply(new Fault.CutOff(Target.node(1)));
+        assertThat(shell(cluster, 1, ping).printed()).isEmpty();
+        cluster.heal(partition);
+        Awaitility.await().atMost(WAIT).until(() -> shell(cluster, 1, ping).printed().equals("PONG\n"));
+    }
+
     @Test
-    void theUsersDataStaysUntouchedAndSecretsStayHidden() throws IOException {
+    void theUsersDataStaysUntouchedSecretsStayHiddenAndPartitionsHold() throws IOException {
         DockerClient engine = DockerClientFactory.lazyClient();
         Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("note"), "original");
         Files.writeString(folder.resolve("single"), "original");
@@ -100,6 +108,7 @@ class ComposeIsolationIT {
                 """.replace("MINE", mine), FILE, cluster -> {
             assertThat(shell(cluster, 0, "cat /d/note /single").printed()).isEqualTo("original prepared\nchanged\n");
             assertThat(shell(cluster, 1, "valkey-cli -h " + mine + " ping").printed()).contains("PONG");
+            assertPartitionBlocks(cluster, mine);
             assertThat(engine.listVolumesCmd().exec().getVolumes()).noneMatch(one -> one.getName().equals(mine));
             assertThat(engine.listContainersCmd().withNameFilter(List.of(mine)).exec()).isEmpty();
             assertThat(engine.listContainersCmd().withLabelFilter(Map.of(Engine.LABEL, cluster.backend().label()))
@@ -115,6 +124,7 @@ class ComposeIsolationIT {
         assertThat(engine.listVolumesCmd().exec().getVolumes()).hasSizeLessThanOrEqualTo(volumes);
     }
 
+    @Tag("acceptance")
     @Test
     void linksApplyInEveryNetworkAndOnlyCrashesRestart() throws IOException {
         withCluster("""
@@ -156,16 +166,19 @@ class ComposeIsolationIT {
                 """.formatted(peer), file, cluster -> {})).hasMessageContainingAll(message);
     }
 
+    @Tag("acceptance")
     @Test
     void storageThatCarriesDataBetweenRegionsYieldsNoFigures() {
         refuses("volumes: ['data:/seen:ro']", FILE, "share the file /data/appendonlydir", "shared: [/data]");
     }
 
+    @Tag("acceptance")
     @Test
     void aServiceThatExitsIsNamed() {
         refuses("command: [echo, bye]", FILE, "the service peer exited before the first fault", "bye");
     }
 
+    @Tag("acceptance")
     @Test
     void aWrongReadIsBlamedOnTheFile() {
         refuses("init: true", FILE.replace("get ${key}", "get other-${key}"), "longhaul.yaml:6:1: read:",
