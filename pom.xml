@@ -410,8 +410,8 @@
 
   <profiles>
     <profile>
-      <!-- `mvn verify` runs each kind of test within five minutes on two cores. -Dlong=true, which .ci/run sets, adds the tests tagged
-           "long". Tag a test that takes more than about 3 s, unless it is the only test of its kind. -->
+      <!-- `mvn verify` runs each kind of test within five minutes on two cores. -Dlong=true adds the tests tagged
+           "long" or "extended". CONTRIBUTING.md explains the tags. -->
       <id>short</id>
       <activation>
         <property>
@@ -420,7 +420,7 @@
         </property>
       </activation>
       <properties>
-        <leftOut>long,acceptance</leftOut>
+        <leftOut>long,extended,acceptance</leftOut>
       </properties>
     </profile>
     <profile>

@@ -140,7 +140,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The property configures ChurnIT, which is tagged "long". -->
+      <!-- The property configures ChurnIT, which is tagged "extended". -->
       <id>churn</id>
       <activation>
         <property><name>longhaul.churn</name></property>

@@ -135,7 +135,7 @@
 
   <profiles>
     <profile>
-      <!-- A run against another server includes DeviationsTest, which is tagged "long". -->
+      <!-- A run against another server includes DeviationsTest, which is tagged "extended". -->
       <id>link-server</id>
       <activation>
         <property><name>links.server</name></property>

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Processes that are killed, paused, removed and taken in again while clients count and the log is compacted: each step of a count is there once, whatever
  * happened. {@code -Dlonghaul.churn=1000} for a longer run; {@code -Dlonghaul.seed=} repeats what is done to whom.
  */
-@Tag("long")
+@Tag("extended")
 class ChurnIT {
     private static final int FIRST = 3;
     private static final int NODES = 5;

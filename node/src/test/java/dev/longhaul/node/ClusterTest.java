@@ -102,7 +102,7 @@ class ClusterTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aNodeWithOtherMembersIsToldThatAllNeedTheSame() throws IOException {
         List<String> said = new CopyOnWriteArrayList<>();
@@ -323,7 +323,7 @@ class ClusterTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aDistanceThatTheTimeoutsDoNotFitIsSaid() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 2, "--election-timeout", "40-80")) {

@@ -62,6 +62,7 @@ class FaultInjectionIT {
         return Long.parseLong(send("GET", "/status").body().replaceAll(".*\"current_term\":([0-9]+).*", "$1"));
     }
 
+    @Tag("extended")
     @Test
     void aFullDiskEndsItAtItsNextWriteAsARealOneWould() throws IOException {
         start();

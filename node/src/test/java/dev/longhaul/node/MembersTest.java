@@ -86,7 +86,7 @@ class MembersTest {
     }
 
     /** Its log ends before the new member was added: it does not know where that is. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aNodeThatWasAwayFollowsALeaderThatItDoesNotKnow() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, FLAGS)) {
@@ -112,7 +112,7 @@ class MembersTest {
     }
 
     /** The others know it for no member when they have the entry, and must answer it all the same. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aLeaderThatRemovesItselfHearsThatItIsDone() throws IOException {
         try (LocalNodes nodes = new LocalNodes(temporary, 3, "--election-timeout", "8000-9000", "--heartbeat", "200")) {

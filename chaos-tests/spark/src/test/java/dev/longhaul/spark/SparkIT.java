@@ -94,6 +94,7 @@ class SparkIT {
         assertSame("two");
     }
 
+    @Tag("extended")
     @Test
     void aKilledDriverGoesOnAndALostExecutorCostsItsCellsASecondRun() throws Exception {
         Process first = cluster.submit("first", "sweep", "sweep.yaml", "--out", "killed");
@@ -114,6 +115,7 @@ class SparkIT {
         assertTrue(told.contains(before + " already finished") && told.contains("Lost executor"), told);
     }
 
+    @Tag("extended")
     @Test
     void theFuzzerPlaysTheSameSeeds() throws Exception {
         Process fuzz = cluster.submit("fuzz", "fuzz", "--seeds", "250", "--from", "7");

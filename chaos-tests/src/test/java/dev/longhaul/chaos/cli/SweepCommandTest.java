@@ -117,7 +117,7 @@ class SweepCommandTest {
         assertFalse(rows.get(0).containsKey("bridge_p50_ms"), "a bridge has no time to the next leader");
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aSweepThatIsKilledGoesOnAndComesToTheSameBytes() throws IOException, InterruptedException {
         String text = GRID.replace("most: 4", "most: 40");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Containers behind the real Toxiproxy. */
-@Tag("long")
+@Tag("extended")
 class ContainerLinkFaultsIT extends LinkFaultContract {
     @Override
     Backend backend() {

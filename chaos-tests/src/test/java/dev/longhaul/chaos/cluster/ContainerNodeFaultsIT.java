@@ -3,7 +3,7 @@ package dev.longhaul.chaos.cluster;
 import org.junit.jupiter.api.Tag;
 
 /** Containers. */
-@Tag("long")
+@Tag("extended")
 class ContainerNodeFaultsIT extends NodeFaultContract {
     @Override
     Backend backend() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Unmodified products in the nodes' place, under the same links, faults and clients. */
-@Tag("long")
+@Tag("extended")
 @Timeout(300)
 class DescribedClusterIT {
     private static final long SECOND = 1_000_000_000;

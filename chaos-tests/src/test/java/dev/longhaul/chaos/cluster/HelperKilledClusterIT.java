@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Built-in nodes on an engine in a VM, as on macOS: the helpers in their pods send all signals. */
-@Tag("long")
+@Tag("extended")
 class HelperKilledClusterIT extends ClusterContract {
     @Override
     Backend backend() {

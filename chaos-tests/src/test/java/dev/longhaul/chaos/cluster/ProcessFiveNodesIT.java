@@ -3,7 +3,7 @@ package dev.longhaul.chaos.cluster;
 import org.junit.jupiter.api.Tag;
 
 /** Real processes. */
-@Tag("long")
+@Tag("extended")
 class ProcessFiveNodesIT extends FiveNodesContract {
     @Override
     Backend backend() {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Whether figures of described systems can be believed: Longhaul's own node, of which its event feed tells the truth, is described by its log alone,
  * and each leadership has to be found at the moment that the feed has, within the error that is stated.
  */
-@Tag("long")
+@Tag("extended")
 @Timeout(240)
 class StrangerIT {
     private static final long SECOND = 1_000_000_000;

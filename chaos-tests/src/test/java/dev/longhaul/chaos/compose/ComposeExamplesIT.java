@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the three examples side by side, with one short kill each. */
+/** Runs the three examples, with one short kill each. */
 @Tag("long")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ComposeExamplesIT {
@@ -27,7 +27,7 @@ class ComposeExamplesIT {
     private Path folder;
 
     /** Copies an example, with another service as the first target and a shorter wait. */
-    private String example(String name, String first, String failover) throws IOException {
+    private String example(String name, String first, String failover, String variables) throws IOException {
         Path copy = Files.createDirectory(folder.resolve(name));
         try (Stream<Path> files = Files.list(Path.of("compose", name))) {
             for (Path file : files.toList()) {
@@ -35,29 +35,45 @@ class ComposeExamplesIT {
             }
         }
         Path file = copy.resolve("longhaul.yaml");
-        String base = Containers.system("postgres-standby").images().get(0);
         Files.writeString(file, Files.readString(file).replaceFirst("failover: .*", "failover: " + failover)
                 .replaceFirst("(us-east-1: \\[)(\\w+), " + first, "$1" + first + ", $2")
-                + "variables: {POSTGRES_IMAGE: '" + base + "'}\n");
+                + variables);
         Containers.requireImages(SystemFiles.load(file.toString()).processes().stream()
                 .filter(kind -> kind.images().size() > 1).toList());
         return file.toString();
     }
 
+    private Analysis killOnce(String... systems) throws IOException {
+        RunConfig run = new RunProperties(Map.of("systems", String.join(",", systems), "suites", "TimeToLeader",
+                "faults", "kill", "trials", "1", "concurrency", "3", "client.rate", "2", "client.keys", "4",
+                "client.timeout", "5s")).run(1);
+        return new Experiment(run, System.out).run(folder.resolve("runs")).analysis();
+    }
+
+    /** A busy host may invalidate a trial's timing, but does not change whether the clients were served. */
+    private static void assertOutcomes(Analysis analysis, String... outcomes) {
+        assertThat(analysis.trials()).extracting(one -> one.trial().cell().system() + " " + one.trial().outcome())
+                .containsOnly(outcomes);
+    }
+
+    @Test
+    void valkeySurvivesAKill() throws IOException {
+        Containers.requireCompose();
+
+        assertOutcomes(killOnce(example("valkey", "valkey1", "8 s", "")), "valkey-sentinel OK");
+    }
+
+    @Tag("extended")
     @Test
     void clientsShowWhichKillsAClusterSurvives() throws IOException {
         Containers.requireCompose();
-        String systems = String.join(",", example("patroni", "etcd1", "4 s"), example("openbao", "haproxy", "2 s"),
-                example("valkey", "valkey1", "8 s"));
-        RunConfig run = new RunProperties(Map.of("systems", systems, "suites", "TimeToLeader", "faults", "kill",
-                "trials", "1", "concurrency", "3", "client.rate", "2", "client.keys", "4", "client.timeout", "5s"))
-                .run(1);
+        String base = Containers.system("postgres-standby").images().get(0);
 
-        Analysis analysis = new Experiment(run, System.out).run(folder.resolve("runs")).analysis();
+        Analysis analysis = killOnce(
+                example("patroni", "etcd1", "4 s", "variables: {POSTGRES_IMAGE: '" + base + "'}\n"),
+                example("openbao", "haproxy", "2 s", ""));
 
-        // A busy host may invalidate a trial's timing, but does not change whether the clients were served.
-        assertThat(analysis.trials()).extracting(one -> one.trial().cell().system() + " " + one.trial().outcome())
-                .containsOnly("openbao-haproxy CENSORED", "patroni-haproxy OK", "valkey-sentinel OK");
+        assertOutcomes(analysis, "openbao-haproxy CENSORED", "patroni-haproxy OK");
         assertThat(analysis.run().header().systems().get(0).services()).contains("haproxy-3");
     }
 }

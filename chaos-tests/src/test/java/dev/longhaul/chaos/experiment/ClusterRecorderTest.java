@@ -36,7 +36,7 @@ class ClusterRecorderTest {
     }
 
     /** Each trial's line is that of a flight that has heard of all before, and the memory that it takes does not grow from trial to trial. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aLongRunIsToldTrialByTrialFromWhatIsLeftOfTheTrialsBefore() throws IOException {
         Run run = chaos();
@@ -85,7 +85,7 @@ class ClusterRecorderTest {
     }
 
     /** Ten thousand operations a second for minutes: what is under way is in memory, and nothing of what was. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     @Timeout(120)
     void aMillionOperationsAreRecordedInASmallHeap() throws IOException, InterruptedException {

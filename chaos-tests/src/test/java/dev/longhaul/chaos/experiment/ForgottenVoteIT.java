@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A vote that is not on disk, on real processes: a voter ends between its vote and the first entry of the leader whom it elected, and comes back
  * to a candidate of the same term. Two leaders in one term have to be seen. No schedule can time that by the clock, so the test goes by events.
  */
-@Tag("long")
+@Tag("extended")
 @Timeout(300)
 @NeedsLinux
 class ForgottenVoteIT {

@@ -47,6 +47,7 @@ class HostileNodesIT {
         assertTrue(all.contains(what), all);
     }
 
+    @Tag("extended")
     @Test
     void aNodeThatPrintsWithoutEndIsMeasuredAllTheSame() throws IOException {
         Finished finished = run(BrokenNode.of("prints-without-end", "dev/longhaul/node/Main.java",
@@ -66,6 +67,7 @@ class HostileNodesIT {
         assertEquals(1, finished.analysis().trials().size());
     }
 
+    @Tag("extended")
     @Test
     void aNodeThatAnswersNoClientEndsTheTrialAndNotTheRun() throws IOException {
         Finished finished = run(BrokenNode.of("answers-no-client", "dev/longhaul/node/RestApi.java",
@@ -79,6 +81,7 @@ class HostileNodesIT {
         assertTold(repeated ? "2/2 trials" : "Not enough data");
     }
 
+    @Tag("extended")
     @Test
     void aNodeWhoseEventsAreGarbageFailsTheRunByName() throws IOException {
         Finished finished = run(BrokenNode.of("sends-garbage", "dev/longhaul/node/NodeFacts.java",

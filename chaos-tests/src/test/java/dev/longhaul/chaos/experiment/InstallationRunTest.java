@@ -121,7 +121,7 @@ class InstallationRunTest {
         assertFalse(Files.exists(folder.resolve("n0")), "it is left as it was");
     }
 
-    @Tag("long")
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"value: body | value: /value | get.answers[1].value",
             "{/state: Leader} | {/state: Leading} | status.answers[2]",
@@ -144,7 +144,7 @@ class InstallationRunTest {
     }
 
     /** Also with one seed: what the first run has left would else pass for what the second one has lost, or never wrote. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aSecondRunHasKeysAndValuesOfItsOwn() throws IOException {
         RunProperties properties = properties("kill: {begin: touch $LONGHAUL_NODE, end: rm $LONGHAUL_NODE}", "kill");

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @NeedsLinux
 class KilledHarnessIT {
-    private static final int KILLS = Boolean.getBoolean("long") ? 3 : 1;
     /** Milliseconds after its directory was there: beyond the measurement of the links, the start of the nodes and the calibration. */
     private static final int LATEST = 8000;
 
@@ -44,9 +43,19 @@ class KilledHarnessIT {
     @Tag("long")
     @Test
     void aKilledRunLeavesADirectoryThatIsReadAndJudgedAndNothingElse() throws Exception {
+        killRuns(0, 1);
+    }
+
+    @Tag("extended")
+    @Test
+    void aRunKilledAtARandomTimeLeavesOnlyItsDirectory() throws Exception {
+        killRuns(1, 3);
+    }
+
+    private void killRuns(int from, int to) throws Exception {
         long seed = System.nanoTime();
         Random random = new Random(seed);
-        for (int kill = 0; kill < KILLS; kill++) {
+        for (int kill = from; kill < to; kill++) {
             Path runs = folder.resolve("runs" + kill);
             // the first while clients are at work, whatever chance says
             int after = kill == 0 ? 0 : random.nextInt(LATEST);

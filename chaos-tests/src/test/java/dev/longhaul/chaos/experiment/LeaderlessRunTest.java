@@ -113,6 +113,7 @@ class LeaderlessRunTest {
                 .map(Operation::client).collect(Collectors.toSet());
     }
 
+    @Tag("extended")
     @Test
     void aFaultThatLeavesNobodyServedIsToldAsSuch() throws IOException {
         Run run = run(

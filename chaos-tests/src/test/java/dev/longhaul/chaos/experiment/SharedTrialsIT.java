@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several etcd clusters share the trials of one configuration, and cover every leader region. */
-@Tag("long")
+@Tag("extended")
 @Timeout(300)
 class SharedTrialsIT {
     @Test

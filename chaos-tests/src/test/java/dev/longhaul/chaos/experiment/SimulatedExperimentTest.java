@@ -51,7 +51,7 @@ class SimulatedExperimentTest {
         return all.toString();
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void everyTrialOfTheDefaultMatrixRuns() throws IOException {
         Finished finished = run(Map.of("seed", "1"));

@@ -83,6 +83,7 @@ class OtherSystemIT {
                 LinkKind.of(RunReader.header(runs.resolve(Product.class.getName()).resolve("isHeldToTheSame"))));
     }
 
+    @Tag("extended")
     @Test
     void itsLeaderIsKnownAndLonghaulsClientsSpeakToIt() throws IOException {
         Files.writeString(Path.of(DESCRIPTOR),

@@ -46,7 +46,7 @@ class OwnTestIT {
                 .filter(process -> process.info().command().orElse("").endsWith("/java"));
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void theExampleHolds() throws Exception {
         Class<?> example = Class.forName(ExampleTest.EXAMPLE);
@@ -83,7 +83,7 @@ class OwnTestIT {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aTestThatRunsOutOfTimeLeavesNothingRunning() throws IOException {
         Throwable seen = new Kit(Lasts.class, runs).failure().orElseThrow();
@@ -115,13 +115,13 @@ class OwnTestIT {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aBuildThatIsInterruptedLeavesNothingRunningAndARunThatSaysSo() throws Exception {
         assertEquals("interrupted", statusAfter("INT"));
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aBuildThatIsKilledLeavesNothingRunning() throws Exception {
         assertEquals("running", statusAfter("KILL"));

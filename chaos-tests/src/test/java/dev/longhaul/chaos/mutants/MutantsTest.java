@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +43,19 @@ class MutantsTest {
         return new MutantFolder(SOURCES.mutants()).all();
     }
 
+    static List<Mutant> everyTenthMutant() throws IOException {
+        List<Mutant> all = mutants();
+        return IntStream.range(0, all.size()).filter(index -> index % 10 == 0).mapToObj(all::get).toList();
+    }
+
     @Tag("long")
+    @ParameterizedTest
+    @MethodSource("everyTenthMutant")
+    void aSampleOfTheMutantsIsCaught(Mutant mutant) throws IOException {
+        aMutantIsCaughtWhereItWasCaughtBefore(mutant);
+    }
+
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("mutants")
     void aMutantIsCaughtWhereItWasCaughtBefore(Mutant mutant) throws IOException {
@@ -52,7 +65,7 @@ class MutantsTest {
         assertEquals(mutant.caught(), Fuzzing.of(compiler.compile(mutant)).search(seed, 1, LONG_ENOUGH));
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void nothingIsCaughtInTheCoreAsItIs() throws IOException {
         Fuzzing core = Fuzzing.of(Map.of());

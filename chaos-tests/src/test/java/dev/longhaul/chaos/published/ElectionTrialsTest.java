@@ -37,7 +37,7 @@ class ElectionTrialsTest {
                 0.02 * fresh.mean());
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void anElectionWithoutRandomnessIsGivenUp() throws InterruptedException {
         SetUp alike = new SetUp(3, 0, new Timeouts(100 * MS, 100 * MS, 50 * MS), MS, MS, DiskModel.OFF, false, false,

@@ -18,7 +18,7 @@ class TheoryTest {
     private static final String RATES = "n,failed,available,l,split_vote_prob\n";
     private static final String TIMES = "n,failed,one_way_ms,T_min_ms,T_max_ms\n";
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void firstTermsSplitAsOftenAsTheFormulaSays() throws InterruptedException {
         List<Theory> some = Theory.splitVotes(Theory.splitVoteTable()).stream()
@@ -30,7 +30,7 @@ class TheoryTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void timesWithoutALeaderAreOnAverageWhatTheFormulaSays() throws InterruptedException {
         List<Theory> some = Theory.expectedTimes(Theory.expectedTimeTable()).stream()

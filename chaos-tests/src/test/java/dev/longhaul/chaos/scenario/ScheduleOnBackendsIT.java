@@ -55,7 +55,7 @@ class ScheduleOnBackendsIT {
         assertPlayedAsSimulated("processes");
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void theSamePlanIsPlayedInVirtualTimeAndInContainers() {
         assertPlayedAsSimulated("containers");

@@ -128,7 +128,7 @@ class DrawnScheduleTest {
         assertEquals(26 + 3, others.size(), "rates and distributions");
     }
 
-    @Tag("long")
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(strings = {"single-zone", "us-eu-ap", "global-5"})
     void everyFaultOfChanceTakesEffectAndIsHealed(String name) {

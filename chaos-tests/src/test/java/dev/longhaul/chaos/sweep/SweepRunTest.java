@@ -43,6 +43,7 @@ class SweepRunTest {
         return new SweepRun(plan(TINY), threads, new PrintStream(told, true, StandardCharsets.UTF_8)).run(directory);
     }
 
+    @Tag("extended")
     @Test
     void theSameCellsComeOutOnAnyNumberOfThreads() throws Exception {
         Path one = folder.resolve("one");

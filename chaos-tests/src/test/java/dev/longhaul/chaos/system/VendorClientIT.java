@@ -86,6 +86,7 @@ class VendorClientIT {
         return ask("put", at(node, key).put("value", value)).path("is").asText();
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(strings = {"nats", "cassandra"})
     void aWriteThatReachesNoNodeWasCertainlyNotDone(String system) throws Exception {
@@ -99,6 +100,7 @@ class VendorClientIT {
         assertTrue(client.waitFor(2, TimeUnit.SECONDS), "it ends with its input");
     }
 
+    @Tag("extended")
     @Test
     void zooKeepersClientStartsWithTheFetchedLibrary() throws IOException {
         client("zookeeper", List.of(Ports.take()));

@@ -36,7 +36,7 @@ class StretchTest {
         return Stretch.of(extent).stream().map(stretch -> Twin.measure(WORLD, cell, extent, 5, stretch)).toList();
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void theStretchesOfACellComeTogetherToWhatItIsInOneGo() {
         Extent extent = extent(List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS), List.of("bridge"),

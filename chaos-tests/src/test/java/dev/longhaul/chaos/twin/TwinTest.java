@@ -70,7 +70,7 @@ class TwinTest {
     }
 
     /** Whoever leads after a cut-off sits elsewhere than who leads after a kill; over these distances that is half of the time to the next leader. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void leadersAreKilledAndCutOffInTurnAsInARealRun() {
         Extent both = new Extent(List.of(TrialKind.KILL, TrialKind.CUT_OFF), 60, 60, 0, 0.5, Clients.WORKING, 0, 1,
@@ -153,7 +153,7 @@ class TwinTest {
     }
 
     /** Every fault that a sweep may name, on five nodes. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void everyDisturbanceTakesEffectAndIsHealed() {
         World five = World.load("global-5");

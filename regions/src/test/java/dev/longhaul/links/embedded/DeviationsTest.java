@@ -61,6 +61,7 @@ class DeviationsTest {
         return names;
     }
 
+    @Tag("extended")
     @TestFactory
     Stream<DynamicNode> everyDeviationIsWhatThePageTells() throws Exception {
         List<DynamicNode> nodes = new ArrayList<>();

@@ -144,7 +144,7 @@ class TwinTest {
     }
 
     /** A run compares that many figures, and each cell of which this is said loses its verdict. */
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aTwinThatIsRightIsHardlyEverSaidToDisagree() {
         RandomGenerator random = new SplittableRandom(1);

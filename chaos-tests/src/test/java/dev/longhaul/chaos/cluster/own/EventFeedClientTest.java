@@ -72,7 +72,7 @@ class EventFeedClientTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aNodeThatAnswersAndDoesNotGreetIsWaitedForNoLongerThanABound() throws IOException {
         InetSocketAddress node = serveAndStay(HEAD);
@@ -81,7 +81,7 @@ class EventFeedClientTest {
         }
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void aLineThatIsBegunHasToEndWithinABound() throws IOException {
         InetSocketAddress node = serveAndStay(HEAD + "8\r\n{\"a\":1}\n\r\n8\r\n{\"b\"");

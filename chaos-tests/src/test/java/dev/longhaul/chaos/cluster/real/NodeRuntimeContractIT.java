@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What every {@link NodeRuntime} must do. The cases come from the registry, so a new runtime is tested at once. */
-@Tag("long")
+@Tag("extended")
 @Timeout(180)
 class NodeRuntimeContractIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
