@@ -1,0 +1,59 @@
+name: scheduled
+
+on:
+  schedule:
+    - cron: "17 3 * * 0"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+
+jobs:
+  full:
+    name: ${{ matrix.part }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      max-parallel: 4
+      matrix:
+        # The other parts need root on Debian (user, decision, podman4, podman5), need dedicated cores
+        # (processes, lease, advice, sysctls, router), or overlap with verify.yml (macos, jdk).
+        part:
+          - long
+          - toxiproxy
+          - data
+          - products
+          - consul
+          - valkey
+          - compose
+          - up
+          - roles
+          - proxy
+          - incidents
+          - mutants
+          - systems
+          - variants
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: .ci/full ${{ matrix.part }}
+        env:
+          OFFICIAL_IMAGES: "true"
+      - name: Upload the test reports and runs
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ matrix.part }}
+          path: |
+            **/target/*-reports/
+            results/runs/
