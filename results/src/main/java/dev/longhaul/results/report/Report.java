@@ -87,6 +87,7 @@ public final class Report {
         RunReport report = new RunReport(facts, failed);
         Document page = report.page();
         List<Picture> pictures = new ArrayList<>(page.pictures());
+        FailoverHeatMap.of(facts).ifPresent(pictures::add);
         files.put(PAGE, page.html());
         boolean compares = facts.products() && failed.isEmpty();
         if (compares || inputs.requested()) {

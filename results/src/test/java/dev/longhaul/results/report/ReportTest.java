@@ -61,6 +61,7 @@ class ReportTest {
     void everyPictureIsAFileWithItsOwnColours() {
         List<String> pictures = FILES.keySet().stream().filter(name -> name.startsWith("pictures/")).toList();
         assertTrue(pictures.contains("pictures/trade-picture.svg"), pictures.toString());
+        assertTrue(pictures.contains("pictures/heat-map.svg"), pictures.toString());
         for (String name : pictures) {
             String svg = FILES.get(name);
             assertTrue(svg.startsWith("<svg ") && svg.contains("--bg:") && svg.endsWith("</svg>"), name);
