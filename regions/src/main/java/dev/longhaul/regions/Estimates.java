@@ -29,9 +29,11 @@ final class Estimates {
     private static final int MANY_PINGS = 300;
     private static final int FEW_SPIKES = 10;
     private static final int MOST_NAMED_FILES = 3;
+    private static final String LOST = " of round trips lost, from ";
 
     private final Map<String, String> sources;
     private final List<String> nodes;
+    private final Matrix matrix;
     private final Map<RegionPair, Samples> used = new LinkedHashMap<>();
     private final Map<RegionPair, Variation> logs = new LinkedHashMap<>();
     private final List<String> notes;
@@ -39,6 +41,7 @@ final class Estimates {
     Estimates(Matrix matrix, List<String> nodes, List<String> clients, Map<String, String> sources) {
         this.sources = sources;
         this.nodes = nodes;
+        this.matrix = matrix;
         this.notes = new ArrayList<>(matrix.notes());
         for (RegionPair pair : World.pairs(nodes, clients)) {
             if (!pair.from().equals(pair.to())) {
@@ -140,6 +143,7 @@ final class Estimates {
         Map<RegionPair, Samples.Loss> counts = new LinkedHashMap<>();
         used.forEach((pair, samples) -> counts.put(pair, samples.loss()));
         counts.values().removeIf(loss -> loss.sent() == 0);
+        counts.keySet().removeIf(pair -> matrix.ignoresLoss(used.get(pair)));
         Map<RegionPair, Double> loss = new LinkedHashMap<>();
         DoubleSummaryStatistics percents = new DoubleSummaryStatistics();
         counts.forEach((pair, there) -> {
@@ -154,7 +158,7 @@ final class Estimates {
         });
         if (!loss.isEmpty()) {
             sources.put("loss",
-                    "measured: " + range(percents, "%") + " of round trips lost, from " + basis(counts.keySet()));
+                    "measured: " + range(percents, "%") + LOST + basis(counts.keySet()));
         } else if (hasLogs() && !counts.isEmpty()) {
             sources.put("loss", (counts.values().stream().allMatch(count -> count.sent() >= MANY_PINGS)
                     ? "measured: no loss in "
@@ -162,6 +166,11 @@ final class Estimates {
                     + basis(counts.keySet()));
         }
         return loss;
+    }
+
+    /** Whether {@link #loss} wrote this source. */
+    static boolean isMeasuredLoss(String source) {
+        return source.matches("measured: [^;]*%" + LOST + ".*");
     }
 
     /** For example "a.txt, b.txt (n = 3,600 per pair, over 1 h, starting 2026-03-02)". */

@@ -18,6 +18,7 @@ final class LossColumns {
     private static final double MOST_PACKETS = 1e12;
 
     private final Table table;
+    private final Matrix matrix;
     private final Optional<ColumnName> sent;
     private final Optional<ColumnName> received;
     private final Optional<ColumnName> loss;
@@ -25,7 +26,8 @@ final class LossColumns {
     private final boolean byCounts;
 
     /** Finds the columns among the given ones, unless the topology file names them. */
-    LossColumns(Table table, List<ColumnName> names) {
+    LossColumns(Table table, List<ColumnName> names, Matrix matrix) {
+        this.matrix = matrix;
         this.table = table;
         sent = table.named("sent").or(() -> first(names, name -> SENT.matcher(name.phrase()).matches()));
         received = table.named("received").or(() -> first(names, name -> RECEIVED.matcher(name.phrase()).matches()));
@@ -34,6 +36,7 @@ final class LossColumns {
                 .or(() -> losses.stream().findFirst());
         unit = table.file().option("lossUnit").or(() -> loss.flatMap(this::unitOf));
         byCounts = sent.isPresent() && received.isPresent() && table.named("loss").isEmpty();
+
     }
 
     static boolean isLoss(ColumnName name) {
@@ -69,6 +72,9 @@ final class LossColumns {
      * @param single whether the RTT column has single pings, as far as its name says
      */
     Sample sample(TableRow row, double seconds, double millis, boolean single) {
+        if (matrix.version() == ReaderVersion.RTTS_ONLY) {
+            return Sample.value(millis);
+        }
         double counted = sent.map(name -> number(row, name, MOST_PACKETS)).orElse(Double.NaN);
         double pings = counted > 0 ? counted : 1;
         double share = Double.isNaN(millis) ? 1 : isPresent() ? share(row, counted) : 0;
@@ -96,18 +102,21 @@ final class LossColumns {
             return number(row, name, 1);
         }
         double value = number(row, name, counted >= 0 && unit.isPresent() ? counted : MOST_PACKETS);
+        if (unit.isEmpty() && value > 0) {
+            matrix.ignoreLoss(table.file().label());
+            return ignore(row, name, "the column '" + name.text() + "' is ignored, because '" + field + "' can be a"
+                    + " percentage, a fraction or a number of packets. Rename the column to loss_pct or"
+                    + " loss_fraction. Or, with percent, fraction or packets as the UNIT, "
+                    + table.file().fix("lossUnit: UNIT"));
+        }
         if (!(value > 0)) {
             return value;
         }
-        if (unit.isEmpty()) {
-            throw table.file().error(row.line(), "cannot determine whether '" + field + "' in the column '"
-                    + name.text() + "' is a percentage, a fraction or a number of packets. Rename the column to"
-                    + " loss_pct or loss_fraction. Or, with percent, fraction or packets as the UNIT, "
-                    + table.file().fix("lossUnit: UNIT"));
-        }
         if (Double.isNaN(counted)) {
-            throw table.file().error(row.line(), "a number of lost packets needs the number of packets sent. To name"
-                    + " that column, " + table.file().fix("columns: {sent: NAME}"));
+            matrix.ignoreLoss(table.file().label());
+            return ignore(row, name, "the column '" + name.text() + "' is ignored, because a number of lost packets"
+                    + " needs the number of packets sent. To name that column, "
+                    + table.file().fix("columns: {sent: NAME}"));
         }
         return value / counted;
     }
@@ -124,8 +133,13 @@ final class LossColumns {
                         .filter(found -> found.fits(TableNumber.Mark.POINT))
                         .map(found -> found.value(TableNumber.Mark.POINT))
                 : table.number(field).map(found -> found.value(table.mark()));
-        return value.filter(found -> found >= 0 && found <= most).orElseThrow(() -> table.file().error(row.line(),
-                "invalid value '" + field + "' in the column '" + name.text() + "'. Use a number from 0 to "
-                        + (long) most + "."));
+        return value.filter(found -> found >= 0 && found <= most).orElseGet(() -> ignore(row, name,
+                "the invalid value '" + field + "' in the column '" + name.text() + "' is ignored, as are others like"
+                        + " it. Use a number from 0 to " + (long) most + "."));
+    }
+
+    private double ignore(TableRow row, ColumnName name, String warning) {
+        matrix.warn(table.file().label(), row.line(), name.text(), warning);
+        return Double.NaN;
     }
 }

@@ -1,6 +1,9 @@
 package dev.longhaul.regions;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +24,52 @@ final class Matrix {
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<String> regions = new LinkedHashSet<>();
     private final Map<RegionPair, Samples> pairs = new LinkedHashMap<>();
+    private final Map<RegionPair, Double> doubtful = new HashMap<>();
+    private final Map<String, String> warnings = new LinkedHashMap<>();
+    private final Set<String> withoutLoss = new HashSet<>();
+    private final ReaderVersion version;
     private long size;
+
+    Matrix(ReaderVersion version) {
+        this.version = version;
+    }
+
+    ReaderVersion version() {
+        return version;
+    }
+
+    /** Records a doubtful value. Only the first warning on a topic is kept, because a log may repeat it in each row. */
+    void warn(String file, int line, String topic, String message) {
+        warnings.putIfAbsent(file + ":" + topic, file + ":" + line + ": " + message);
+    }
+
+    Collection<String> warnings() {
+        return warnings.values();
+    }
+
+    /** Ignores all loss in a file whose loss column is unclear. Otherwise only that column's zeros would count. */
+    void ignoreLoss(String file) {
+        withoutLoss.add(file);
+    }
+
+    boolean ignoresLoss(Samples samples) {
+        return withoutLoss.containsAll(samples.files());
+    }
+
+    /** Records the RTT of a row that looks like a failed ping. It is used only if the pair has no other RTT. */
+    void addDoubtful(RegionPair sites, double millis) {
+        doubtful.putIfAbsent(pair(sites.from(), sites.to()), millis);
+    }
+
+    private void useDoubtful(String from, String to) {
+        Double millis = doubtful.get(pair(from, to));
+        samples(from, to).filter(failed -> millis != null && millis <= MOST_MILLIS).ifPresent(failed -> {
+            warn(failed.file(), failed.line(), from + " " + to, "the RTT of " + millis + " ms from " + from + " to "
+                    + to + " is used, but " + (millis == 0 ? "0" : "100% loss") + " usually marks a failed ping."
+                    + " Measure the pair again, or add it under 'roundTrips' in the topology file.");
+            pairs.put(pair(from, to), new Samples(failed.file(), failed.line(), false).add(Sample.value(millis)));
+        });
+    }
 
     void addFile(String file) {
         files.add(file);
@@ -112,6 +160,10 @@ final class Matrix {
 
     /** The pair's round trip: the mean of what both ends measured, or what the one did. */
     OptionalDouble roundTrip(String a, String b) {
+        if (Stream.concat(samples(a, b).stream(), samples(b, a).stream()).noneMatch(Samples::answered)) {
+            useDoubtful(a, b);
+            useDoubtful(b, a);
+        }
         List<Samples> both = Stream.concat(samples(a, b).stream(), samples(b, a).stream()).toList();
         int best = both.stream().mapToInt(Matrix::rank).max().orElse(0);
         return both.stream().filter(samples -> rank(samples) == best)

@@ -17,36 +17,62 @@ import java.util.stream.Stream;
  */
 final class MatrixReader {
     private static final int MOST_LINES = 1_000_000;
+    private static final int HEADER_LINES = 20;
 
     private final Table table;
+    private final Matrix matrix;
     private final MatrixFile file;
     private final RttValues values;
     private final Optional<ColumnName> time;
     private final LossColumns loss;
 
-    private MatrixReader(Table table, RttValues values) {
+    private MatrixReader(Table table, RttValues values, Matrix matrix) {
+        this.matrix = matrix;
         this.table = table;
         this.file = table.file();
         this.values = values;
         this.time = table.named("time").or(() -> table.names(table::hasTimes).stream()
                 .max(Comparator.comparing((ColumnName name) -> table.data().get(0).at(name.column()).contains(":"))
                         .thenComparing(name -> -name.column())));
-        this.loss = new LossColumns(table, table.names(column -> !table.isText(column)));
+        this.loss = new LossColumns(table, table.names(column -> !table.isText(column)), matrix);
     }
 
     static Matrix read(ProfileFiles.Found found) {
-        Matrix matrix = new Matrix();
+        Matrix matrix = new Matrix(ReaderVersion.CURRENT);
         read(MatrixFile.plain(found, found.label(), List.of()), matrix);
         return matrix;
     }
 
     static void read(MatrixFile file, Matrix matrix) {
         matrix.addFile(file.label());
+        List<PingRun> runs = ToolOutput.runs(file.found().text());
+        if (quotesTool(file, runs, matrix) || !ToolReader.read(file, runs, matrix)) {
+            readTables(file, matrix);
+        }
+    }
+
+    /** Whether the file is a table of the topology's sites, and has a tool's output only in a title or a note. */
+    private static boolean quotesTool(MatrixFile file, List<PingRun> runs, Matrix matrix) {
+        if (runs.isEmpty() ? !file.found().text().contains(" rtt: ") : !runs.get(0).origin.isEmpty()) {
+            return false;
+        }
+        boolean header = matrix.version() == ReaderVersion.CURRENT && file.found().text().lines().limit(HEADER_LINES)
+                .anyMatch(line -> new TableRow(0, List.of(line.split("[,;\t|]"))).isHeaderOfPairs());
+        if (file.option("from").isPresent() && !header) {
+            return false;
+        }
+        try {
+            Matrix trial = new Matrix(matrix.version());
+            readTables(file, trial);
+            return file.sites().stream().filter(trial::has).count() > 1;
+        } catch (ProfileException noTable) {
+            return false;
+        }
+    }
+
+    private static void readTables(MatrixFile file, Matrix matrix) {
         if (file.found().text().lines().count() > MOST_LINES) {
             throw file.error(MOST_LINES + 1, "the file has more than " + MOST_LINES + " lines. Use a shorter period.");
-        }
-        if (ToolReader.read(file, matrix)) {
-            return;
         }
         boolean empty = true;
         boolean otherUnit = false;
@@ -54,7 +80,7 @@ final class MatrixReader {
             table.titles().forEach(matrix::comment);
             RttValues values = new RttValues(table, matrix);
             if (!table.data().isEmpty()) {
-                new MatrixReader(table, values).read();
+                new MatrixReader(table, values, matrix).read();
             }
             values.checkUnit(otherUnit);
             empty &= values.isEmpty();
@@ -210,7 +236,7 @@ final class MatrixReader {
 
     private void readList(ColumnName rtt, List<ColumnName> ends, Function<TableRow, String> from,
             Function<TableRow, String> to) {
-        new PairList(table, values, time, loss, rtt).read(from, to);
+        new PairList(table, matrix, values, time, loss, rtt).read(from, to);
         if (!loss.isPresent() && table.named("rtt").isEmpty()) {
             table.names(this::isFree).stream()
                     .filter(name -> name.column() != rtt.column() && !ends.contains(name) && !name.speaksOfTime())
@@ -223,10 +249,9 @@ final class MatrixReader {
         boolean numbers = !table.isText(name.column()) && (!name.isOther() || name.text().contains("%")) && table.data()
                 .stream().anyMatch(row -> row.at(name.column()).chars().anyMatch(c -> c >= '1' && c <= '9'));
         if (numbers || LossColumns.isLoss(name)) {
-            System.err.println("longhaul: " + table.error("the column '" + table.header().at(name.column())
-                    + "' is not used. If it gives packet loss, the results do not hold for these links until you "
-                    + fix)
-                    .getMessage());
+            String header = table.header().at(name.column());
+            matrix.warn(file.label(), table.header().line(), header, "the column '" + header + "' is not used. If it"
+                    + " gives packet loss, the results do not hold for these links until you " + fix);
         }
     }
 
@@ -238,9 +263,9 @@ final class MatrixReader {
         Map<RegionPair, List<ColumnName>> pairs = PairHeaders.of(file,
                 table.names(column -> column != time.orElseThrow().column()));
         pairs.forEach((pair, columns) -> {
-            LossColumns lossOfPair = new LossColumns(table, columns);
+            LossColumns lossOfPair = new LossColumns(table, columns, matrix);
             ColumnName rtt = PairColumns.value(columns, this::hasUnit);
-            new PairList(table, values, time, lossOfPair, rtt).read(pair);
+            new PairList(table, matrix, values, time, lossOfPair, rtt).read(pair);
             columns.stream().filter(name -> !lossOfPair.isPresent() && !name.equals(rtt) && !name.isKnown())
                     .forEach(name -> warnIfLoss(name, "name it like 'a -> b loss %'."));
         });

@@ -20,6 +20,7 @@ final class PairList {
     private static final int LEAST_REPEATS = 3;
 
     private final Table table;
+    private final Matrix matrix;
     private final RttValues values;
     private final Optional<ColumnName> time;
     private final LossColumns loss;
@@ -28,7 +29,9 @@ final class PairList {
     private final Optional<String> unit;
     private final boolean single;
 
-    PairList(Table table, RttValues values, Optional<ColumnName> time, LossColumns loss, ColumnName column) {
+    PairList(Table table, Matrix matrix, RttValues values, Optional<ColumnName> time, LossColumns loss,
+            ColumnName column) {
+        this.matrix = matrix;
         this.table = table;
         this.values = values;
         this.time = time;
@@ -66,7 +69,10 @@ final class PairList {
         pairs.forEach((pair, rows) -> {
             RegionPair sites = new RegionPair(table.file().site(pair.from()), table.file().site(pair.to()));
             if (log) {
-                refuseCategories(rows);
+                if (rows.stream().map(row -> millis(sites, row, true)).filter(Double::isFinite).distinct()
+                        .count() > 1) {
+                    refuseCategories(rows);
+                }
                 readLog(sites, rows);
             } else {
                 rows.forEach(row -> readValue(sites, row));
@@ -129,6 +135,11 @@ final class PairList {
         if (!field.isEmpty() && !ColumnName.isUnit(own)) {
             throw table.file().error(row.line(), "unknown time unit '" + field + "'. Use ms, us or s.");
         }
-        return values.millis(row.line(), pair, row.at(rtt.column()), own.isEmpty() ? unit : Optional.of(own), log);
+        double millis = values.millis(row.line(), pair, row.at(rtt.column()), own.isEmpty() ? unit : Optional.of(own),
+                log);
+        if (loss.isPresent() && millis > 0) {
+            matrix.addDoubtful(pair, millis); // the row may give 100% loss
+        }
+        return millis;
     }
 }

@@ -24,25 +24,26 @@ final class ProfileReader {
         this.fields = Fields.of(profile.label(), "", Yaml.parse(profile.label(), profile.text()), KEYS);
     }
 
-    static World read(ProfileFiles.Found profile) {
+    static World read(ProfileFiles.Found profile, ReaderVersion version) {
         ProfileReader reader = new ProfileReader(profile);
-        return PacketsReader.apply(reader.fields, LossReader.apply(reader.fields, reader.world()));
+        return PacketsReader.apply(reader.fields, LossReader.apply(reader.fields, reader.world(version)));
     }
 
-    private World world() {
+    private World world(ReaderVersion version) {
         String title = fields.text("title");
         List<String> nodes = fields.texts("nodes", 1, World.MOST_SITES);
         List<NodeRole> roles = NodeRoles.read(fields, nodes);
         List<String> clients = fields.has("clients")
                 ? fields.texts("clients", 0, World.MOST_SITES)
                 : NodeRoles.defaultClients(nodes, roles);
-        RoundTrips roundTrips = new RoundTrips(profile, fields, nodes, clients, sources);
+        RoundTrips roundTrips = new RoundTrips(profile, fields, nodes, clients, sources, version);
         Map<RegionPair, Long> oneWay = roundTrips.oneWay();
         Estimates measured = roundTrips.estimates();
         double jitter = measured.hasLogs() && !fields.has("jitter") ? measured.jitter() : jitter();
         Drift drift = drift();
         Episodes episodes = measured.hasLogs() && !fields.has("episodes") ? measured.episodes() : episodes();
         Map<RegionPair, Double> loss = measured.loss();
+        roundTrips.reportWarnings();
         return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources)
                 .withRoles(roles).withLoss(loss);
     }

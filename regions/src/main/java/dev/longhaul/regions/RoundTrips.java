@@ -24,12 +24,15 @@ final class RoundTrips {
     private final Map<RegionPair, Double> oneWay;
     private final Map<RegionPair, Double> roundTrips;
     private final Matrix matrix;
+    private final ReaderVersion version;
+    private final Set<String> warnings = new LinkedHashSet<>();
     private final List<String> nodes;
     private final List<String> clients;
     private final Set<String> sites = new LinkedHashSet<>();
 
     RoundTrips(ProfileFiles.Found profile, Fields fields, List<String> nodes, List<String> clients,
-            Map<String, String> sources) {
+            Map<String, String> sources, ReaderVersion version) {
+        this.version = version;
         this.profile = profile;
         this.fields = fields;
         this.sources = sources;
@@ -37,13 +40,15 @@ final class RoundTrips {
         this.clients = clients;
         sites.addAll(nodes);
         sites.addAll(clients);
-        this.matrix = fields.has("matrix") ? MatrixFile.read(profile, fields, List.copyOf(sites)) : null;
+        this.matrix = fields.has("matrix") ? MatrixFile.read(profile, fields, List.copyOf(sites), version) : null;
         if (matrix != null) {
             sources.put("matrix", matrix.file() + ": " + matrix.provenance());
         }
         this.oneWay = inline("oneWay");
         this.roundTrips = inline("roundTrips");
-        dropFailedPings();
+        if (version != ReaderVersion.RTTS_ONLY) {
+            dropFailedPings();
+        }
         if (fields.has("source")) {
             sources.put("profile", fields.text("source"));
         } else if (!oneWay.isEmpty() || !roundTrips.isEmpty()) {
@@ -77,7 +82,7 @@ final class RoundTrips {
             if (back) {
                 roundTrips.remove(pair);
             }
-            System.err.println("longhaul: " + fields.fields("roundTrips").fields(pair.from()).error(pair.to(), back
+            warnings.add(fields.fields("roundTrips").fields(pair.from()).error(pair.to(), back
                     ? "an RTT of 0 is taken as a failed ping. The RTT of the opposite direction is used."
                     : "an RTT of 0 puts " + pair.from() + " and " + pair.to() + " in the same place. If the ping"
                             + " failed, replace the 0 with a measured RTT.")
@@ -87,12 +92,24 @@ final class RoundTrips {
 
     /** What the files say about the links, apart from their RTTs. */
     Estimates estimates() {
-        Estimates estimates = new Estimates(matrix == null ? new Matrix() : matrix, nodes, clients, sources);
+        Matrix measured = matrix == null || version == ReaderVersion.RTTS_ONLY ? new Matrix(version) : matrix;
+        Estimates estimates = new Estimates(measured, nodes, clients, sources);
         if (estimates.hasLogs() && oneWay.isEmpty() && roundTrips.isEmpty()) {
             // Every RTT then comes from a file, so the topology's own source describes no figure.
             sources.remove("profile", "assumed");
         }
         return estimates;
+    }
+
+    /** Prints the warnings, and adds them to the sources so that reports show them too. */
+    void reportWarnings() {
+        if (matrix != null) {
+            warnings.addAll(matrix.warnings());
+        }
+        if (version == ReaderVersion.CURRENT && !warnings.isEmpty()) {
+            warnings.forEach(warning -> System.err.println("longhaul: warning: " + warning));
+            sources.put(World.WARNINGS, String.join(" ", warnings));
+        }
     }
 
     /** One-way delays in nanoseconds of all pairs that the links of these sites join. */
@@ -158,14 +175,16 @@ final class RoundTrips {
             sources.put("local", local.text("source"));
             return local.millis("roundTrip", MOST_MILLIS);
         }
-        Matrix zones = MatrixFile.read(profile, local, List.of(local.text("from"), local.text("to")));
+        Matrix zones = MatrixFile.read(profile, local, List.of(local.text("from"), local.text("to")), version);
         String from = local.text("from");
         String to = local.text("to");
         String note = local.has("source") ? local.text("source") + "; " : "";
         sources.put("local", note + zones.file() + ", " + from + " to " + to + ": " + zones.provenance());
-        return zones.roundTrip(known(zones, local, "from", from), known(zones, local, "to", to))
+        double millis = zones.roundTrip(known(zones, local, "from", from), known(zones, local, "to", to))
                 .orElseThrow(
                         () -> local.error("to", "no RTT from " + from + " to " + to + " in " + zones.file()));
+        warnings.addAll(zones.warnings());
+        return millis;
     }
 
     private double between(RegionPair pair, String key) {

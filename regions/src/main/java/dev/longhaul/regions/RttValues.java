@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Converts the RTT fields of one table to milliseconds, and refuses the table if their unit is in doubt. */
+/** Converts the RTT fields of one table to milliseconds, and checks that their unit is clear. */
 final class RttValues {
     /** With one mark, which may be a thousands or a decimal separator. */
     private static final Pattern EITHER = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
@@ -67,7 +67,11 @@ final class RttValues {
         Optional<TableNumber> number = table.number(field);
         boolean self = pair.from().equals(pair.to());
         double value = number.map(found -> found.value(table.mark())).orElse(Double.NaN);
-        if (number.isEmpty() && (self || TableRow.isNothing(field)) || value == -1 || value == 0 && !self) {
+        if (number.isEmpty() && (self || TableRow.isNothing(field)) || value == -1) {
+            return Double.NaN;
+        }
+        if (value == 0 && !self && matrix.version() != ReaderVersion.RTTS_ONLY) {
+            matrix.addDoubtful(pair, 0);
             return Double.NaN;
         }
         Optional<String> own = number.map(TableNumber::unit).filter(text -> !text.isEmpty());
@@ -127,8 +131,8 @@ final class RttValues {
         }
         String rename = " Rename the RTT column (or the top-left cell of a matrix) to rtt_s, rtt_ms or rtt_us.";
         if (!unitNamed && longest > 0 && longest < 1) {
-            throw unknownUnit(
-                    "the largest RTT is only " + (float) longest + ", so the values may be in seconds." + rename);
+            matrix.warn(table.file().label(), table.header().line(), "unit", "the RTTs are read as milliseconds, but"
+                    + " the largest is only " + (float) longest + ", so they may be in seconds." + rename);
         }
         if (!unitNamed && longest > 0 && afterOtherUnit) {
             throw unknownUnit("this table names no unit, and the table before it is not in milliseconds." + rename);

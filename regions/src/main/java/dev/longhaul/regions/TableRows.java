@@ -70,7 +70,8 @@ final class TableRows {
             for (int column = 0; column < header.width(); column++) {
                 List<String> names = header.at(column).indexOf('/') < 0 ? List.of() : statistics(header.at(column));
                 int packed = column;
-                if (names.size() > 1 && rows.stream().anyMatch(row -> SLASHED.matcher(row.at(packed)).matches())) {
+                if (names.size() > 1 && !hasAverage(header)
+                        && rows.stream().anyMatch(row -> SLASHED.matcher(row.at(packed)).matches())) {
                     return rows.stream()
                             .map(row -> row.line() < header.line() ? row : unpacked(row, header, packed, names))
                             .toList();
@@ -81,6 +82,11 @@ final class TableRows {
             }
         }
         return rows;
+    }
+
+    private static boolean hasAverage(TableRow header) {
+        return header.fields().stream().filter(field -> !field.contains("/")).map(field -> ColumnName.of(0, field))
+                .anyMatch(name -> name.isClear() && name.isTypical() && !name.subject().isEmpty());
     }
 
     /** The names in a packed header, each with the header's unit; empty if none of them is an average. */

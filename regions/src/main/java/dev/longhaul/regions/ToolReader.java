@@ -17,8 +17,7 @@ final class ToolReader {
     }
 
     /** Returns false if the file is not the output of a known tool. */
-    static boolean read(MatrixFile file, Matrix matrix) {
-        List<PingRun> runs = ToolOutput.runs(file.found().text());
+    static boolean read(MatrixFile file, List<PingRun> runs, Matrix matrix) {
         if (runs.isEmpty()) {
             return readConsul(file, matrix);
         }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * A named world: where the nodes and the clients of a cluster sit, and how the links between them behave.
@@ -33,6 +34,8 @@ public record World(String name, String title, List<String> nodes, List<String> 
         Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets) implements Serializable {
 
     static final int MOST_SITES = 101;
+    /** The key in {@link #sources} of the warnings about doubtful measurements. */
+    static final String WARNINGS = "warnings";
 
     /** @throws IllegalArgumentException if a delay that a link needs is missing or a value is out of its range */
     public World {
@@ -87,18 +90,18 @@ public record World(String name, String title, List<String> nodes, List<String> 
      * @throws ProfileException if there is none, or it is wrong: with file, line, key and cure
      */
     public static World load(String nameOrPath) {
-        return load(nameOrPath, Optional.empty());
+        return load(nameOrPath, Optional.empty(), ReaderVersion.CURRENT);
     }
 
     /** The same of a path that stands in a file: it is sought beside that file, then where the command was called. */
     public static World load(String nameOrPath, Path namedBy) {
-        return load(nameOrPath, Optional.ofNullable(namedBy.toAbsolutePath().getParent()));
+        return ReaderVersion.CURRENT.load(nameOrPath, namedBy);
     }
 
-    private static World load(String text, Optional<Path> folder) {
+    static World load(String text, Optional<Path> folder, ReaderVersion version) {
         return CloudSites.isList(text)
                 ? CloudSites.topology(text)
-                : ProfileReader.read(ProfileFiles.profile(text, folder));
+                : ProfileReader.read(ProfileFiles.profile(text, folder), version);
     }
 
     /** Whether Longhaul ships this topology. A user's file may have the same name and other contents. */
@@ -153,6 +156,18 @@ public record World(String name, String title, List<String> nodes, List<String> 
     public World withLoss(Map<RegionPair, Double> newLoss) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, newLoss,
                 packets);
+    }
+
+    /** This topology without its packet loss, if all of that comes from tables or logs; otherwise empty. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<World> withoutMeasuredLoss(String reason) {
+        if (!Estimates.isMeasuredLoss(sources.getOrDefault(LossReader.KEY, ""))) {
+            return Optional.empty();
+        }
+        Map<String, String> origins = new LinkedHashMap<>(sources);
+        origins.put(LossReader.KEY, "off: ignored, because " + reason + "; " + sources.get(LossReader.KEY));
+        return Optional.of(new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, origins, roles,
+                Map.of(), packets));
     }
 
     /** This topology with other effects on single packets. */
@@ -299,12 +314,14 @@ public record World(String name, String title, List<String> nodes, List<String> 
         return roundTrip(LinkId.client(client, leader)) + commitBound(leader);
     }
 
-    /** Omits the optional parts at their defaults, because a sweep's directory is named after this text. */
+    /** Omits warnings, and optional parts at their defaults, because a sweep's directory is named after this text. */
     @Override
     public String toString() {
+        Map<String, String> origins = new LinkedHashMap<>(sources);
+        origins.remove(WARNINGS);
         return "World[name=" + name + ", title=" + title + ", nodes=" + nodes + ", clients=" + clients + ", oneWay="
                 + oneWay + ", jitterShare=" + jitterShare + ", drift=" + drift + ", episodes=" + episodes
-                + ", sources=" + sources + (hasRoles() ? ", roles=" + roles : "")
+                + ", sources=" + origins + (hasRoles() ? ", roles=" + roles : "")
                 + (loss.isEmpty() ? "" : ", loss=" + loss) + (packets.isEmpty() ? "" : ", packets=" + packets) + "]";
     }
 

@@ -36,7 +36,8 @@ class MeasuredTablesTest {
         assertEquals(122, rtt(world, 0, 1));
         assertEquals(Map.of(), world.loss());
         assertHas(world.sources().get("notes"), "m.csv:5, which has no reply from dxb to fra");
-        assertHas(files.refused("fra, nyc, dxb", "m.csv"), "m.csv:6: no RTT between nyc and dxb: every ping failed");
+        assertHas(files.warnings("fra, nyc, dxb", "m.csv"), "m.csv:6: the RTT of 0.0 ms from nyc to dxb is used");
+        assertHas(table("from,to,rtt_ms~a,b,-1").refused("a, b", "m.csv"), "m.csv:2: no RTT", "every ping failed");
     }
 
     @ParameterizedTest
@@ -69,12 +70,11 @@ class MeasuredTablesTest {
     }
 
     @Test
-    void valuesThatMayBeSecondsNeedAUnit() {
+    void valuesThatMayBeSecondsGetAWarning() {
         Measurements files = table(resource("seconds.csv"));
-        assertHas(files.refused("fra, nyc, sin", "m.csv"), "m.csv:1: the largest RTT is only 0.2249",
-                "matrix: [{file: m.csv, unit: UNIT}]");
+        assertHas(files.warnings("fra, nyc, sin", "m.csv"), "m.csv:1: ", "the largest is only 0.2249", "rtt_s");
         assertEquals(92.1, rtt(files.load("fra, nyc, sin", "[{file: m.csv, unit: s}]"), 0, 1), 1e-9);
-        assertHas(table("time,from,to,rtt~10:00,a,b,0.2~10:01,a,b,3.1~10:02,a,b,0.2").refused("a, b", "m.csv"),
+        assertHas(table("time,from,to,rtt~10:00,a,b,0.2~10:01,a,b,3.1~10:02,a,b,0.2").warnings("a, b", "m.csv"),
                 "may be in seconds");
     }
 
@@ -101,11 +101,22 @@ class MeasuredTablesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"loss~a,b,20,0.5|m.csv:2: cannot determine whether '0.5'",
+    @CsvSource(delimiter = '|', value = {"loss~a,b,20,0.5|m.csv:2: the column 'loss' is ignored",
             "loss~a,b,20,12|lossUnit: UNIT", "loss_pct~a,b,20,120|from 0 to 100",
             "sent,received~a,b,20,5,6|from 0 to 5"})
-    void unclearLossIsRefused(String rest, String expected) {
-        assertHas(table("from,to,rtt_ms," + rest).refused("a, b", "m.csv"), expected);
+    void unclearLossIsIgnoredWithAWarning(String rest, String expected) {
+        World world = table("from,to,rtt_ms," + rest).load("a, b", "m.csv");
+        assertEquals(20, rtt(world, 0, 1));
+        assertEquals(Map.of(), world.loss());
+        assertHas(world.sources().get(World.WARNINGS), expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"from,to,rtt_ms,loss_pct~a,b,20,100", "from,to,rtt_avg,min/avg/max~a,b,20,1/2/3",
+            "Estimated a <-> b rtt: 3 ms~from,to,rtt_ms~a,b,20", "from,to,rtt_ms,by~a,b,20,x~a,b,20,y~a,b,,z",
+            ",a,b,note~a,0,20,64 bytes from x: time=3 ms"})
+    void otherColumnsAndTitlesDoNotHideTheRtt(String text) {
+        assertEquals(20, rtt(table(text).load("a, b", "m.csv"), 0, 1));
     }
 
     @ParameterizedTest

@@ -39,6 +39,10 @@ record Measurements(Path folder) {
         return assertThrows(ProfileException.class, () -> load(nodes, matrix)).getMessage();
     }
 
+    String warnings(String nodes, String matrix) {
+        return load(nodes, matrix).sources().getOrDefault(World.WARNINGS, "");
+    }
+
     static double rtt(World world, int a, int b) {
         return world.roundTrip(LinkId.nodes(a, b)) / 1e6;
     }

@@ -5,10 +5,13 @@ import dev.longhaul.chaos.experiment.Optimiser;
 import dev.longhaul.chaos.spark.SparkCells;
 import dev.longhaul.chaos.spark.SparkDriver;
 import dev.longhaul.chaos.spark.SparkTasks;
+import dev.longhaul.chaos.sweep.StoredSweeps;
 import dev.longhaul.chaos.sweep.SweepPlan;
 import dev.longhaul.chaos.sweep.SweepRun;
 import dev.longhaul.chaos.sweep.SweepRun.Finished;
+import dev.longhaul.results.record.SweepDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,6 +24,7 @@ import picocli.CommandLine.Parameters;
                 "  longhaul sweep chaos-tests/sweeps/example.yaml"})
 final class SweepCommand implements Callable<Integer> {
     private static final int MOST_THREADS = 1024;
+    private static final Path SWEEPS = Path.of("results", "sweeps");
     /** Up to here a sweep takes less processor time without the optimising compiler. */
     private static final long FEW_LOSSES = 150_000;
     private static final long FEW_LOSSES_THRIFTY = 60_000;
@@ -43,6 +47,9 @@ final class SweepCommand implements Callable<Integer> {
             throw new BadOption("--threads", threads.toString(), "the value must be from 1 to " + MOST_THREADS + ".");
         }
         SweepPlan plan = SweepPlan.read(file);
+        if (out == null ? Files.isDirectory(SWEEPS) : SweepDirectory.isOne(out)) {
+            plan = StoredSweeps.resumed(plan, this::folder);
+        }
         Writable.directory("--out", folder(plan));
         Finished finished = SparkDriver.isHere() ? onSpark(plan) : onThreads(plan);
         System.out.println("sweep: " + finished.page().toAbsolutePath().normalize());
@@ -50,7 +57,7 @@ final class SweepCommand implements Callable<Integer> {
     }
 
     private Path folder(SweepPlan plan) {
-        return out == null ? plan.folder(Path.of("results", "sweeps")) : out;
+        return out == null ? plan.folder(SWEEPS) : out;
     }
 
     private Finished onThreads(SweepPlan plan) throws IOException, InterruptedException {

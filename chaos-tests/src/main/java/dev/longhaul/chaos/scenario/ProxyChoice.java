@@ -53,6 +53,19 @@ final class ProxyChoice {
         return images(values, lacking.isPresent() || drawsAll ? Optional.of(LinkServer.LONGHAUL) : preferred, false);
     }
 
+    /** Drops the loss of tables and logs, with a warning, if the user chose links that cannot lose packets. */
+    static World supported(SettingValues values, World world) {
+        if (!values.has(Settings.LINKS)
+                || Capability.of(LinkServer.of(values.get(Settings.LINKS))).contains(Capability.PACKET_LOSS)) {
+            return world;
+        }
+        String reason = "-Dlinks=" + values.get(Settings.LINKS) + " does not support packet loss";
+        Optional<World> lossless = world.withoutMeasuredLoss(reason);
+        lossless.ifPresent(any -> System.err.println("longhaul: warning: the loss columns and lost pings of topology "
+                + world.name() + " are ignored, because " + reason + ". To apply the loss, remove that property."));
+        return lossless.orElse(world);
+    }
+
     private static ImageNames images(SettingValues values, Optional<LinkServer> links, boolean mayFallBack) {
         return new ImageNames(values.find(Settings.IMAGE_NODE), values.find(Settings.IMAGE_TOXIPROXY),
                 values.find(Settings.IMAGE_JRE), links, values.find(Settings.IMAGE_LINKS),

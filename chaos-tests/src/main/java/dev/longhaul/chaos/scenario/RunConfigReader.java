@@ -255,6 +255,7 @@ final class RunConfigReader {
         if (needsPackets.isPresent() && !NodeRuntimes.canRunImages(backend())) {
             throw values.error(Settings.REGIONS, needsPackets.get());
         }
+        worlds = worlds.stream().map(world -> ProxyChoice.supported(values, world)).toList();
         images = ProxyChoice.of(values, backend(), systems, worlds, schedules);
         if (images.choosesPackets()) {
             // 'auto' would fall back to local processes, and with them to a proxy.

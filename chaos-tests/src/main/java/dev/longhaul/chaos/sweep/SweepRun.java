@@ -65,7 +65,9 @@ public final class SweepRun {
     public Finished run(Path directory) throws IOException, InterruptedException {
         int measured;
         SweepRecord sweep;
-        try (SweepDirectory kept = SweepDirectory.open(directory, header())) {
+        SweepHeader header = header();
+        StoredSweeps.setAside(plan, directory, header.version());
+        try (SweepDirectory kept = SweepDirectory.open(directory, header)) {
             Set<Cell> there = new HashSet<>();
             kept.finished().forEach(cell -> there.add(cell.cell()));
             List<Cell> left = new ArrayList<>(plan.cells());

@@ -7,6 +7,7 @@ import dev.longhaul.regions.Fields;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.NodeRoles;
 import dev.longhaul.regions.ProfileException;
+import dev.longhaul.regions.ReaderVersion;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
@@ -36,9 +37,11 @@ final class WorldReader {
     private final Path path;
     private final String file;
     private final Fields fields;
+    private final ReaderVersion version;
     private final Map<String, World> worlds = new LinkedHashMap<>();
 
-    WorldReader(Path path, Fields fields) {
+    WorldReader(Path path, Fields fields, ReaderVersion version) {
+        this.version = version;
         this.path = path;
         this.file = path.toString();
         this.fields = fields;
@@ -67,7 +70,7 @@ final class WorldReader {
         String name = of.text(key, item);
         World world;
         try {
-            world = World.load(name, path);
+            world = version.load(name, path);
         } catch (ProfileException wrong) {
             throw of.error(key, item.place(), wrong.getMessage());
         }

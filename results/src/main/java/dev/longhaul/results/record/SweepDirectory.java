@@ -1,5 +1,6 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,8 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
+import org.apiguardian.api.API;
 
 /**
  * The directory of a sweep while it goes on: each finished cell is a line of {@code cells.ndjson}, handed to the kernel at once, so that a
@@ -177,7 +177,9 @@ public final class SweepDirectory implements AutoCloseable {
         return new SweepRecord(directory, header, cells(directory, header));
     }
 
-    private static SweepHeader header(Path directory) throws IOException {
+    /** Reads only the header of a sweep. */
+    @API(status = API.Status.INTERNAL)
+    public static SweepHeader header(Path directory) throws IOException {
         Path file = directory.resolve(HEADER);
         if (!Files.isRegularFile(file)) {
             throw new RunFormatException(directory + " is not a sweep directory: it has no " + HEADER);

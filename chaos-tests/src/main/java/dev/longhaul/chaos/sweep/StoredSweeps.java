@@ -1,0 +1,80 @@
+package dev.longhaul.chaos.sweep;
+
+import dev.longhaul.regions.ProfileException;
+import dev.longhaul.regions.ReaderVersion;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.SweepDirectory;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** Continues sweeps that another release began, without mixing the results of two models. */
+@API(status = API.Status.INTERNAL)
+public final class StoredSweeps {
+    private static final String CELLS = "cells.ndjson";
+
+    private StoredSweeps() {
+    }
+
+    /**
+     * Returns the plan as an earlier release read it, if only that plan has stored results. Otherwise returns the plan.
+     *
+     * @param folder gives the directory of a plan
+     */
+    public static SweepPlan resumed(SweepPlan plan, Function<SweepPlan, Path> folder) throws IOException {
+        if (plan.worlds().stream().allMatch(World::builtIn) || isStored(plan, folder.apply(plan))) {
+            return plan;
+        }
+        for (ReaderVersion version : EnumSet.complementOf(EnumSet.of(ReaderVersion.CURRENT))) {
+            Optional<SweepPlan> earlier = read(Path.of(plan.file()), version);
+            if (earlier.isPresent() && isStored(earlier.get(), folder.apply(earlier.get()))) {
+                System.err.println("longhaul: warning: " + folder.apply(earlier.get()) + " resumes with the"
+                        + " topologies as an earlier release read them: " + version.difference()
+                        + ". To apply the current rules, choose another directory with --out.");
+                return earlier.get();
+            }
+        }
+        return plan;
+    }
+
+    private static Optional<SweepPlan> read(Path file, ReaderVersion version) {
+        try {
+            return Optional.of(new SweepReader(file, SweepPlan.text(file)).plan(version));
+        } catch (ProfileException refusedByThatRelease) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isStored(SweepPlan plan, Path directory) throws IOException {
+        return SweepDirectory.isOne(directory) && SweepDirectory.header(directory).digest().equals(plan.digest());
+    }
+
+    /** Moves the plan's results into a subdirectory if another version of the simulator computed them. */
+    static void setAside(SweepPlan plan, Path directory, String version) throws IOException {
+        if (!isStored(plan, directory) || SweepDirectory.header(directory).version().equals(version)) {
+            return;
+        }
+        try (FileChannel cells = FileChannel.open(directory.resolve(CELLS), StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE)) {
+            if (cells.tryLock() == null) {
+                return; // that sweep is still running, so opening the directory will fail
+            }
+            Path aside = Files.createDirectory(Stream.iterate(1, n -> n + 1).map(n -> directory.resolve("earlier-" + n))
+                    .filter(path -> !Files.exists(path)).findFirst().orElseThrow());
+            // The header moves last, so that an interruption cannot leave old results for a new header.
+            for (String name : List.of(CELLS, "sweep.json")) {
+                Files.move(directory.resolve(name), aside.resolve(name));
+            }
+            System.err.println("longhaul: warning: another version of the simulator began this sweep, so all"
+                    + " configurations are simulated again. The earlier results are now in " + aside + ".");
+        }
+    }
+}
