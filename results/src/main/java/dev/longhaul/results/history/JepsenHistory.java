@@ -72,6 +72,7 @@ final class JepsenHistory {
                 assumed)) {
             requests.add(request(call));
         }
+        requests = Descriptions.opened(requests);
         if (format != HistoryFormat.JEPSEN) {
             return requests;
         }

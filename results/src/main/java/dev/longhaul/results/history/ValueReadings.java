@@ -164,8 +164,9 @@ final class ValueReadings {
         }
         List<Request> writes = requests.stream().filter(request -> request.is(Function.WRITE)).toList();
         boolean unnamed = !writes.isEmpty() && written.isEmpty() && writes.stream().noneMatch(Request::hasAnswer);
-        return unnamed || found.size() >= FOREIGN && found.stream().noneMatch(written::contains)
-                && writes.stream().noneMatch(write -> found.contains(write.answered()));
+        return unnamed || Descriptions.suspected(written, found)
+                || found.size() >= FOREIGN && found.stream().noneMatch(written::contains)
+                        && writes.stream().noneMatch(write -> found.contains(write.answered()));
     }
 
     static List<Request> each(List<Request> requests, Predicate<Request> which, UnaryOperator<Request> change) {
