@@ -36,9 +36,13 @@ final class Estimates {
     private final Matrix matrix;
     private final Map<RegionPair, Samples> used = new LinkedHashMap<>();
     private final Map<RegionPair, Variation> logs = new LinkedHashMap<>();
+    private final Map<RegionPair, Losses> losses = new LinkedHashMap<>();
     private final List<String> notes;
+    private final boolean shortOutages;
 
-    Estimates(Matrix matrix, List<String> nodes, List<String> clients, Map<String, String> sources) {
+    /** @param bursts whether the topology file models runs of losses itself */
+    Estimates(Matrix matrix, List<String> nodes, List<String> clients, Map<String, String> sources, boolean bursts) {
+        this.shortOutages = !bursts && matrix.version() == ReaderVersion.CURRENT;
         this.sources = sources;
         this.nodes = nodes;
         this.matrix = matrix;
@@ -70,8 +74,9 @@ final class Estimates {
         if (samples.isLog()) {
             logs.put(pair, new Variation(samples));
         }
-        double skipped = samples.loss().skipped();
-        if (skipped > 0) {
+        losses.put(pair, new Losses(samples, shortOutages));
+        double skipped = losses.get(pair).outages().stream().mapToDouble(Losses.Gap::pings).sum();
+        if (skipped > 0 && !shortOutages) {
             notes.add(count(skipped) + " failed sample" + (skipped == 1 ? "" : "s") + link
                     + " counted as an outage, which Longhaul does not simulate");
         }
@@ -138,17 +143,24 @@ final class Estimates {
         return Episodes.NONE;
     }
 
+    List<Outages> outages() {
+        OutageGroups found = new OutageGroups(shortOutages ? losses : Map.of());
+        if (!found.groups().isEmpty()) {
+            sources.put("outages", found.source());
+        }
+        return found.groups();
+    }
+
     /** The loss of each direction. A ping is lost if either direction loses it, so both get an equal part. */
     Map<RegionPair, Double> loss() {
-        Map<RegionPair, Samples.Loss> counts = new LinkedHashMap<>();
-        used.forEach((pair, samples) -> counts.put(pair, samples.loss()));
+        Map<RegionPair, Losses> counts = new LinkedHashMap<>(losses);
         counts.values().removeIf(loss -> loss.sent() == 0);
         counts.keySet().removeIf(pair -> matrix.ignoresLoss(used.get(pair)));
         Map<RegionPair, Double> loss = new LinkedHashMap<>();
         DoubleSummaryStatistics percents = new DoubleSummaryStatistics();
         counts.forEach((pair, there) -> {
             RegionPair reverse = new RegionPair(pair.to(), pair.from());
-            Samples.Loss back = counts.getOrDefault(reverse, new Samples.Loss(0, 0, 0));
+            Losses back = counts.getOrDefault(reverse, there);
             double share = (there.lost() + back.lost()) / (there.sent() + back.sent());
             percents.accept(100 * share);
             if (share > 0) {
@@ -226,7 +238,7 @@ final class Estimates {
         return least.equals(most) ? least : least + " to " + most;
     }
 
-    private static String span(double seconds) {
+    static String span(double seconds) {
         return seconds < 60
                 ? number(seconds) + " s"
                 : seconds < HOUR ? number(seconds / 60) + " min" : number(seconds / HOUR) + " h";

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** The samples of each ordered pair of regions, from one file or several. RTTs are in milliseconds. */
 final class Matrix {
     static final double MOST_MILLIS = 10_000;
-    static final int MOST_SAMPLES = 2_000_000;
+    static final int MOST_SAMPLES = 30_000_000;
 
     private final Set<String> files = new LinkedHashSet<>();
     private final List<String> comments = new ArrayList<>();

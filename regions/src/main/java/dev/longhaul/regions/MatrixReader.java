@@ -45,7 +45,7 @@ final class MatrixReader {
 
     static void read(MatrixFile file, Matrix matrix) {
         matrix.addFile(file.label());
-        List<PingRun> runs = ToolOutput.runs(file.found().text());
+        List<PingRun> runs = Timestamps.read(file, matrix, times -> ToolOutput.runs(file, matrix.version(), times));
         if (quotesTool(file, runs, matrix) || !ToolReader.read(file, runs, matrix)) {
             readTables(file, matrix);
         }
@@ -53,10 +53,12 @@ final class MatrixReader {
 
     /** Whether the file is a table of the topology's sites, and has a tool's output only in a title or a note. */
     private static boolean quotesTool(MatrixFile file, List<PingRun> runs, Matrix matrix) {
-        if (runs.isEmpty() ? !file.found().text().contains(" rtt: ") : !runs.get(0).origin.isEmpty()) {
+        if (file.found().large().isPresent()
+                || (runs.isEmpty() ? !file.found().text().contains(" rtt: ") : !runs.get(0).origin.isEmpty())) {
             return false;
         }
         boolean header = matrix.version() == ReaderVersion.CURRENT && file.found().text().lines().limit(HEADER_LINES)
+                .filter(line -> !line.startsWith(ToolOutput.MTR_CSV))
                 .anyMatch(line -> new TableRow(0, List.of(line.split("[,;\t|]"))).isHeaderOfPairs());
         if (file.option("from").isPresent() && !header) {
             return false;
@@ -89,7 +91,7 @@ final class MatrixReader {
         if (empty) {
             throw file.error(1, "no RTTs found. The file needs a header row such as from,to,rtt_ms, followed by rows"
                     + " with an RTT in milliseconds. Separate fields with commas, semicolons or tabs. Longhaul also"
-                    + " reads the English output of ping, fping -c, mtr --report and consul rtt.");
+                    + " reads the English output of ping, fping -c, mtr --report or --csv, and consul rtt.");
         }
     }
 

@@ -40,6 +40,10 @@ final class PacketsReader {
         return world.withPackets(effects);
     }
 
+    static boolean hasBursts(Fields file) {
+        return file.has(KEY) && file.list(KEY, 1, MOST_ENTRIES, KEYS).stream().anyMatch(entry -> entry.has(BURST));
+    }
+
     private static List<RegionPair> pairs(Fields entry, List<String> sites) {
         if (!entry.has(BETWEEN)) {
             return sites.stream().flatMap(from -> sites.stream().filter(to -> !to.equals(from))

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Reads one RTT column of a table, row by row: one value for each pair, or many samples. */
 final class PairList {
@@ -18,6 +20,7 @@ final class PairList {
     private static final Set<String> TOTALS = Set.of("total", "sum", "average", "avg", "mean", "min", "max");
     /** Without times, fewer rows of a pair may be a mistake rather than samples. */
     private static final int LEAST_REPEATS = 3;
+    private static final Pattern HOP = Pattern.compile("hop( (no|nr|num|number|index|id))?");
 
     private final Table table;
     private final Matrix matrix;
@@ -28,6 +31,8 @@ final class PairList {
     private final int unitColumn;
     private final Optional<String> unit;
     private final boolean single;
+    /** The columns that give a row's time: the time column, after a date column if there is one. */
+    private final List<ColumnName> timeColumns = new ArrayList<>();
 
     PairList(Table table, Matrix matrix, RttValues values, Optional<ColumnName> time, LossColumns loss,
             ColumnName column) {
@@ -41,6 +46,11 @@ final class PairList {
                 .map(ColumnName::column).findFirst().orElse(table.header().width());
         unit = values.unit(rtt::unit);
         single = !rtt.isTypical() && !rtt.isSpread();
+        time.filter(name -> matrix.version() == ReaderVersion.CURRENT && !Timestamps.showsDate(first(name)))
+                .flatMap(name -> table.names(table::hasTimes).stream()
+                        .filter(other -> !other.equals(name) && !first(other).contains(":")).findFirst())
+                .ifPresent(timeColumns::add);
+        time.ifPresent(timeColumns::add);
         if (unit.isEmpty() && !rtt.isKnown() && unitColumn == table.header().width()
                 && !table.hasUnits(rtt.column())) {
             throw values.unknownUnit(rtt.strange().getMessage());
@@ -63,6 +73,10 @@ final class PairList {
             pairs.computeIfAbsent(spellings.computeIfAbsent(Matrix.pair(pair.from(), pair.to()), key -> pair),
                     key -> new ArrayList<>()).add(row);
         }
+        if (matrix.version() == ReaderVersion.CURRENT) {
+            table.names(table::isNumeric).stream().filter(name -> HOP.matcher(name.phrase()).matches()).findFirst()
+                    .ifPresent(hop -> pairs.replaceAll((pair, rows) -> lastHops(rows, hop)));
+        }
         boolean log = time.isPresent()
                 ? pairs.values().stream().anyMatch(rows -> rows.size() > 1)
                 : pairs.values().stream().allMatch(rows -> rows.size() >= LEAST_REPEATS);
@@ -78,6 +92,32 @@ final class PairList {
                 rows.forEach(row -> readValue(sites, row));
             }
         });
+    }
+
+    /** A trace has a row for each router on the path. Only its last row measures the target. */
+    private List<TableRow> lastHops(List<TableRow> rows, ColumnName column) {
+        double[] hops = rows.stream().mapToDouble(
+                row -> table.number(row.at(column.column())).map(hop -> hop.value(table.mark())).orElse(0.0)).toArray();
+        List<TableRow> last = new ArrayList<>();
+        for (int start = 0, end = 1; end <= hops.length; end++) {
+            if (end == hops.length || hops[end] < hops[end - 1]) {
+                double target = hops[end - 1];
+                IntStream.range(start, end).filter(i -> hops[i] == target).mapToObj(rows::get).forEach(last::add);
+                start = end;
+            }
+        }
+        if (last.size() < rows.size()) {
+            matrix.note("used only the last hop of each trace in " + table.file().name());
+        }
+        return last;
+    }
+
+    private String first(ColumnName column) {
+        return table.data().get(0).at(column.column());
+    }
+
+    private String timeOf(TableRow row) {
+        return timeColumns.stream().map(name -> row.at(name.column())).collect(Collectors.joining(" "));
     }
 
     /** Reads a column that belongs to one pair. Exports leave a field empty when another pair was sampled. */
@@ -101,8 +141,10 @@ final class PairList {
             return;
         }
         Samples samples = new Samples(table.file().label(), rows.get(0).line(), true);
+        double[] times = Timestamps.read(table.file(), matrix,
+                reader -> rows.stream().mapToDouble(row -> reader.find(row.line(), timeOf(row))).toArray());
         for (TableRow row : rows) {
-            double seconds = time.isPresent() ? Timestamps.find(row.at(time.get().column())) : Double.NaN;
+            double seconds = times[samples.all().size()];
             samples.add(
                     loss.sample(row, Double.isNaN(seconds) ? samples.all().size() * table.file().interval() : seconds,
                             millis(pair, row, true), single));
@@ -117,7 +159,7 @@ final class PairList {
                 .filter(name -> table.isText(name.column()) || !name.isOther() && !name.speaksOfTime()).toList();
         Map<String, TableRow> seen = new HashMap<>();
         for (TableRow row : rows) {
-            TableRow before = seen.putIfAbsent(time.map(name -> row.at(name.column())).orElse(""), row);
+            TableRow before = seen.putIfAbsent(timeOf(row), row);
             for (ColumnName other : before == null ? List.<ColumnName>of() : others) {
                 if (!before.at(other.column()).equals(row.at(other.column()))) {
                     throw table.file().error(row.line(), "this row and line " + before.line() + " give the same pair"

@@ -24,8 +24,11 @@ final class PingRun {
     /** Seconds from the first ping to the last. */
     double elapsed = Double.NaN;
 
-    /** By sequence number, without the 16-bit wraparound. */
+    /** The pings that a late reply can still change, by sequence number without the 16-bit wraparound. */
     private final TreeMap<Long, Sample> pings = new TreeMap<>();
+    private final PackedSamples settled = new PackedSamples();
+    /** The sequence number after the last settled ping. */
+    private long settledEnd;
 
     PingRun(List<String> names, int line) {
         this.names = names;
@@ -33,7 +36,7 @@ final class PingRun {
     }
 
     boolean hasPings() {
-        return !pings.isEmpty();
+        return !pings.isEmpty() || !settled.isEmpty();
     }
 
     boolean hasCounts() {
@@ -46,29 +49,50 @@ final class PingRun {
 
     /** The sequence number of the next ping, for tools that print none. */
     long next() {
-        return pings.isEmpty() ? 0 : pings.lastKey() + 1;
+        return pings.isEmpty() ? settledEnd : pings.lastKey() + 1;
     }
 
     /** Whether a ping with this sequence number can be part of this run. */
     boolean accepts(long sequence) {
         long position = unwrapped(sequence);
         Sample before = pings.get(position);
-        return !hasCounts() && (before == null || !before.answered()) && position > next() - MOST_LATE;
+        return !hasCounts() && (before == null || !before.answered()) && position > next() - MOST_LATE
+                && isOpen(position);
     }
 
     /** A late reply replaces the timeout that was printed for it. */
     void add(long sequence, Sample ping) {
-        pings.merge(unwrapped(sequence), ping, (before, now) -> before.answered() ? before : now);
+        if (isOpen(unwrapped(sequence))) {
+            pings.merge(unwrapped(sequence), ping, (before, now) -> before.answered() ? before : now);
+        }
+        settle(MOST_LATE);
+    }
+
+    private boolean isOpen(long position) {
+        return settled.isEmpty() || position >= settledEnd;
+    }
+
+    /** Packs all pings except this many of the latest. */
+    void settle(int keep) {
+        while (pings.size() > keep) {
+            Map.Entry<Long, Sample> oldest = pings.pollFirstEntry();
+            if (!settled.isEmpty() && oldest.getKey() > settledEnd) {
+                settled.add(Sample.failed(oldest.getKey() - settledEnd));
+            }
+            settled.add(oldest.getValue());
+            settledEnd = oldest.getKey() + 1;
+        }
     }
 
     private long unwrapped(long sequence) {
-        return pings.isEmpty() ? sequence : pings.lastKey() + (short) (sequence - pings.lastKey());
+        return hasPings() ? next() - 1 + (short) (sequence - next() + 1) : sequence;
     }
 
     /** @param interval seconds between two pings, as the user gave them; NaN if unknown */
     Samples samples(String file, double interval) {
         Samples samples = new Samples(file, line, true);
-        long replies = pings.values().stream().filter(Sample::answered).count();
+        settle(0);
+        long replies = settled.stream().filter(Sample::answered).count();
         // In a shortened listing, the missing replies were not lost. The summary still covers the whole run.
         if (hasCounts() && replies < received && hasMean()) {
             return samples.add(Sample.summary(sent, received, least, mean, deviation));
@@ -77,18 +101,14 @@ final class PingRun {
             return samples.add(Sample.value(mean));
         }
         double step = Double.isNaN(interval) && sent > 1 ? elapsed / (sent - 1) : interval;
-        long expected = pings.isEmpty() ? 0 : pings.firstKey();
-        for (Map.Entry<Long, Sample> entry : pings.entrySet()) {
-            Sample ping = entry.getValue();
-            if (entry.getKey() > expected) {
-                samples.add(Sample.failed(entry.getKey() - expected));
-            }
+        double listed = 0;
+        for (Sample ping : settled) {
             samples.add(ping.answered() && Double.isNaN(ping.seconds())
-                    ? Sample.ping((entry.getKey() - pings.firstKey()) * step, ping.millis())
+                    ? Sample.ping(listed * step, ping.millis())
                     : ping);
-            expected = entry.getKey() + 1;
+            listed += ping.sent();
         }
-        double unlisted = sent - received - (pings.isEmpty() ? 0 : next() - pings.firstKey() - replies);
+        double unlisted = sent - received - (listed - replies);
         return unlisted > 0 ? samples.add(Sample.failed(unlisted)) : samples;
     }
 }

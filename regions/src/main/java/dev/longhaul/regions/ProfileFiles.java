@@ -1,5 +1,6 @@
 package dev.longhaul.regions;
 
+import dev.longhaul.text.BadFile;
 import dev.longhaul.text.Nearest;
 import dev.longhaul.text.TextFile;
 import dev.longhaul.text.UserPaths;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Where profiles and matrices are found: packed on the class path, in a checkout, or at a path of the reader's own. */
@@ -21,8 +23,8 @@ final class ProfileFiles {
             "global-5");
 
     private static final int MOST_BYTES = 4 << 20;
-    /** A day of one ping a second takes about 7 MB. */
-    private static final int MOST_MATRIX_BYTES = 64 << 20;
+    /** Tables are read whole. Ping logs have no such limit. */
+    private static final int MOST_TABLE_BYTES = 64 << 20;
     private static final String YAML = ".yaml";
 
     private ProfileFiles() {
@@ -34,8 +36,30 @@ final class ProfileFiles {
      * @param label how errors call it
      * @param name its name without folders and ending
      * @param folder where it lies; empty when it was packed
+     * @param loaded the text, unless the file is large
+     * @param large the path of a file that is read only on demand
      */
-    record Found(String label, String name, Optional<Path> folder, String text) {}
+    record Found(String label, String name, Optional<Path> folder, String loaded, Optional<Path> large) {
+        Found(String label, String name, Optional<Path> folder, String text) {
+            this(label, name, folder, text, Optional.empty());
+        }
+
+        String text() {
+            if (large.filter(path -> path.toFile().length() > MOST_TABLE_BYTES).isPresent()) {
+                throw new ProfileException(label + ": the table exceeds the limit of " + (MOST_TABLE_BYTES >> 20)
+                        + " MiB. Split it into several files, use a shorter period, or pass ping's own output.");
+            }
+            return large.map(path -> ProfileException.told(() -> TextFile.read(path, MOST_TABLE_BYTES))).orElse(loaded);
+        }
+
+        void forEachLine(Consumer<String> action) {
+            try {
+                large.ifPresentOrElse(path -> TextFile.forEachLine(path, action), () -> loaded.lines().forEach(action));
+            } catch (BadFile unreadable) {
+                throw new ProfileException(unreadable.getMessage());
+            }
+        }
+    }
 
     static List<String> names() {
         List<String> names = new ArrayList<>(BUILT_IN);
@@ -86,13 +110,13 @@ final class ProfileFiles {
             Path folder = profile.folder().get();
             for (Path near : List.of(folder.resolve(path), folder.resolve("../data").resolve(path).normalize())) {
                 if (Files.isRegularFile(near)) {
-                    return Optional.of(file(near, MOST_MATRIX_BYTES));
+                    return Optional.of(measurements(near));
                 }
             }
         }
         return packed("data/", name)
                 .or(() -> Optional.of(UserPaths.find(name)).filter(Files::isRegularFile)
-                        .map(file -> file(file, MOST_MATRIX_BYTES)));
+                        .map(ProfileFiles::measurements));
     }
 
     /** A matrix that Longhaul ships, whatever files of that name the user has. */
@@ -106,12 +130,15 @@ final class ProfileFiles {
                 .filter(Files::isDirectory).limit(1).toList();
     }
 
-    static Found file(Path path) {
-        return file(path, MOST_BYTES);
+    private static Found measurements(Path path) {
+        return path.toFile().length() <= MOST_BYTES
+                ? file(path)
+                : new Found(path.toString(), stem(path.getFileName().toString()),
+                        Optional.of(path.toAbsolutePath().getParent()), "", Optional.of(path));
     }
 
-    private static Found file(Path path, int mostBytes) {
-        String text = ProfileException.told(() -> TextFile.read(path, mostBytes));
+    static Found file(Path path) {
+        String text = ProfileException.told(() -> TextFile.read(path, MOST_BYTES));
         return new Found(path.toString(), stem(path.getFileName().toString()),
                 Optional.of(path.toAbsolutePath().getParent()), text);
     }

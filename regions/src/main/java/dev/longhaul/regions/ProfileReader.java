@@ -43,9 +43,10 @@ final class ProfileReader {
         Drift drift = drift();
         Episodes episodes = measured.hasLogs() && !fields.has("episodes") ? measured.episodes() : episodes();
         Map<RegionPair, Double> loss = measured.loss();
+        List<Outages> outages = measured.outages();
         roundTrips.reportWarnings();
-        return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources)
-                .withRoles(roles).withLoss(loss);
+        return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources, roles, loss,
+                Map.of(), outages);
     }
 
     private double jitter() {

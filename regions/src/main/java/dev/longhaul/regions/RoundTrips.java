@@ -93,7 +93,7 @@ final class RoundTrips {
     /** What the files say about the links, apart from their RTTs. */
     Estimates estimates() {
         Matrix measured = matrix == null || version == ReaderVersion.RTTS_ONLY ? new Matrix(version) : matrix;
-        Estimates estimates = new Estimates(measured, nodes, clients, sources);
+        Estimates estimates = new Estimates(measured, nodes, clients, sources, PacketsReader.hasBursts(fields));
         if (estimates.hasLogs() && oneWay.isEmpty() && roundTrips.isEmpty()) {
             // Every RTT then comes from a file, so the topology's own source describes no figure.
             sources.remove("profile", "assumed");

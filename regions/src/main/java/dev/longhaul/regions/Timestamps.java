@@ -3,24 +3,80 @@ package dev.longhaul.regions;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.DoubleSummaryStatistics;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the times of samples, in seconds: since 1970 if the date is unambiguous, and otherwise since midnight. */
+/** Reads the times of one log, in seconds: since 1970 if they have a date, and otherwise since midnight. */
 final class Timestamps {
     private static final String CLOCK = "(?<![\\d:])(\\d\\d?):(\\d\\d)(?::(\\d\\d(?:[.,]\\d+)?))?";
     private static final String DATE = "(?:\\d{4}[-/.]\\d\\d?[-/.]\\d\\d?|\\d\\d?[-/.]\\d\\d?[-/.]\\d{2,4})";
     /** Unix time in seconds, milliseconds, microseconds or nanoseconds. */
     private static final Pattern UNIX = Pattern
             .compile("(?<![\\d.])([12]\\d{9})(?:((?:\\d{3}){1,3})|\\.(\\d+))?(?![\\d.])");
-    private static final Pattern TIME = Pattern
-            .compile("(?:(\\d{4})[-/.](\\d\\d)[-/.](\\d\\d)[T ,]+)?" + CLOCK + "(?: ?([-+]\\d\\d:?\\d\\d))?");
+    private static final String HALF = "(?i: ?([ap])\\.?m\\b\\.?)?";
+    private static final Pattern TIME = Pattern.compile(CLOCK + HALF + "(?: ?([-+]\\d\\d:?\\d\\d))?");
+    private static final Pattern NUMERIC_DATE = Pattern
+            .compile("(?<![\\d.])(\\d{4}|\\d\\d?)([-/.])(\\d\\d?)[-/.](\\d{4}|\\d\\d?)(?!\\.?\\d)");
+    private static final Pattern ISO_BEFORE = Pattern.compile("\\d{4}[-/.]\\d\\d[-/.]\\d\\d[T ,]+$");
+    /** Two numbers with a separator, or a word beside a number. */
+    private static final Pattern DATE_LIKE = Pattern
+            .compile("\\d[-/]\\d|\\p{L}{3}[-/., ]+\\d|\\d[-/. ]+\\p{L}{3}|\\d{8}");
+    /** What ping prints between a timestamp and "bytes from". */
+    private static final Pattern PACKET_SIZE = Pattern.compile("\\d+ $");
+    private static final String FIX = " Write times like 2026-03-02 14:30:00, or use ping -D.";
     private static final Pattern FIELD = Pattern
-            .compile(DATE + "|(?:" + DATE + "[T ,]+)?" + CLOCK + "(?: ?(?:[-+]\\d\\d(?::?\\d\\d)?|[A-Z]{1,4})){0,2}");
+            .compile(DATE + "|(?:" + DATE + "[T ,]+)?" + CLOCK + HALF
+                    + "(?: ?(?:[-+]\\d\\d(?::?\\d\\d)?|[A-Z]{1,4})){0,2}");
     private static final double YEAR_2001 = 1e9;
     private static final int DAY = 86_400;
 
-    private Timestamps() {
+    private final boolean dayFirst;
+    private final boolean isoOnly;
+    private final DoubleSummaryStatistics days = new DoubleSummaryStatistics();
+    private int unread;
+    private Example firstUnread;
+    /** The first date that depends on the order of day and month. */
+    private Example firstOrdered;
+
+    private record Example(int line, String text) {}
+
+    private Timestamps(boolean dayFirst, ReaderVersion version) {
+        this.dayFirst = dayFirst;
+        this.isoOnly = version != ReaderVersion.CURRENT;
+    }
+
+    /**
+     * Reads a log, and warns about its unclear times. A log with dates such as 02/03/2026 is read in both orders. The
+     * order with fewer invalid dates wins, and then the one with the shorter period.
+     */
+    static <T> T read(MatrixFile file, Matrix matrix, Function<Timestamps, T> reader) {
+        Timestamps times = new Timestamps(true, matrix.version());
+        T result = reader.apply(times);
+        Example ordered = times.firstOrdered;
+        if (ordered != null) {
+            Timestamps other = new Timestamps(false, matrix.version());
+            T monthFirst = reader.apply(other);
+            boolean ambiguous = other.unread == times.unread && times.days.getCount() > 0;
+            if (other.unread < times.unread || ambiguous && other.period() < times.period()) {
+                times = other;
+                result = monthFirst;
+            }
+            if (ambiguous) {
+                matrix.warn(file.label(), ordered.line, "date order", "the date '" + ordered.text + "' is ambiguous,"
+                        + " and is read with the " + (times.dayFirst ? "day" : "month") + " first." + FIX);
+            }
+        }
+        if (times.unread > 0) {
+            matrix.warn(file.label(), times.firstUnread.line, "date", "cannot read the date in '"
+                    + times.firstUnread.text + "', so the order and period of the samples may be wrong." + FIX);
+        }
+        return result;
+    }
+
+    private double period() {
+        return days.getMax() - days.getMin();
     }
 
     /** Whether a field of a table is a date, a time of day or both. */
@@ -28,37 +84,79 @@ final class Timestamps {
         return UNIX.matcher(field).matches() || FIELD.matcher(field).matches();
     }
 
+    static boolean showsDate(String field) {
+        return NUMERIC_DATE.matcher(field).find() || UNIX.matcher(field).matches();
+    }
+
     static boolean hasDate(double seconds) {
         return seconds >= YEAR_2001;
     }
 
     /** The first time in a text; NaN if the text has none. */
-    static double find(String text) {
-        if (text.indexOf(':') >= 0) {
-            Matcher time = TIME.matcher(text);
-            if (time.find()) {
-                return seconds(time);
+    double find(int line, String text) {
+        Matcher time = text.indexOf(':') < 0 ? null : TIME.matcher(text);
+        try {
+            if (time != null && time.find()) {
+                return seconds(line, text, time);
             }
+            Matcher unix = UNIX.matcher(text);
+            if (unix.find()) {
+                return Double.parseDouble(unix.group(1) + "." + (unix.group(2) != null ? unix.group(2) : "")
+                        + (unix.group(3) != null ? unix.group(3) : ""));
+            }
+            return isoOnly ? Double.NaN : midnight(line, text, text);
+        } catch (DateTimeException invalid) {
+            return unreadable(line, text);
         }
-        Matcher unix = UNIX.matcher(text);
-        return unix.find()
-                ? Double.parseDouble(unix.group(1) + "." + (unix.group(2) != null ? unix.group(2) : "")
-                        + (unix.group(3) != null ? unix.group(3) : ""))
-                : Double.NaN;
     }
 
-    private static double seconds(Matcher time) {
-        double seconds = 3600 * Integer.parseInt(time.group(4)) + 60 * Integer.parseInt(time.group(5))
-                + (time.group(6) == null ? 0 : Double.parseDouble(time.group(6).replace(',', '.')));
-        if (time.group(1) == null) {
+    private double seconds(int line, String text, Matcher time) {
+        int hour = Integer.parseInt(time.group(1));
+        if (time.group(4) != null && hour <= 12 && !isoOnly) {
+            hour = hour % 12 + (time.group(4).equalsIgnoreCase("p") ? 12 : 0);
+        }
+        double seconds = 3600 * hour + 60 * Integer.parseInt(time.group(2))
+                + (time.group(3) == null ? 0 : Double.parseDouble(time.group(3).replace(',', '.')));
+        String before = text.substring(0, time.start());
+        double midnight = isoOnly && !ISO_BEFORE.matcher(before).find()
+                ? Double.NaN
+                : midnight(line, text, before + "|" + text.substring(time.end()));
+        if (Double.isNaN(midnight)) {
             return seconds;
         }
-        try {
-            long day = LocalDate.of(Integer.parseInt(time.group(1)), Integer.parseInt(time.group(2)),
-                    Integer.parseInt(time.group(3))).toEpochDay();
-            return day * DAY + seconds - (time.group(7) == null ? 0 : ZoneOffset.of(time.group(7)).getTotalSeconds());
-        } catch (DateTimeException invalid) {
-            return Double.NaN;
+        boolean zoned = time.group(5) != null && !(isoOnly && time.group(4) != null);
+        return midnight + seconds - (zoned ? ZoneOffset.of(time.group(5)).getTotalSeconds() : 0);
+    }
+
+    /** @param rest the text without its time of day */
+    private double midnight(int line, String text, String rest) {
+        Matcher date = NUMERIC_DATE.matcher(rest);
+        if (!date.find()) {
+            return DATE_LIKE.matcher(PACKET_SIZE.matcher(rest).replaceFirst("")).find()
+                    ? unreadable(line, text)
+                    : Double.NaN;
         }
+        int first = Integer.parseInt(date.group(1));
+        int second = Integer.parseInt(date.group(3));
+        int third = Integer.parseInt(date.group(4));
+        if (date.group(1).length() == 4) {
+            return LocalDate.of(first, second, third).toEpochDay() * DAY;
+        }
+        if (date.group(4).length() < 4) {
+            return unreadable(line, text); // either end may be the year
+        }
+        if (firstOrdered == null && first != second && !(date.group(2).equals(".") && second <= 12)) {
+            firstOrdered = new Example(line, date.group());
+        }
+        long day = LocalDate.of(third, dayFirst ? second : first, dayFirst ? first : second).toEpochDay();
+        days.accept(day);
+        return day * DAY;
+    }
+
+    private double unreadable(int line, String text) {
+        if (unread++ == 0) {
+            firstUnread = new Example(line, PACKET_SIZE.matcher(text).replaceFirst("").strip());
+        }
+        return Double.NaN;
     }
 }

@@ -2,7 +2,6 @@ package dev.longhaul.regions;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,10 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Parses the output of ping (iputils, macOS, BusyBox, Windows), fping and mtr's report into runs. Other lines, such
+ * Parses the output of ping (iputils, macOS, BusyBox, Windows), fping and mtr into runs. Other lines, such
  * as shell prompts and ICMP errors, are skipped.
  */
 final class ToolOutput {
+    static final String MTR_CSV = "Mtr_Version";
     private static final String NUMBER = "(\\d{1,9}(?:[.,]\\d{1,9})?)";
     private static final String COUNT = "(\\d{1,9})";
     /** A name and, optionally, its address in brackets. */
@@ -58,6 +58,8 @@ final class ToolOutput {
                     found -> times(number(found, 1), Math.max(BELOW_ONE, number(found, 2)), Double.NaN)),
             new Rule(" : [", FPING + "\\[" + COUNT + "], (?:\\d+ bytes, " + NUMBER + " ms|timed out)",
                     this::fpingReply),
+            new Rule(MTR_CSV, "^" + MTR_CSV + "[,;]", found -> mtrCsvHeader()),
+            new Rule("MTR.", "^MTR\\.", found -> mtrCsvHop()),
             new Rule("Loss%", "^HOST: (\\S+) +(Loss% .*)", this::mtrHeader),
             new Rule(".", "^\\d+\\.(?:\\|--)? +(?:AS\\S+ +)?" + HOST + " +(\\d[\\d.% ]*)$", this::mtrHop),
             new Rule("", "^\\[?(?:\\.{3,}|\u2026)]?$", found -> shortened()));
@@ -71,22 +73,25 @@ final class ToolOutput {
     private String mtrOrigin = "";
     private List<String> mtrColumns = List.of();
     private PingRun lastHop;
+    private int lastHopNumber;
+    private final ReaderVersion version;
+    private final Timestamps times;
 
-    private ToolOutput() {
+    private ToolOutput(ReaderVersion version, Timestamps times) {
+        this.version = version;
+        this.times = times;
     }
 
-    /** Empty if the text is not the output of a known tool. */
-    static List<PingRun> runs(String text) {
-        ToolOutput output = new ToolOutput();
-        for (Iterator<String> lines = text.lines().iterator(); lines.hasNext();) {
-            output.line++;
-            output.read(lines.next().strip());
-        }
+    /** Empty if the file is not the output of a known tool. */
+    static List<PingRun> runs(MatrixFile file, ReaderVersion version, Timestamps times) {
+        ToolOutput output = new ToolOutput(version, times);
+        file.found().forEachLine(output::read);
         return output.runs.stream().filter(run -> run.hasPings() || run.hasCounts() || run.hasMean()).toList();
     }
 
     private void read(String one) {
-        text = one;
+        line++;
+        text = one.strip();
         if (text.startsWith("#")) {
             return;
         }
@@ -106,6 +111,9 @@ final class ToolOutput {
     }
 
     private void start(List<String> names) {
+        // A run that shares only its name with this one may go on at another address.
+        names.stream().map(latest::get).filter(run -> run != null && run.names.equals(names))
+                .forEach(run -> run.settle(0));
         current = new PingRun(names, line);
         runs.add(current);
         names.forEach(name -> latest.put(name, current));
@@ -144,7 +152,7 @@ final class ToolOutput {
             select(names(found));
             double millis = found.group(4).equals("<") ? number(found, 5) * BELOW_ONE : number(found, 5);
             ping(found.group(3) == null ? -1 : Long.parseLong(found.group(3)),
-                    Sample.ping(Timestamps.find(text.substring(0, found.start())), Math.max(millis, 0.001)));
+                    Sample.ping(times.find(line, text.substring(0, found.start())), Math.max(millis, 0.001)));
         }
     }
 
@@ -179,6 +187,7 @@ final class ToolOutput {
         if (current == null || current.hasCounts()) {
             start(current == null ? List.of() : current.names);
         }
+        current.settle(0);
         current.sent = sent;
         current.received = Math.max(0, received - current.errors);
         return current;
@@ -206,7 +215,7 @@ final class ToolOutput {
         select(List.of(found.group(2)));
         ping(Long.parseLong(found.group(3)), found.group(4) == null
                 ? Sample.failed(1)
-                : Sample.ping(Timestamps.find(text.substring(0, found.start(2))), number(found, 4)));
+                : Sample.ping(times.find(line, text.substring(0, found.start(2))), number(found, 4)));
     }
 
     private void fpingSummary(Matcher found) {
@@ -232,19 +241,48 @@ final class ToolOutput {
         lastHop = null;
     }
 
-    /** Only the last hop is the target, so each hop replaces the one before it. */
+    private void mtrCsvHeader() {
+        mtrColumns = version == ReaderVersion.CURRENT ? List.of(text.split("[,;]")) : List.of();
+        lastHop = null;
+    }
+
+    private void mtrCsvHop() {
+        String[] values = text.split("[,;]");
+        Map<String, Double> hop = mtrNumbers(values);
+        if (hop.containsKey("Hop") && mtrColumns.contains("Host")) {
+            if (hop.get("Hop") < lastHopNumber || hop.get("Hop") == 1) {
+                lastHop = null;
+            }
+            lastHopNumber = hop.get("Hop").intValue();
+            addHop(List.of(values[mtrColumns.indexOf("Host")]), hop);
+        }
+    }
+
     private void mtrHop(Matcher found) {
         String[] values = found.group(3).replace("%", "").split(" +");
-        if (values.length != mtrColumns.size() || !Stream.of(values).allMatch(value -> value.matches(NUMBER))) {
-            return;
+        if (Stream.of(values).allMatch(value -> value.matches(NUMBER))) {
+            addHop(names(found), mtrNumbers(values));
         }
+    }
+
+    /** The numbers of a row by column; empty if the row does not fit the header. */
+    private Map<String, Double> mtrNumbers(String[] values) {
         Map<String, Double> hop = new HashMap<>();
-        mtrColumns.forEach(column -> hop.put(column, Double.valueOf(values[mtrColumns.indexOf(column)])));
-        if (hop.containsKey("Snt") && hop.containsKey("Avg")) {
+        for (int i = 0; values.length == mtrColumns.size() && i < values.length; i++) {
+            if (values[i].matches(NUMBER)) {
+                hop.put(mtrColumns.get(i), Double.valueOf(values[i]));
+            }
+        }
+        return hop;
+    }
+
+    /** Only the last hop is the target, so each hop replaces the one before it. */
+    private void addHop(List<String> names, Map<String, Double> hop) {
+        if (hop.keySet().containsAll(List.of("Snt", "Avg", "Loss%"))) {
             if (lastHop != null) {
                 runs.remove(runs.lastIndexOf(lastHop));
             }
-            start(names(found));
+            start(names);
             lastHop = counts(hop.get("Snt"), Math.round(hop.get("Snt") * (1 - hop.get("Loss%") / 100)));
             lastHop.origin = mtrOrigin;
             times(hop.getOrDefault("Best", Double.NaN), hop.get("Avg"), hop.getOrDefault("StDev", Double.NaN));

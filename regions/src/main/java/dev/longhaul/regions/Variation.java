@@ -2,10 +2,12 @@ package dev.longhaul.regions;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Splits the variation in one pair's pings into jitter and latency spikes. See docs/explanation/methodology.md. */
 final class Variation {
@@ -22,7 +24,7 @@ final class Variation {
     /** A pause of more than so many intervals separates two runs. */
     private static final int PAUSE = 10;
 
-    private final List<Sample> pings;
+    private final int pings;
     private final double[] summaries;
     private final double interval;
     private final List<Double> factors = new ArrayList<>();
@@ -32,35 +34,48 @@ final class Variation {
     private int steps;
 
     Variation(Samples samples) {
-        pings = samples.all().stream().filter(sample -> sample.single() && sample.answered()).toList();
+        pings = (int) replies(samples).count();
+        double[] millis = new double[pings];
+        double[] times = new double[pings];
+        int next = 0;
+        for (Iterator<Sample> replies = replies(samples).iterator(); replies.hasNext(); next++) {
+            Sample reply = replies.next();
+            millis[next] = reply.millis();
+            times[next] = reply.seconds();
+        }
         summaries = samples.all().stream().mapToDouble(Sample::jitter).filter(Double::isFinite).toArray();
-        interval = median(IntStream.range(1, pings.size()).mapToDouble(this::gap).filter(gap -> gap >= 0));
-        if (pings.size() >= LEAST_PINGS) {
-            scan();
+        interval = median(IntStream.range(1, pings).mapToDouble(i -> step(times, i))
+                .map(gap -> gap >= 0 ? gap : Double.NaN));
+        if (pings >= LEAST_PINGS) {
+            scan(millis, times);
         }
     }
 
-    private void scan() {
-        double overall = median(pings.stream().mapToDouble(Sample::millis));
-        double noise = median(IntStream.range(1, pings.size()).mapToDouble(i -> Math.abs(step(i)))) / MEDIAN_STEP;
+    private static Stream<Sample> replies(Samples samples) {
+        return samples.all().stream().filter(sample -> sample.single() && sample.answered());
+    }
+
+    private void scan(double[] millis, double[] times) {
+        double overall = median(Arrays.stream(millis));
+        double noise = median(IntStream.range(1, pings).mapToDouble(i -> Math.abs(step(millis, i)))) / MEDIAN_STEP;
         double threshold = Math.max(Math.max(SPIKE_SHARE * overall, SPIKE_MILLIS), 1.5 * noise);
         double usual = overall;
         boolean wasSlow = false;
         boolean counted = false;
-        for (int i = 0; i < pings.size(); i++) {
+        for (int i = 0; i < pings; i++) {
             if (i % BLOCK == 0) {
-                int end = Math.min(pings.size(), i + BLOCK);
-                double local = median(
-                        pings.subList(Math.max(0, end - BLOCK), end).stream().mapToDouble(Sample::millis));
+                int end = Math.min(pings, i + BLOCK);
+                double local = median(Arrays.stream(millis, Math.max(0, end - BLOCK), end));
                 usual = local > overall + threshold ? overall : local;
             }
-            double excess = pings.get(i).millis() - usual;
+            double excess = millis[i] - usual;
             // The lower threshold at the end keeps jitter from splitting one spike into many.
             boolean slow = excess > (wasSlow ? threshold / 2 : threshold);
-            boolean continuous = i > 0 && gap(i) > 0 && gap(i) <= PAUSE * interval;
+            double gap = i == 0 ? 0 : step(times, i);
+            boolean continuous = gap > 0 && gap <= PAUSE * interval;
             if (continuous) {
-                seconds += gap(i);
-                slowSeconds += slow ? gap(i) : 0;
+                seconds += gap;
+                slowSeconds += slow ? gap : 0;
             }
             // A spike counts only if the log shows its start: the first ping of a run often waits for ARP.
             counted &= slow && continuous;
@@ -73,19 +88,15 @@ final class Variation {
                 factors.set(factors.size() - 1, Math.max(factors.get(factors.size() - 1), 1 + 2 * excess / usual));
             }
             if (i > 0 && !slow && !wasSlow) {
-                squaredSteps += Math.pow(step(i) / usual, 2);
+                squaredSteps += Math.pow(step(millis, i) / usual, 2);
                 steps++;
             }
             wasSlow = slow;
         }
     }
 
-    private double gap(int i) {
-        return pings.get(i).seconds() - pings.get(i - 1).seconds();
-    }
-
-    private double step(int i) {
-        return pings.get(i).millis() - pings.get(i - 1).millis();
+    private static double step(double[] values, int i) {
+        return values[i] - values[i - 1];
     }
 
     /** The jitter share whose RTTs differ from ping to ping as much as these do outside spikes. */
@@ -96,7 +107,7 @@ final class Variation {
 
     /** The number of single replies. */
     int pings() {
-        return pings.size();
+        return pings;
     }
 
     /** The usual number of seconds between two pings; NaN without times. */
@@ -118,9 +129,11 @@ final class Variation {
         return factors;
     }
 
-    /** NaN if there are no values. */
+    /** Skips NaNs. NaN if there are no other values. */
     static double median(DoubleStream values) {
-        double[] sorted = values.sorted().toArray();
-        return sorted.length == 0 ? Double.NaN : (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        double[] sorted = values.toArray();
+        Arrays.sort(sorted);
+        int n = (int) Arrays.stream(sorted).filter(value -> !Double.isNaN(value)).count();
+        return n == 0 ? Double.NaN : (sorted[(n - 1) / 2] + sorted[n / 2]) / 2;
     }
 }

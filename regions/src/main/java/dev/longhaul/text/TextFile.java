@@ -1,6 +1,10 @@
 package dev.longhaul.text;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -12,13 +16,16 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /** Reads the text of a file that a person saved, whatever editor or spreadsheet it was saved with. */
 public final class TextFile {
     private static final char MARK = '\uFEFF';
     private static final int ZIP = 'P' << 8 | 'K';
     private static final int GZIP = 0x1F8B;
+    private static final int HEAD = 1024;
     private static final int OLD_SPREADSHEET = 0xD0CF;
     private static final Pattern ODD_BLANKS = Pattern.compile("[\\u00A0\\u2007\\u202F]");
     /** What web pages put between letters, and nobody sees. */
@@ -46,15 +53,43 @@ public final class TextFile {
                 throw new BadFile(file + ": the file exceeds the limit of " + most + " bytes");
             }
             return decode(file.toString(), Files.readAllBytes(file));
-        } catch (AccessDeniedException e) {
-            throw new BadFile(file + ": permission denied. Make the file readable, for example with chmod a+r.");
         } catch (IOException e) {
-            throw new BadFile(file + ": cannot be read because of an I/O error. Check the disk or"
-                    + " network file system.");
+            throw unreadable(file, e);
         }
     }
 
-    static String decode(String label, byte[] bytes) {
+    /**
+     * Passes each line of a log to the action, without holding the file in memory.
+     *
+     * @throws BadFile if the file cannot be read, or is not text
+     */
+    @API(status = API.Status.INTERNAL)
+    public static void forEachLine(Path file, Consumer<String> action) {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            in.mark(HEAD);
+            byte[] head = in.readNBytes(HEAD);
+            in.reset();
+            refuseArchives(file.toString(), head);
+            if (new String(head, charset(head)).indexOf('\0') >= 0) {
+                throw new BadFile(file + ": the file contains a NUL character. Save it as plain text in UTF-8.");
+            }
+            BufferedReader lines = new BufferedReader(new InputStreamReader(in, charset(head)));
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                boolean ascii = line.getBytes(StandardCharsets.UTF_8).length == line.length();
+                action.accept(ascii ? line : plain(line));
+            }
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    private static BadFile unreadable(Path file, IOException cause) {
+        return new BadFile(file + (cause instanceof AccessDeniedException
+                ? ": permission denied. Make the file readable, for example with chmod a+r."
+                : ": cannot be read because of an I/O error. Check the disk or network file system."));
+    }
+
+    private static void refuseArchives(String label, byte[] bytes) {
         int begin = bytes.length > 3 ? (bytes[0] & 0xFF) << 8 | bytes[1] & 0xFF : 0;
         if (begin == ZIP && bytes[2] < 9 || begin == OLD_SPREADSHEET) {
             throw new BadFile(label + ": this is a spreadsheet or an archive, not a text file. Export it as"
@@ -62,6 +97,10 @@ public final class TextFile {
         } else if (begin == GZIP) {
             throw new BadFile(label + ": the file is compressed with gzip. Decompress it with gunzip.");
         }
+    }
+
+    static String decode(String label, byte[] bytes) {
+        refuseArchives(label, bytes);
         Charset charset = charset(bytes);
         CharsetDecoder decoder = charset.newDecoder().onMalformedInput(CodingErrorAction.REPORT)
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
@@ -79,6 +118,10 @@ public final class TextFile {
             throw new BadFile(label + ":" + text.substring(0, nul).lines().count()
                     + ": the file contains a NUL character. Save it as plain text in UTF-8.");
         }
+        return plain(text);
+    }
+
+    private static String plain(String text) {
         String visible = INVISIBLE.matcher(text.indexOf(MARK) == 0 ? text.substring(1) : text).replaceAll("");
         String plain = ODD_BLANKS.matcher(visible).replaceAll(" ");
         boolean fenced = plain.stripLeading().startsWith("```");

@@ -105,7 +105,7 @@ class EstimatesTest {
     void anOutageIsNotPacketLoss() {
         World world = log(600, true, i -> i >= 100 && i < 220 ? Double.NaN : 20).load("a, b", LOG);
         assertEquals(Map.of(), world.loss());
-        assertHas(world.sources().get("notes"), "120 failed samples from a to b counted as an outage");
+        assertHas(world.sources().get("outages"), "1 outage of 2 min between a and b");
     }
 
     @Test

@@ -93,7 +93,8 @@ final class FailureTrial {
         effect.ifPresent(cluster::heal);
     }
 
-    private boolean place(String site) {
+    /** Moves the leader to a site, and returns whether that succeeded. */
+    boolean place(String site) {
         int voter = IntStream.range(0, world.nodes().size())
                 .filter(id -> world.nodes().get(id).equals(site) && world.roles().get(id) == NodeRole.VOTER)
                 .findFirst().orElseThrow();

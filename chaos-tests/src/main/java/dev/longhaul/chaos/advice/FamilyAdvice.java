@@ -15,15 +15,18 @@ import java.util.Optional;
  * @param recommended empty if no setting passes
  * @param withoutLoss a setting that fails only because of the topology's packet loss, with its result without that
  *            loss; empty if the vendor's setting passes
+ * @param raised whether outages rule out the vendor's setting
+ * @param outages the elections that measured outages trigger at the recommended setting
  */
 record FamilyAdvice(ProductFamily family, long rtt, Result byDefault, Result vendor, Optional<Result> recommended,
-        Optional<Result> withoutLoss) {
+        Optional<Result> withoutLoss, boolean raised, List<String> outages) {
     /**
      * Recommends the vendor's setting, or else the shortest longer one that passes. Aggressive advice is the passing
      * setting with the lowest p99 time to leader.
      */
-    static FamilyAdvice of(ProductFamily family, Screening screening, long rtt, boolean aggressive) {
+    static FamilyAdvice of(ProductFamily family, Screening basic, long rtt, boolean aggressive) {
         List<Choice> candidates = family.candidates(rtt, aggressive);
+        Screening screening = basic.withOutages(candidates);
         Optional<Result> recommended = recommend(screening, candidates, aggressive);
         Result vendor = screening.result(family.vendorChoice(rtt));
         List<Choice> fromVendor = candidates.subList(candidates.indexOf(vendor.choice()), candidates.size());
@@ -31,7 +34,8 @@ record FamilyAdvice(ProductFamily family, long rtt, Result byDefault, Result ven
                 .takeWhile(result -> !result.passes()).flatMap(failed -> screening.withoutLoss(failed).stream())
                 .filter(Result::passes).findFirst();
         return new FamilyAdvice(family, rtt, screening.result(family.defaultChoice()), vendor, recommended,
-                withoutLoss);
+                withoutLoss, screening.outageFailure(vendor.choice()).isPresent(),
+                recommended.map(result -> screening.elections(result.choice())).orElse(List.of()));
     }
 
     private static Optional<Result> recommend(Screening screening, List<Choice> candidates, boolean aggressive) {

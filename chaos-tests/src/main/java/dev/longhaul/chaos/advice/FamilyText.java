@@ -85,6 +85,14 @@ final class FamilyText {
         advice.withoutLoss().ifPresent(result -> warnings.add("The problem is packet loss, not the setting: without "
                 + "the loss, " + name(result.choice()) + " passes, with a median time to leader of " + median(result)
                 + ". Fix the links first."));
+        if (advice.raised()) {
+            warnings.add("Fix the outages first. A longer timeout avoids their elections, but slows every failover, "
+                    + "and a quick failover can restore writes before the outage ends.");
+        }
+        if (!advice.outages().isEmpty()) {
+            warnings.add("The ping logs have outages that outlast the recommended setting's timeouts. "
+                    + String.join(" ", advice.outages()) + " Expect failovers until the links are fixed.");
+        }
         List<String> limits = family.exceededLimits(advice.rtt());
         if (!limits.isEmpty()) {
             warnings.add("An RTT of " + Numbers.duration(advice.rtt()) + " is higher than at least one of these "
@@ -99,7 +107,8 @@ final class FamilyText {
             return "No setting passes the checks in this topology.";
         }
         Choice choice = advice.recommended().get().choice();
-        return "Recommended" + (advice.withoutLoss().isPresent() ? " until the links are fixed: " : ": ")
+        boolean temporary = advice.withoutLoss().isPresent() || advice.raised();
+        return "Recommended" + (temporary ? " until the links are fixed: " : ": ")
                 + (choice.equals(family.defaultChoice()) ? "keep " : "") + name(choice) + ".";
     }
 

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.advice;
 
 import dev.longhaul.regions.CloudSites;
+import dev.longhaul.regions.Outages;
 import dev.longhaul.regions.RegionPair;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what the network model of a topology contains, because all advice rests on it. */
@@ -25,7 +27,10 @@ record NetworkText(World world) {
                 + part("latency spikes", "episodes", world.episodes().perHour() > 0) + ", "
                 + part(worstLink().map(link -> "packet loss of up to " + pingLoss(link)).orElse("packet loss"), "loss",
                         worstLink().isPresent())
-                + ".";
+                + "." + (world.outages().isEmpty()
+                        ? ""
+                        : world.outages().stream().map(Outages::text)
+                                .collect(Collectors.joining("; ", " The ping logs also show ", ".")));
     }
 
     private String part(String name, String key, boolean present) {

@@ -9,6 +9,7 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.twin.Extent;
 import dev.longhaul.chaos.twin.NamedSchedule;
 import dev.longhaul.chaos.twin.Twin;
+import dev.longhaul.regions.Outages;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.Disturbance;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Finds the setting of a product that replaces a lost leader soonest in a world, of those that hold: soonest for all but one in a hundred, since short
@@ -47,6 +49,7 @@ public final class Screening {
     private final long seed;
     private final Effort search;
     private final Effort check;
+    private final List<Outages> required;
     private final Map<Choice, Result> screened = new ConcurrentHashMap<>();
     private final Map<Choice, Result> confirmed = new ConcurrentHashMap<>();
 
@@ -71,6 +74,11 @@ public final class Screening {
     }
 
     Screening(World world, long seed, Effort search, Effort check) {
+        this(world, seed, search, check, List.of());
+    }
+
+    private Screening(World world, long seed, Effort search, Effort check, List<Outages> required) {
+        this.required = required;
         this.world = world;
         this.seed = seed;
         this.search = search;
@@ -148,11 +156,32 @@ public final class Screening {
         return remembered(confirmed, choice, true);
     }
 
+    /** This screening with one more check: the recurring outages that the longest of these settings survives. */
+    Screening withOutages(List<Choice> shortestFirst) {
+        List<Outages> outages = new OutageReplay(world, seed).required(shortestFirst.get(shortestFirst.size() - 1));
+        return outages.isEmpty() ? this : new Screening(world, seed, search, check, outages);
+    }
+
+    /** One sentence for each group of outages whose longest one triggers elections at this setting. */
+    private Stream<String> elections(Choice choice, List<Outages> outages) {
+        return outages.stream().flatMap(group -> new OutageReplay(world, seed).election(choice, group).stream());
+    }
+
+    /** Why a setting fails the check that {@link #withOutages} adds; empty if it passes. */
+    Optional<String> outageFailure(Choice choice) {
+        return elections(choice, required).findFirst();
+    }
+
+    /** The elections that any of the topology's outages trigger at this setting. */
+    List<String> elections(Choice choice) {
+        return elections(choice, world.outages()).toList();
+    }
+
     /** Repeats a simulation without packet loss; empty if the topology has none. */
     Optional<Result> withoutLoss(Result result) {
         return lossy(world)
-                ? Optional.of(new Screening(world.withLoss(Map.of()), seed, search, check).simulate(result.choice(),
-                        result.confirmation()))
+                ? Optional.of(new Screening(world.withLoss(Map.of()), seed, search, check, required)
+                        .simulate(result.choice(), result.confirmation()))
                 : Optional.empty();
     }
 
@@ -177,7 +206,8 @@ public final class Screening {
         Checked figures = new Checked(lost(cell), SimulatedCells.result(cell, Map.of()).quiet().spurious(),
                 paused(cell));
         return new Result(choice, figures, confirmation,
-                failure(figures).or(() -> confirmation ? Optional.empty() : unserved(choice)));
+                failure(figures).or(() -> outageFailure(choice))
+                        .or(() -> confirmation ? Optional.empty() : unserved(choice)));
     }
 
     private static Optional<String> failure(Checked figures) {

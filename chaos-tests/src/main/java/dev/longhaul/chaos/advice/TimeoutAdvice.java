@@ -77,6 +77,10 @@ record TimeoutAdvice(World world, List<FamilyAdvice> families) {
                 + " pause. The longest RTT between voting nodes is " + Numbers.duration(rtt(world)) + "."));
         world.nodeLinks().stream().max(Comparator.comparingDouble(this::pingLoss)).filter(link -> pingLoss(link) > 0)
                 .ifPresent(link -> texts.add(loss(link)));
+        if (!world.outages().isEmpty()) {
+            texts.add("The leader must also survive the typical short outage in the ping logs, if such outages recur "
+                    + "and any setting survives them. Writes still stall while the leader is isolated.");
+        }
         List<String> missing = Stream.of(world.jitterShare() == 0 ? "jitter" : "",
                 world.episodes().perHour() == 0 ? "latency spikes" : "").filter(name -> !name.isEmpty()).toList();
         if (!missing.isEmpty()) {
