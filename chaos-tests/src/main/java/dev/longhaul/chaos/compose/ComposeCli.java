@@ -50,7 +50,7 @@ public final class ComposeCli {
         for (Iterator<List<String>> each = PROGRAMS.iterator(); found == null && each.hasNext();) {
             ComposeCli candidate = new ComposeCli(each.next());
             try {
-                String help = candidate.run(List.of("config", "--help"), Map.of()).output();
+                String help = candidate.run(List.of("config", "--help"), Map.of(), "").output();
                 if (help.contains("--no-env-resolution")) {
                     found = candidate;
                 } else if (help.contains("--services")) {
@@ -68,12 +68,12 @@ public final class ComposeCli {
     }
 
     public String version() {
-        return run(List.of("version", "--short"), Map.of()).output().strip();
+        return run(List.of("version", "--short"), Map.of(), "").output().strip();
     }
 
-    /** Runs a command that needs no input and ends soon. */
-    Result run(List<String> arguments, Map<String, String> environment) {
-        return await(start(arguments, environment, ""), QUICK);
+    /** Runs a command that ends soon. */
+    Result run(List<String> arguments, Map<String, String> environment, String input) {
+        return await(start(arguments, environment, input), QUICK);
     }
 
     /** Waits for a command of {@link #start}, and ends it if the time runs out. */

@@ -4,10 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.longhaul.chaos.engine.EngineException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /** A user's Compose project, after Compose has merged its files and resolved variables, paths and {@code env_file}. */
@@ -25,16 +21,12 @@ public final class ComposeProject {
     /** Limits the containers of a project, including replicas. */
     public static final int MAX_SERVICES = 50;
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern SECRET_NAME = Pattern.compile("(?i)pass|secret|token|key|credential|licen[cs]e");
-    /** Hiding shorter values would make logs unreadable. */
-    private static final int SHORTEST_SECRET = 4;
-    private static final int LONGEST_SECRET = 64 << 10;
 
     private final Source source;
     private final JsonNode model;
     private final List<ComposeService> services = new ArrayList<>();
     private final Map<String, String> values = new TreeMap<>();
-    private final Set<String> secrets = new HashSet<>();
+    private final Secrets secrets = new Secrets();
 
     /**
      * What Compose reads.
@@ -57,7 +49,7 @@ public final class ComposeProject {
     /**
      * Takes the output of {@code docker compose config --format json}.
      *
-     * @param withoutEnvFiles the output with {@code --no-env-resolution}
+     * @param withoutEnvFiles the output for the same project without its {@code env_file} keys
      * @param variables the variables that Compose knew, including those of {@code .env}
      */
     public ComposeProject(Source source, JsonNode model, JsonNode withoutEnvFiles, Map<String, String> variables) {
@@ -67,13 +59,14 @@ public final class ComposeProject {
         collectEnvironments(withoutEnvFiles);
         ComposeService.fields(model.path("secrets")).forEach((name, secret) -> {
             String value = secret.has("file")
-                    ? read(ComposeService.text(secret.get("file")))
+                    ? Secrets.read(secret.get("file"))
                     : variables.getOrDefault(ComposeService.text(secret.path("environment")), "");
             values.put(name, value);
-            secrets.add(value);
+            secrets.addWithParts(value);
         });
-        variables.keySet().stream().filter(SECRET_NAME.asPredicate()).map(variables::get).forEach(secrets::add);
-        secrets.removeIf(value -> value.length() < SHORTEST_SECRET || value.matches("(?i)true|false"));
+        variables.forEach(secrets::addVariable);
+        secrets.search(model);
+        model.path("configs").forEach(config -> secrets.search(Secrets.read(config.path("file"))));
     }
 
     /**
@@ -83,23 +76,31 @@ public final class ComposeProject {
      */
     public static ComposeProject load(Source source) {
         Map<String, String> variables = new HashMap<>();
-        config(source, "--environment").lines().map(line -> line.split("=", 2)).filter(pair -> pair.length == 2)
+        config(source, "", "--environment").lines().map(line -> line.split("=", 2)).filter(pair -> pair.length == 2)
                 .forEach(pair -> variables.put(pair[0], pair[1]));
         try {
-            return new ComposeProject(source, JSON.readTree(config(source, "--format=json")),
-                    JSON.readTree(config(source, "--format=json", "--no-env-resolution")), variables);
+            JsonNode model = JSON.readTree(config(source, "", "--format=json"));
+            // Compose 2 ignores --no-env-resolution, and its --no-interpolate rejects valid files.
+            String reset = ComposeService.fields(model.path("services")).keySet().stream()
+                    .map(name -> "'" + name + "': {env_file: !reset []}")
+                    .collect(Collectors.joining(", ", "services: {", "}"));
+            return new ComposeProject(source, model, JSON.readTree(config(source, reset, "--format=json")), variables);
         } catch (JsonProcessingException garbled) {
             throw new EngineException("'docker compose config' did not print JSON. Update Docker Compose");
         }
     }
 
-    private static String config(Source source, String... options) {
+    /** @param override the text of a last Compose file; empty for none */
+    private static String config(Source source, String override, String... options) {
         List<String> arguments = new ArrayList<>();
         source.files().forEach(file -> arguments.add("--file=" + file.toAbsolutePath()));
+        if (!override.isEmpty()) {
+            arguments.add("--file=-");
+        }
         source.profiles().forEach(profile -> arguments.add("--profile=" + profile));
         arguments.add("config");
         arguments.addAll(List.of(options));
-        ComposeCli.Result result = ComposeCli.find().run(arguments, source.variables());
+        ComposeCli.Result result = ComposeCli.find().run(arguments, source.variables(), override);
         if (result.status() != 0) {
             // Compose quotes the text that it cannot parse, which in an env_file is a secret.
             String reason = result.reason();
@@ -129,21 +130,12 @@ public final class ComposeProject {
                 if (!value.equals(values.computeIfAbsent(name, first -> value))) {
                     ambiguous.add(name);
                 }
-                if (!inline.hasNonNull(name) || SECRET_NAME.matcher(name).find()) {
+                if (!inline.hasNonNull(name)) {
                     secrets.add(value);
                 }
             });
         }
         values.keySet().removeAll(ambiguous);
-    }
-
-    /** The engine may be able to read a file that this user cannot. */
-    private static String read(String file) {
-        try (InputStream content = Files.newInputStream(Path.of(file))) {
-            return new String(content.readNBytes(LONGEST_SECRET), StandardCharsets.UTF_8).strip();
-        } catch (IOException unreadable) {
-            return "";
-        }
     }
 
     public Source source() {
@@ -183,8 +175,8 @@ public final class ComposeProject {
         return Map.copyOf(values);
     }
 
-    /** The values that no output may show: of secrets, of {@code env_file}, and of variables named like secrets. */
+    /** The values that no output may show. */
     public Set<String> secrets() {
-        return Set.copyOf(secrets);
+        return secrets.values();
     }
 }

@@ -16,6 +16,7 @@ final class Redaction {
     private static final Pattern LABELLED = Pattern.compile(
             "(?i)((?:password|passwd|secret|token|(?:unseal|recovery) key \\d{0,3})\\\\?[\"']? ?[:=] {0,9}\\\\?[\"']?)"
                     + "[\\w+/=.-]{16,}");
+    private static final Pattern IN_URL = Pattern.compile("(://[^\\s:/@\"]*:)[^\\s/,\"]+(?=@)");
 
     private final List<String> forms;
 
@@ -43,7 +44,7 @@ final class Redaction {
 
     /** Also hides what is labelled as a secret: a product may print one that Longhaul never learns. */
     String applyToLog(String line) {
-        return LABELLED.matcher(apply(line)).replaceAll("$1" + HIDDEN);
+        return LABELLED.matcher(IN_URL.matcher(apply(line)).replaceAll("$1" + HIDDEN)).replaceAll("$1" + HIDDEN);
     }
 
     private String hide(String text, String form) {

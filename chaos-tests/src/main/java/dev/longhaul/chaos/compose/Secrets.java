@@ -1,0 +1,107 @@
+package dev.longhaul.chaos.compose;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Collects the values of a project that no output may show. */
+final class Secrets {
+    private static final Pattern NAME = Pattern.compile("(?i)pass|secret|token|key|credential|licen[cs]e"
+            + "|(?<=.)(?<!^old)pwd|(?:auth|authorization|_pw|_pin|salt|pepper|cookie|jwt|psk)$");
+    /** Stricter than {@link #NAME}, because free text has options such as {@code --key-prefix}. */
+    private static final String LABEL = "(?:pass(?:word|wd|phrase)?(?<!proxy_pass)|pwd|secret|token(?:-id)?|masterauth"
+            + "|(?:api|access|account|secret|private|master)[_-]?key)";
+    private static final String VALUE = "(?:\"([^\"\\n]+)\"|'([^'\\n]+)'|([^\\s\"';&]+))";
+    /** The first group that takes part in a match is a password. */
+    private static final List<Pattern> EMBEDDED = Stream.of(
+            "://[^\\s:/@]*:([^\\s/,]+)@", ":([^\\s:]+)@(?:tcp|unix)\\(",
+            LABEL + "[\"']?(?: *= *|: +|:(?=\"))" + VALUE,
+            "(?:^|\\s)-[\\w.-]*" + LABEL + " +(?!-)" + VALUE,
+            "^[ \\t]*\\w*" + LABEL + " +" + VALUE + "$",
+            "(?:password|identified by) +'([^'\\n]+)'", "authorization: *\\w+ +" + VALUE)
+            .map(form -> Pattern.compile("(?im)" + form)).toList();
+    /** What follows a name in {@code user:password}, {@code NAME=value}, JSON or YAML. */
+    private static final List<Pattern> PARTS = Stream.of("^[^:=\\n]*[:=] *(.+)", "[:=] *([^:=\\s]+)$",
+            "[:=] *[\"']([^\"'\\n]+)[\"']", "^[ \\t]*(\\S+)$").map(form -> Pattern.compile("(?m)" + form)).toList();
+    /** Hiding shorter values would make logs unreadable. */
+    private static final int SHORTEST = 4;
+    private static final int LONGEST = 64 << 10;
+
+    private final Set<String> values = new HashSet<>();
+
+    Set<String> values() {
+        return Set.copyOf(values);
+    }
+
+    void add(String value) {
+        if (value.length() >= SHORTEST && !value.matches("(?i)true|false")) {
+            values.add(value);
+        }
+    }
+
+    void addVariable(String name, String value) {
+        if (NAME.matcher(name).find()) {
+            add(value);
+            // A variable such as RAFT_AUTH may hold user:password. One such as VALKEY_HOST holds host:port.
+            if (value.matches("[\\w.@-]+:(?!//|\\d{1,5}\\b)\\S+")) {
+                add(value.substring(value.indexOf(':') + 1));
+            }
+        }
+    }
+
+    /** Adds a Compose secret, and the parts that a service may take from it. */
+    void addWithParts(String secret) {
+        add(secret);
+        captures(PARTS, secret).forEach(this::add);
+        search(secret);
+    }
+
+    /** Finds passwords in the commands, variables, build arguments and mounted files of a part of the model. */
+    void search(JsonNode part) {
+        search(part.isArray()
+                ? ComposeService.items(part).stream().map(ComposeService::text).collect(Collectors.joining(" "))
+                : ComposeService.text(part));
+        Stream.of("environment", "args").forEach(key -> ComposeService.fields(part.path(key))
+                .forEach((name, value) -> addVariable(name, ComposeService.text(value))));
+        if (Mounts.isBind(part) && !Hazards.reachesHost(part)) {
+            search(read(part.path("source")));
+        }
+        part.forEach(this::search);
+    }
+
+    void search(String text) {
+        // A reference to a variable or a file is not the password itself.
+        captures(EMBEDDED, text).filter(value -> !value.matches("[$/].*")).forEach(value -> {
+            add(value);
+            add(URLDecoder.decode(value.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),
+                    StandardCharsets.UTF_8));
+        });
+    }
+
+    private static Stream<String> captures(List<Pattern> forms, String text) {
+        return forms.stream().flatMap(form -> form.matcher(text).results()).flatMap(match -> IntStream
+                .rangeClosed(1, match.groupCount()).mapToObj(match::group).filter(Objects::nonNull).limit(1));
+    }
+
+    /** Returns the start of a regular file. The engine may be able to read a file that this user cannot. */
+    static String read(JsonNode path) {
+        Path file = Path.of(ComposeService.text(path));
+        try (InputStream content = Files.isRegularFile(file) ? Files.newInputStream(file) : null) {
+            return content == null ? "" : new String(content.readNBytes(LONGEST), StandardCharsets.UTF_8).strip();
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+}
