@@ -70,8 +70,12 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
 
     /** Names each service that needs {@code -Dprivileged}, with the reason. */
     public List<String> privileges() {
-        return services().stream().flatMap(service -> Hazards.privileges(service).stream()
-                .map(privilege -> service.service() + " (" + privilege + ")")).distinct().toList();
+        return Hazards.privileges(project, services());
+    }
+
+    /** The lines that tell the user about ignored and doubtful keys. */
+    public List<String> warnings() {
+        return Hazards.warnings(project, services()).stream().map(warning -> "Warning: " + warning).toList();
     }
 
     /** The image that the Compose file gives a service. A build gets a tag of ours, so it replaces no user's image. */
@@ -101,7 +105,8 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
             String tag = imageOf(project, service);
             builder(project, service).filter(built -> tag.equals(images.get(service.name())) && tags.add(tag))
                     .ifPresent(built -> builds.putObject(built.service()).put("image", tag).set("build",
-                            built.definition().get("build").<ObjectNode>deepCopy().without("tags")));
+                            built.definition().get("build").<ObjectNode>deepCopy()
+                                    .without(ComposeKeys.IGNORED.keys("services.build"))));
         }
         if (builds.isEmpty()) {
             return;

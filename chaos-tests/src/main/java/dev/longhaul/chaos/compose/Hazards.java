@@ -2,11 +2,18 @@ package dev.longhaul.chaos.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -16,10 +23,11 @@ import org.apiguardian.api.API;
 public final class Hazards {
     /** With these, a service could reach the host, or change its wiring and bypass the links. */
     private static final Pattern CAPABILITY = Pattern.compile("(?i)(CAP_)?(ALL|NET_ADMIN|NET_RAW|SYS_ADMIN|SYS_MODULE"
-            + "|SYS_RAWIO|SYS_PTRACE|SYS_TIME|SYS_BOOT|DAC_READ_SEARCH|BPF)");
+            + "|SYS_RAWIO|SYS_PTRACE|SYS_TIME|SYS_BOOT|DAC_READ_SEARCH|BPF|MAC_ADMIN|MAC_OVERRIDE|AUDIT_CONTROL)");
     private static final Pattern HOST_NAME = Pattern.compile("host\\.(docker|containers)\\.internal|host-gateway");
     private static final List<String> SYSTEM_PATHS = List.of("/dev", "/proc", "/sys", "/run", "/var/run",
             "/var/lib/docker");
+    private static final String UNKNOWN_KEY = "the unknown key ";
 
     private Hazards() {
     }
@@ -38,22 +46,21 @@ public final class Hazards {
         if (service.text("pid").startsWith("service:") || service.text("ipc").startsWith("service:")) {
             return Optional.of("it shares processes or memory with another service, which would bypass the links");
         }
-        return Optional.of("it is not a container, because it uses 'provider' or 'models'")
-                .filter(text -> service.definition().has("provider") || service.definition().has("models"));
+        return ComposeKeys.REFUSED.in(service).stream().findFirst()
+                .map(key -> "it is not a container, because it uses '" + key + "'");
     }
 
     /** Lists the keys with which the service leaves the confinement of an ordinary container. */
     public static List<String> privileges(ComposeService service) {
-        List<String> found = new ArrayList<>();
-        JsonNode definition = service.definition();
-        if (Stream.concat(Stream.of(definition, definition.path("build")),
-                ComposeService.items(definition.path("post_start")).stream())
-                .anyMatch(part -> part.path("privileged").asBoolean())) {
-            found.add("privileged");
+        List<String> found = new ArrayList<>(ComposeKeys.PRIVILEGED.in(service));
+        ComposeKeys.UNKNOWN.in(service).forEach(key -> found.add(UNKNOWN_KEY + key));
+        if (service.definition().at("/build/entitlements").toString().matches(".*(security\\.insecure|device).*")) {
+            found.add("build.entitlements");
         }
         Stream.of("pid", "ipc", "uts", "cgroup", "userns_mode").filter(key -> service.text(key).equals("host"))
                 .forEach(key -> found.add(key + ": host"));
-        Stream.of("devices", "device_cgroup_rules", "use_api_socket").filter(definition::has).forEach(found::add);
+        service.texts("security_opt").stream().filter(option -> option.matches("(systempaths|unmask)[=:].*"))
+                .forEach(option -> found.add("security_opt: " + option));
         service.texts("cap_add").stream().filter(CAPABILITY.asMatchPredicate())
                 .forEach(capability -> found.add("cap_add: " + capability));
         service.mounts().stream().filter(Hazards::reachesHost)
@@ -61,12 +68,86 @@ public final class Hazards {
         return found;
     }
 
+    /** Names each of the services that needs {@code -Dprivileged} if they run together, with the reason. */
+    public static List<String> privileges(ComposeProject project, List<ComposeService> services) {
+        List<String> found = new ArrayList<>();
+        ComposeKeys.UNKNOWN.in(project).forEach(key -> found.add("all services (" + UNKNOWN_KEY + key + ")"));
+        List<Path> copied = Mounts.copied(services);
+        Map<Path, Optional<Path>> searched = new HashMap<>();
+        for (ComposeService service : services) {
+            // The copy of a socket leads nowhere.
+            Stream<Path> originals = service.mounts().stream().filter(one -> Mounts.isBind(one) && !reachesHost(one))
+                    .map(Mounts::source).filter(source -> copied.stream().noneMatch(source::startsWith));
+            Stream<String> special = Stream.concat(originals, mountedFiles(project, service))
+                    .flatMap(path -> searched.computeIfAbsent(path, Hazards::specialFile).stream())
+                    .map(file -> "a mount of " + file);
+            Stream.concat(privileges(service).stream(), special)
+                    .forEach(reason -> found.add(service.service() + " (" + reason + ")"));
+        }
+        return found.stream().distinct().toList();
+    }
+
+    /** Compose turns the {@code file} of a secret or config into a bind mount. */
+    private static Stream<Path> mountedFiles(ComposeProject project, ComposeService service) {
+        return Stream.of("secrets", "configs")
+                .flatMap(kind -> service.definition().path(kind).findValuesAsText("source").stream()
+                        .map(name -> project.model().path(kind).path(name).path("file")))
+                .filter(JsonNode::isTextual).map(file -> real(Path.of(ComposeService.text(file))))
+                .filter(file -> !file.equals(Path.of("/dev/null")));
+    }
+
+    /** Finds a socket, pipe or device at or below a path. A read-only mount does not prevent its use. */
+    private static Optional<Path> specialFile(Path path) {
+        if (Files.isSymbolicLink(path) || Files.isRegularFile(path) || !Files.exists(path)) {
+            return Optional.empty();
+        }
+        if (reachesHost(path)) {
+            return Optional.of(path);
+        }
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.flatMap(entry -> specialFile(entry).stream()).findFirst();
+        } catch (IOException | UncheckedIOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Names the keys that have no effect, and those that weaken the isolation without exposing the host. */
+    public static List<String> warnings(ComposeProject project, List<ComposeService> services) {
+        List<String> ignored = new ArrayList<>(ComposeKeys.IGNORED.in(project));
+        ignored.addAll(ComposeKeys.UNKNOWN.in(project).stream()
+                .filter(key -> !key.matches("(configs|secrets)\\..*")).toList());
+        ignored.addAll(byKey(services, service -> ComposeKeys.UNKNOWN.in(service).stream()
+                .filter(key -> key.matches("(networks|deploy)\\.(?!resources).*"))));
+        ignored.addAll(byKey(services, service -> Stream.concat(ComposeKeys.IGNORED.in(service).stream(),
+                Stream.of("network_mode: none").filter(key -> service.text("network_mode").equals("none")))));
+        List<String> doubtful = byKey(services, service -> Stream.concat(ComposeKeys.DOUBTFUL.in(service).stream(),
+                service.texts("security_opt").stream().filter(option -> !option.startsWith("no-new-privileges"))
+                        .map(option -> "security_opt")));
+        List<String> warnings = new ArrayList<>();
+        if (!ignored.isEmpty()) {
+            warnings.add("Longhaul ignores these Compose keys of " + project.name() + ": " + String.join(", ", ignored)
+                    + ". Check that the cluster does not depend on them.");
+        }
+        if (!doubtful.isEmpty()) {
+            warnings.add("These Compose keys of " + project.name() + " may weaken its isolation from the host: "
+                    + String.join(", ", doubtful) + ". List any service that you do not trust under 'without'.");
+        }
+        return warnings;
+    }
+
+    private static List<String> byKey(List<ComposeService> services, Function<ComposeService, Stream<String>> keys) {
+        Map<String, Set<String>> users = new TreeMap<>();
+        services.forEach(service -> keys.apply(service)
+                .forEach(key -> users.computeIfAbsent(key, first -> new TreeSet<>()).add(service.service())));
+        return users.keySet().stream().map(key -> key + " (" + String.join(", ", users.get(key)) + ")").toList();
+    }
+
     /** Whether a mount exposes a socket, a device or the kernel. A copy cannot replace such a mount. */
     public static boolean reachesHost(JsonNode mount) {
-        if (!mount.path("type").asText().equals("bind")) {
-            return false;
-        }
-        Path written = Path.of(ComposeService.text(mount.path("source"))).normalize();
+        return Mounts.isBind(mount) && reachesHost(Path.of(ComposeService.text(mount.path("source"))).normalize());
+    }
+
+    private static boolean reachesHost(Path written) {
         return Stream.of(written, real(written)).anyMatch(path -> path.toString().endsWith(".sock")
                 || Files.exists(path) && !Files.isDirectory(path) && !Files.isRegularFile(path)
                 || !path.startsWith("/run/media") && SYSTEM_PATHS.stream().map(Path::of)

@@ -20,10 +20,10 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class IsolatedModel {
-    /** The pod has taken these keys over, or they would reach beyond the cluster. */
+    /** The {@link ComposeKeys#REWRITTEN} keys that the pod or the harness has taken over. */
     private static final List<String> REMOVED = List.of("networks", "ports", "expose", "hostname", "domainname",
-            "extra_hosts", "dns", "dns_search", "dns_opt", "mac_address", "links", "external_links", "build",
-            "pull_policy", "profiles", "scale", "develop", "restart", "label_file");
+            "extra_hosts", "dns", "dns_search", "dns_opt", "links", "build", "profiles", "scale", "restart",
+            "label_file");
     private static final String DEFAULT_NETWORK = "default";
 
     private final ComposeStack stack;
@@ -57,7 +57,8 @@ public final class IsolatedModel {
         ownSysctls.keySet().removeIf(name -> !name.startsWith("net."));
         return new PodPlan(attachments(service), service.text("hostname"), service.text("domainname"),
                 service.texts("extra_hosts").stream().map(entry -> entry.replaceFirst("=", ":")).toList(),
-                service.texts("dns_search"), ownSysctls, sysctls, stack.nodes().get(node).ports());
+                new PodPlan.Dns(service.texts("dns"), service.texts("dns_search"), service.texts("dns_opt")),
+                ownSysctls, sysctls, stack.nodes().get(node).ports());
     }
 
     private Map<String, PodPlan.Attachment> attachments(ComposeService service) {
@@ -105,7 +106,7 @@ public final class IsolatedModel {
     private ObjectNode service(ComposeService service, ServicePods pods, String copies) {
         ObjectNode copy = service.definition().deepCopy();
         int node = stack.names().indexOf(service.name());
-        copy.remove(REMOVED);
+        copy.remove(REMOVED).remove(ComposeKeys.IGNORED.keys("services"));
         copy.put("image", stack.images().get(service.name())).put("container_name", pods.container(service.name()));
         copy.withObject("/deploy").retain("resources");
         pods.labels().forEach(copy.withObject("/labels")::put);

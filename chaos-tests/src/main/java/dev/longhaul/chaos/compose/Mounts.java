@@ -21,12 +21,16 @@ public final class Mounts {
 
     public Mounts(ComposeStack stack) {
         this.stack = stack;
+        copied = copied(stack.services());
+    }
+
+    static List<Path> copied(List<ComposeService> services) {
         // The engine would create a missing source in the user's directory, even for a read-only mount.
-        List<Path> written = stack.services().stream().flatMap(service -> service.mounts().stream())
+        List<Path> written = services.stream().flatMap(service -> service.mounts().stream())
                 .filter(mount -> isBind(mount) && !Hazards.reachesHost(mount))
                 .filter(mount -> isWritable(mount) || Files.notExists(source(mount))).map(Mounts::source).distinct()
                 .toList();
-        copied = written.stream()
+        return written.stream()
                 .filter(path -> written.stream().noneMatch(other -> !other.equals(path) && path.startsWith(other)))
                 .toList();
     }
@@ -39,7 +43,7 @@ public final class Mounts {
         return !mount.path("read_only").asBoolean();
     }
 
-    private static Path source(JsonNode mount) {
+    static Path source(JsonNode mount) {
         return Hazards.real(Path.of(ComposeService.text(mount.path("source"))).normalize());
     }
 

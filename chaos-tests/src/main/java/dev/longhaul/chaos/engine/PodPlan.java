@@ -17,7 +17,12 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record PodPlan(Map<String, Attachment> networks, String hostname, String domain, List<String> extraHosts,
-        List<String> searchDomains, Map<String, String> ownSysctls, Map<String, String> sysctls, List<Integer> ports) {
+        Dns dns, Map<String, String> ownSysctls, Map<String, String> sysctls, List<Integer> ports) {
+    /** The resolver's settings. An empty list stands for the engine's default. */
+    public record Dns(List<String> servers, List<String> searchDomains, List<String> options) {
+        static final Dns DEFAULT = new Dns(List.of(), List.of(), List.of());
+    }
+
     /** The names of a pod in one network, and its static address there. */
     public record Attachment(List<String> aliases, Optional<String> address) {}
 }

@@ -79,7 +79,7 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
     private PodPlan clientPlan() {
         Map<String, PodPlan.Attachment> all = new LinkedHashMap<>();
         subnets.keySet().forEach(name -> all.put(name, new PodPlan.Attachment(List.of(), Optional.empty())));
-        return new PodPlan(all, "", "", List.of(), List.of(), Map.of(), Map.of(),
+        return new PodPlan(all, "", "", List.of(), PodPlan.Dns.DEFAULT, Map.of(), Map.of(),
                 IntStream.range(0, nodes.size()).mapToObj(ServicePods::forwardedPort).toList());
     }
 
@@ -122,7 +122,8 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
         Map<String, String> sysctls = new HashMap<>(forwards ? Map.of("net.ipv4.ip_forward", "1") : plan.ownSysctls());
         plan.sysctls().forEach((name, value) -> sysctls.put(Sysctls.fullName(name), value));
         create.withHostName(plan.hostname()).withDomainName(plan.domain()).getHostConfig().withSysctls(sysctls)
-                .withExtraHosts(plan.extraHosts().toArray(String[]::new)).withDnsSearch(plan.searchDomains());
+                .withExtraHosts(plan.extraHosts().toArray(String[]::new)).withDns(plan.dns().servers())
+                .withDnsSearch(plan.dns().searchDomains()).withDnsOptions(plan.dns().options());
     }
 
     /** The name of the cluster's Compose project, which is unique within the engine. */

@@ -17,6 +17,7 @@ import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -184,9 +185,9 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
 
     /** What people have to know of its settings. */
     public List<String> warnings() {
-        return described.flatMap(system -> system.descriptor().timing()).stream()
-                .flatMap(timing -> timeouts.stream().flatMap(chosen -> timing.warning(name(), chosen).stream()))
-                .toList();
+        Stream<String> timers = described.flatMap(system -> system.descriptor().timing()).stream()
+                .flatMap(timing -> timeouts.stream().flatMap(chosen -> timing.warning(name(), chosen).stream()));
+        return Stream.concat(timers, compose().stream().flatMap(file -> file.stack().warnings().stream())).toList();
     }
 
     /** What of it shapes its trials. */

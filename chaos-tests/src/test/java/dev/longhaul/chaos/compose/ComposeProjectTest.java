@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -89,6 +91,9 @@ class ComposeProjectTest {
     @ValueSource(strings = {"{privileged: true}", "{pid: host}", "{cap_add: [CAP_NET_ADMIN]}", "{devices: [x]}",
             "{use_api_socket: true}", "{post_start: [{privileged: true}]}", "{volumes: [{type: bind, source: /}]}",
             "{volumes: [{type: bind, source: /var/run/docker.sock, read_only: true}]}",
+            "{pre_start: [{privileged: true}]}", "{pre_stop: [{privileged: true}]}", "{new_key: false}",
+            "{pre_start: [{cap_add: [ALL]}]}", "{build: {entitlements: [security.insecure]}}",
+            "{security_opt: [systempaths=unconfined]}", "{networks: {back: {new_key: 1}}}",
             "{volumes: [{type: bind, source: /home/../var/run}]}"})
     void accessToTheHostIsAPrivilege(String definition) {
         assertThat(Hazards.privileges(Projects.service(definition))).hasSize(1);
@@ -96,7 +101,7 @@ class ComposeProjectTest {
 
     @Test
     void ordinaryKeysAreNoHazard() {
-        ComposeService service = Projects.service("{cap_add: [IPC_LOCK], network_mode: bridge,"
+        ComposeService service = Projects.service("{cap_add: [IPC_LOCK], network_mode: bridge, x-a: 1,"
                 + " volumes: [{type: bind, source: /etc/hostname}, {type: volume, source: run}]}");
 
         assertThat(Hazards.privileges(service)).isEmpty();
@@ -137,5 +142,20 @@ class ComposeProjectTest {
         assertThat(new Mounts(Projects.stack(project, List.of(), 0, 1)).shared()).isEqualTo(Map.of(0, List.of("/v")));
         assertThat(new Mounts(Projects.stack(project, List.of(), 0, 0)).shared()).isEmpty();
         assertThat(new Mounts(Projects.stack(project, List.of("/v"), 0, 1)).shared()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "/compose/keys.csv")
+    void everyKeyOfTheSpecificationHasOneTreatment(String section, String keys) {
+        assertThat(Stream.of(ComposeKeys.values()).flatMap(kind -> kind.keys(section).stream()))
+                .containsExactlyInAnyOrder(keys.split(" "));
+    }
+
+    @Test
+    void anUnknownKeyOutsideTheServicesIsAPrivilegeAndIsNotDroppedSilently() {
+        ComposeStack stack = Projects.stack(Projects.of("{services: {a: {}}, volumes: {v: {new: 1}}}"), List.of(), 0);
+
+        assertThat(stack.privileges()).containsExactly("all services (the unknown key volumes.new)");
+        assertThat(stack.warnings()).singleElement().asString().contains("ignores", "volumes.new");
     }
 }

@@ -1,11 +1,15 @@
 package dev.longhaul.chaos.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.SystemChoice;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -64,5 +68,26 @@ class ComposeSafetyIT {
                 .contains("mysql-1", "redis-1", "in%2Furl", "in/url", "in-dsn", "in-go", "basic-1", "in-flag",
                         "in-build", "in-hook", "half", "in-json", "in-conf")
                 .doesNotContain("admin", "orders", "trust", "6379", "file", System.getenv("PWD"));
+    }
+
+    @Test
+    void aSocketIsRefusedUnlessTheServiceGetsACopy() throws IOException {
+        Path socket = Files.createDirectories(folder.resolve("a/b")).resolve("s");
+        try (ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            channel.bind(UnixDomainSocketAddress.of(socket));
+        }
+        String[] refusal = {"app (a mount of " + socket.toRealPath() + ")", "-Dprivileged"};
+
+        assertThatThrownBy(() -> read("volumes: ['./a:/a:ro']", "")).hasMessageContainingAll(refusal);
+        assertThatThrownBy(() -> read("secrets: [s]", "secrets: {s: {file: a/b/s}}")).hasMessageContainingAll(refusal);
+        assertThat(read("volumes: ['./a:/a', './a/b:/b:ro']", "").warnings()).isEmpty();
+    }
+
+    @Test
+    void ignoredAndDoubtfulKeysGetAWarning() throws IOException {
+        assertThat(read("pull_policy: always, security_opt: ['seccomp:unconfined'], deploy: {replicas: 1}",
+                "networks: {default: {enable_ipv6: true}}").warnings()).satisfiesExactly(
+                        ignored -> assertThat(ignored).contains(": networks.enable_ipv6, pull_policy (app)."),
+                        doubtful -> assertThat(doubtful).contains("security_opt (app)"));
     }
 }
