@@ -72,7 +72,7 @@ public final class Hazards {
     public static List<String> privileges(ComposeProject project, List<ComposeService> services) {
         List<String> found = new ArrayList<>();
         ComposeKeys.UNKNOWN.in(project).forEach(key -> found.add("all services (" + UNKNOWN_KEY + key + ")"));
-        List<Path> copied = Mounts.copied(services);
+        List<Path> copied = Mounts.copied(services, false);
         Map<Path, Optional<Path>> searched = new HashMap<>();
         for (ComposeService service : services) {
             // The copy of a socket leads nowhere.

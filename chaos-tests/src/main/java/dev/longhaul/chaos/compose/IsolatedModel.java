@@ -126,12 +126,7 @@ public final class IsolatedModel {
             copy.put("pid", "container:" + pods.pod(node));
         }
         copy.set("depends_on", dependencies(service));
-        for (JsonNode mount : copy.path("volumes")) {
-            if (Mounts.isBind(mount)) {
-                mounts.inCopy(mount).ifPresent(path -> ((ObjectNode) mount)
-                        .put("source", (copies + "/" + path).replace("$", "$$")));
-            }
-        }
+        mounts.rewrite(copy, copies);
         return copy;
     }
 

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,20 +17,28 @@ import org.apiguardian.api.API;
 /** Decides which of the host's paths a cluster gets as copies, and finds the storage that several regions share. */
 @API(status = API.Status.INTERNAL)
 public final class Mounts {
+    private static final String RELABEL = "selinux";
+
     private final ComposeStack stack;
     private final List<Path> copied;
 
     public Mounts(ComposeStack stack) {
-        this.stack = stack;
-        copied = copied(stack.services());
+        this(stack, false);
     }
 
-    static List<Path> copied(List<ComposeService> services) {
+    /** @param selinux whether a service can read a mount with {@code :z} or {@code :Z} only after relabeling */
+    public Mounts(ComposeStack stack, boolean selinux) {
+        this.stack = stack;
+        copied = copied(stack.services(), selinux);
+    }
+
+    static List<Path> copied(List<ComposeService> services, boolean selinux) {
         // The engine would create a missing source in the user's directory, even for a read-only mount.
         List<Path> written = services.stream().flatMap(service -> service.mounts().stream())
                 .filter(mount -> isBind(mount) && !Hazards.reachesHost(mount))
-                .filter(mount -> isWritable(mount) || Files.notExists(source(mount))).map(Mounts::source).distinct()
-                .toList();
+                .filter(mount -> isWritable(mount) || Files.notExists(source(mount))
+                        || selinux && mount.path("bind").has(RELABEL))
+                .map(Mounts::source).distinct().toList();
         return written.stream()
                 .filter(path -> written.stream().noneMatch(other -> !other.equals(path) && path.startsWith(other)))
                 .toList();
@@ -58,8 +67,26 @@ public final class Mounts {
                 .flatMap(mount -> inCopy(mount).stream()).distinct().toList();
     }
 
+    /** Points a service's bind mounts at their copies, and lets the engine relabel only those. */
+    void rewrite(ObjectNode service, String copies) {
+        for (JsonNode mount : service.path("volumes")) {
+            if (isBind(mount)) {
+                Optional<String> copy = inCopy(mount);
+                copy.ifPresent(path -> ((ObjectNode) mount).put("source", (copies + "/" + path).replace("$", "$$")));
+                if (mount.path("bind") instanceof ObjectNode bind && bind.remove(RELABEL) != null && copy.isPresent()) {
+                    // Services share a copy, so its label must not be private.
+                    bind.put(RELABEL, "z");
+                }
+            }
+        }
+        if (service.path("volumes_from") instanceof ArrayNode sources) {
+            IntStream.range(0, sources.size()).forEach(index -> sources.set(index,
+                    sources.get(index).asText().replaceAll("[:,][zZ]$|(?<=:)[zZ],", "")));
+        }
+    }
+
     /** Returns the place of a bind mount's source among the copies; empty if the mount uses the original. */
-    Optional<String> inCopy(JsonNode mount) {
+    private Optional<String> inCopy(JsonNode mount) {
         Path source = source(mount);
         return IntStream.range(0, copied.size()).filter(index -> source.startsWith(copied.get(index)))
                 .mapToObj(index -> Path.of(Integer.toString(index)).resolve(copied.get(index).relativize(source))

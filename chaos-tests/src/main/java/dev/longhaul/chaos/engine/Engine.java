@@ -145,6 +145,11 @@ public final class Engine {
         }
     }
 
+    /** Whether the engine confines containers with SELinux. */
+    public boolean usesSelinux() {
+        return String.valueOf(info.getSecurityOptions()).contains("selinux");
+    }
+
     /** The system it runs on, for example {@code Debian GNU/Linux 12 (bookworm), kernel 6.1.0}. */
     public String system() {
         return info.getOperatingSystem() + ", kernel " + info.getKernelVersion();

@@ -92,7 +92,7 @@ public final class ServiceContainers {
             String output = shell("mkdir -p /original\n" + COPY, directories, new HostConfig().withMounts(mounts));
             if (!output.equals(DONE)) {
                 throw new EngineException("cannot copy the writable bind mounts " + sources + ": " + output
-                        + ". Mount them read-only, or use named volumes");
+                        + ". Mount them read-only and without :z or :Z, or use named volumes");
             }
             return volume.getMountpoint();
         });
@@ -109,6 +109,8 @@ public final class ServiceContainers {
 
     private String shell(String script, List<String> arguments, HostConfig host)
             throws IOException, InterruptedException {
+        // SELinux would keep the script from reading files that have the user's own labels.
+        host.withSecurityOpts(List.of("label=disable"));
         return ContainerCommand.runOnce(owner.client(), owner.client().createContainerCmd(image)
                 .withLabels(owner.labels()).withEntrypoint("/bin/sh", "-c", script, "sh").withCmd(arguments)
                 .withHostConfig(host.withNetworkMode("none")), TIMEOUT).strip();

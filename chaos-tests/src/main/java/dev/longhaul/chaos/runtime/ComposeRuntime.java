@@ -72,7 +72,7 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
         if (gateway.server() != LinkServer.PACKETS || cluster.layout().world().clients().isEmpty()) {
             throw new ClusterFailure("a Compose project needs -Dlinks=packets, and a topology with clients");
         }
-        mounts = new Mounts(stack);
+        mounts = new Mounts(stack, provider.setup().engine().usesSelinux());
         model = new IsolatedModel(stack, mounts);
         pods = new ServicePods(provider.setup().engine(), gateway.image().name(), label, cluster.name());
         containers = pods.containers();

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.engine.NetworkPlan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -157,5 +158,26 @@ class ComposeProjectTest {
 
         assertThat(stack.privileges()).containsExactly("all services (the unknown key volumes.new)");
         assertThat(stack.warnings()).singleElement().asString().contains("ignores", "volumes.new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyCopiesAreRelabeled(boolean selinux) {
+        ComposeProject project = Projects.of("""
+                services:
+                  a:
+                    volumes_from: ["b:ro,z", "c:Z"]
+                    volumes:
+                      - {type: bind, source: "%s", read_only: true, bind: {selinux: Z}}
+                      - {type: bind, source: /run/example, bind: {selinux: z}}
+                """.formatted(folder));
+        ObjectNode service = project.services().get(0).definition().deepCopy();
+
+        new Mounts(Projects.stack(project, List.of(), 0), selinux).rewrite(service, "/copies");
+
+        assertThat(service.at("/volumes/0/source").asText()).isEqualTo(selinux ? "/copies/0" : folder.toString());
+        assertThat(service.at("/volumes/0/bind/selinux").asText()).isEqualTo(selinux ? "z" : "");
+        assertThat(service.at("/volumes/1/bind")).isEmpty();
+        assertThat(service.get("volumes_from")).isEqualTo(Projects.tree("['b:ro', c]"));
     }
 }
