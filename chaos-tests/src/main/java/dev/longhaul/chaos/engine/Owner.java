@@ -10,6 +10,11 @@ import java.util.Map;
  * @param cluster a name that is unique within the engine
  */
 record Owner(Engine engine, String run, String cluster) {
+    /** How the name of each Compose project of a run begins. */
+    static String projectPrefix(String run) {
+        return "longhaul-%.8s-".formatted(run);
+    }
+
     DockerClient client() {
         return engine.client();
     }

@@ -51,7 +51,7 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
      * @param name the cluster's name, unique within the run
      */
     public ServicePods(Engine engine, String image, String label, String name) {
-        owner = new Owner(engine, label, "longhaul-" + label.substring(0, 8) + "-" + name);
+        owner = new Owner(engine, label, Owner.projectPrefix(label) + name);
         this.image = image;
     }
 

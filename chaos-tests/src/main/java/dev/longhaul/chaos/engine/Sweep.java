@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Removes all containers and networks of a run from the engine. As a command of its own it is what the janitor runs. */
 public final class Sweep {
+    private static final String PROJECT_LABEL = "com.docker.compose.project";
     private static final int ROUNDS = 5;
     private static final long PAUSE_MILLIS = 300;
 
@@ -58,10 +60,20 @@ public final class Sweep {
                 Thread.sleep(PAUSE_MILLIS);
             }
             int found = EngineException.translating("listing the run's remaining containers and networks",
-                    () -> remove(engine.client(), Engine.LABEL, label));
+                    () -> removeHooks(engine.client(), project -> project.startsWith(Owner.projectPrefix(label)))
+                            + remove(engine.client(), Engine.LABEL, label));
             empty = found == 0 ? empty + 1 : 0;
         }
         return empty >= 2;
+    }
+
+    /** Compose gives the container of a hook only its own labels. It goes first, because it holds a service's volumes. */
+    private static int removeHooks(DockerClient client, Predicate<String> project) {
+        List<String> hooks = client.listContainersCmd().withShowAll(true).withLabelFilter(List.of(PROJECT_LABEL)).exec()
+                .stream().filter(one -> project.test(one.getLabels().get(PROJECT_LABEL)))
+                .filter(one -> !one.getLabels().containsKey(Engine.LABEL)).map(Container::getId).toList();
+        containers(client, hooks);
+        return hooks.size();
     }
 
     /** Removes the containers, and then the networks and volumes, that have this label, and returns how many there were. */
@@ -84,7 +96,7 @@ public final class Sweep {
      */
     static void partly(DockerClient client, String cluster) {
         EngineException.translating("listing the remaining containers and networks of " + cluster,
-                () -> remove(client, Engine.CLUSTER_LABEL, cluster));
+                () -> removeHooks(client, cluster::equals) + remove(client, Engine.CLUSTER_LABEL, cluster));
     }
 
     /** Whether all of them are gone, with the volumes that were theirs. */

@@ -1,0 +1,84 @@
+package dev.longhaul.chaos.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.github.dockerjava.api.DockerClient;
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.Containers;
+import dev.longhaul.chaos.cluster.real.RealBackend;
+import dev.longhaul.chaos.cluster.real.RealCluster;
+import dev.longhaul.chaos.experiment.RunSystems;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.DockerClientFactory;
+
+/** What runs under Compose runs under Longhaul, and leaves nothing behind. */
+@Timeout(300)
+class ComposeParityIT {
+    @TempDir
+    private Path folder;
+    private String prefix;
+
+    private void withCluster(String compose, Map<String, String> properties, Consumer<RealCluster> test)
+            throws IOException {
+        Containers.requireCompose();
+        String image = Containers.system("valkey").images().get(0);
+        Files.writeString(folder.resolve("compose.yaml"), "name: test\n" + compose.replace("IMAGE", image));
+        RunConfig run = new RunProperties(properties).scenario(Files.writeString(folder.resolve("longhaul.yaml"), """
+                compose: compose.yaml
+                topology: single-zone
+                regions: {1: [db]}
+                clients: {connect: "db:6379", image: "IMAGE"}
+                write: {ask: "RUN valkey-cli -e -h $HOST set ${key} ${value}"}
+                read: {ask: "RUN valkey-cli -e -h $HOST get ${key}"}
+                """.replace("IMAGE", image)), 1);
+        Plan.WorldPlan plan = Plan.of(run).worlds().get(0);
+        try (RealBackend backend = (RealBackend) Backend.open(run.backend(), run.images())) {
+            prefix = "longhaul-" + backend.label().substring(0, 8);
+            backend.notes().keepIn(folder.resolve("run"));
+            try (Cluster cluster = new RunSystems(run, backend).open(plan.cells().get(0).cell(), plan.world(),
+                    new Streams(1), line -> {})) {
+                test.accept((RealCluster) cluster);
+            }
+        }
+    }
+
+    private void requireHooks() {
+        Containers.requireCompose();
+        Assumptions.assumeTrue(ComposeCli.find().run(List.of("--project-name=a", "--file=-", "config"), Map.of(),
+                "services: {a: {image: a, pre_start: [{command: a}]}}").status() == 0, "pre_start needs Compose 5.3");
+    }
+
+    @Test
+    void aFailedHookLeavesNothing() {
+        requireHooks();
+        assertThatThrownBy(() -> withCluster("""
+                services:
+                  db:
+                    image: IMAGE
+                    environment: {DB_PASSWORD: made-up}
+                    volumes: ["data:/data"]
+                    pre_start: [{command: [sh, -c, "echo $$DB_PASSWORD; false"]}]
+                volumes: {data: {}}
+                """, Map.of(), cluster -> {})).hasMessageContaining("pre_start").hasMessageNotContaining("made-up");
+
+        DockerClient engine = DockerClientFactory.lazyClient();
+        assertThat(engine.listContainersCmd().withShowAll(true).exec())
+                .noneMatch(container -> container.getLabels().toString().contains(prefix));
+        assertThat(engine.listVolumesCmd().exec().getVolumes()).noneMatch(one -> one.getName().startsWith(prefix));
+    }
+}
