@@ -69,9 +69,16 @@ public final class IsolatedModel {
         Map<String, PodPlan.Attachment> attachments = new LinkedHashMap<>();
         networks.forEach((name, settings) -> attachments.put(name, new PodPlan.Attachment(
                 Stream.concat(names(service), ComposeService.items(settings.path("aliases")).stream()
-                        .map(ComposeService::text)).filter(alias -> !alias.isEmpty()).distinct().toList(),
+                        .map(ComposeService::text)).filter(alias -> !alias.isEmpty())
+                        .flatMap(alias -> Stream.of(alias, alias + "." + engineName(name))).distinct().toList(),
                 optional(settings.path("ipv4_address")))));
         return attachments;
+    }
+
+    /** The name that a network has when the user runs the project. Docker resolves {@code ALIAS.NAME}. */
+    private String engineName(String network) {
+        return optional(stack.project().model().path("networks").path(network).path("name"))
+                .orElse(stack.project().name() + "_" + network);
     }
 
     /** Every name under which the service could be found in the user's own project. */

@@ -31,15 +31,16 @@ class ComposeProjectTest {
                   db: {deploy: {replicas: 2}, hostname: h, networks: {back: {aliases: [sql], ipv4_address: 10.0.0.5}}}
                   off: {scale: 0}
                   web: {links: ["db:database"], container_name: front}
-                networks: {back: {ipam: {config: [{subnet: "fd00::/64"}, {subnet: 10.0.0.0/24}]}}}
+                networks: {back: {name: lan, ipam: {config: [{subnet: "fd00::/64"}, {subnet: 10.0.0.0/24}]}}}
                 """);
         ComposeStack stack = Projects.stack(project, List.of(), 0, 1, 2);
         IsolatedModel model = new IsolatedModel(stack, new Mounts(stack));
 
         assertThat(stack.names()).containsExactly("db-1", "db-2", "web");
         assertThat(model.pod(1, Map.of()).networks().get("back").aliases()).containsExactlyInAnyOrder("db", "db-2",
-                "tasks.db", "shop-db-2", "h", "sql", "database");
-        assertThat(model.pod(2, Map.of()).networks().get("default").aliases()).contains("web", "front");
+                "tasks.db", "shop-db-2", "h", "sql", "database", "db.lan", "db-2.lan", "tasks.db.lan", "shop-db-2.lan",
+                "h.lan", "sql.lan", "database.lan");
+        assertThat(model.pod(2, Map.of()).networks().get("default").aliases()).contains("front", "web.shop_default");
         assertThat(model.networks()).containsExactly(
                 new NetworkPlan("back", Optional.of("10.0.0.0/24"), Optional.empty()),
                 new NetworkPlan("default", Optional.empty(), Optional.empty()));
