@@ -68,14 +68,23 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
                 .collect(Collectors.toMap(index -> all.get(index).name(), resolved::get)), shared);
     }
 
+    /** The engine allows a static subnet only once, so only one cluster of such a stack can run at a time. */
+    public boolean hasStaticSubnet() {
+        return new IsolatedModel(this, new Mounts(this)).networks().stream().anyMatch(one -> one.subnet().isPresent());
+    }
+
     /** Names each service that needs {@code -Dprivileged}, with the reason. */
     public List<String> privileges() {
         return Hazards.privileges(project, services());
     }
 
-    /** The lines that tell the user about ignored and doubtful keys. */
+    /** The lines that tell the user about ignored and doubtful keys, and about a static subnet. */
     public List<String> warnings() {
-        return Hazards.warnings(project, services()).stream().map(warning -> "Warning: " + warning).toList();
+        List<String> warnings = new ArrayList<>(Hazards.warnings(project, services()));
+        if (hasStaticSubnet()) {
+            warnings.add(project.name() + " has a static subnet, so a run uses one cluster at a time.");
+        }
+        return warnings.stream().map(warning -> "Warning: " + warning).toList();
     }
 
     /** The image that the Compose file gives a service. A build gets a tag of ours, so it replaces no user's image. */

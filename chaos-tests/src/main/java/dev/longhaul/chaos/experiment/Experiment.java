@@ -159,7 +159,7 @@ public final class Experiment {
                 backend.expectKills();
             }
             ClusterLimit limit = host.limit(concurrency(backend), length());
-            if (backend.sideBySide() && config.find(Settings.CONCURRENCY).isEmpty()
+            if (sideBySide(backend) && config.find(Settings.CONCURRENCY).isEmpty()
                     && HostMonitor.toleratesSharing(plan)) {
                 limit.plus(host.extraClusters());
             }
@@ -210,9 +210,14 @@ public final class Experiment {
         }
     }
 
+    private boolean sideBySide(Backend backend) {
+        return backend.sideBySide() && config.systems().stream().flatMap(system -> system.compose().stream())
+                .noneMatch(file -> file.stack().hasStaticSubnet());
+    }
+
     private int concurrency(Backend backend) {
         int usual = HostMonitor.defaultConcurrency(plan, Runtime.getRuntime().availableProcessors());
-        return backend.sideBySide() ? config.find(Settings.CONCURRENCY).map(Long::intValue).orElse(usual) : 1;
+        return sideBySide(backend) ? config.find(Settings.CONCURRENCY).map(Long::intValue).orElse(usual) : 1;
     }
 
     /** NO_BUDGET is more than any plan takes. */

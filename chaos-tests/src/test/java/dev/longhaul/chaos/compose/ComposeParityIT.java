@@ -20,7 +20,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,19 +35,24 @@ class ComposeParityIT {
     private Path folder;
     private String prefix;
 
-    private void withCluster(String compose, Map<String, String> properties, Consumer<RealCluster> test)
-            throws IOException {
+    private Path write(String compose) throws IOException {
         Containers.requireCompose();
         String image = Containers.system("valkey").images().get(0);
         Files.writeString(folder.resolve("compose.yaml"), "name: test\n" + compose.replace("IMAGE", image));
-        RunConfig run = new RunProperties(properties).scenario(Files.writeString(folder.resolve("longhaul.yaml"), """
+        return Files.writeString(folder.resolve("longhaul.yaml"), """
                 compose: compose.yaml
                 topology: single-zone
+                failover: 2 s
                 regions: {1: [db]}
                 clients: {connect: "db:6379", image: "IMAGE"}
                 write: {ask: "RUN valkey-cli -e -h $HOST set ${key} ${value}"}
                 read: {ask: "RUN valkey-cli -e -h $HOST get ${key}"}
-                """.replace("IMAGE", image)), 1);
+                """.replace("IMAGE", image));
+    }
+
+    private void withCluster(String compose, Map<String, String> properties, Consumer<RealCluster> test)
+            throws IOException {
+        RunConfig run = new RunProperties(properties).scenario(write(compose), 1);
         Plan.WorldPlan plan = Plan.of(run).worlds().get(0);
         try (RealBackend backend = (RealBackend) Backend.open(run.backend(), run.images())) {
             prefix = "longhaul-" + backend.label().substring(0, 8);
@@ -80,5 +87,28 @@ class ComposeParityIT {
         assertThat(engine.listContainersCmd().withShowAll(true).exec())
                 .noneMatch(container -> container.getLabels().toString().contains(prefix));
         assertThat(engine.listVolumesCmd().exec().getVolumes()).noneMatch(one -> one.getName().startsWith(prefix));
+    }
+
+    @Test
+    @Tag("acceptance")
+    void aStaticSubnetGetsOneCluster() throws IOException, InterruptedException {
+        Path file = write("""
+                services: {db: {image: IMAGE, command: --protected-mode no --appendonly yes --appendfsync always}}
+                networks: {default: {ipam: {config: [{subnet: 172.30.77.0/24}]}}}
+                """);
+        Process run = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+                System.getProperty("java.class.path"), "dev.longhaul.chaos.cli.Main", "run", file.toString(),
+                "-Dfaults=kill", "-Dtrials=4", "-Dconcurrency=3", "--runs", folder.resolve("runs").toString())
+                .redirectErrorStream(true).redirectOutput(folder.resolve("console").toFile()).start();
+        try {
+            run.waitFor();
+        } finally {
+            run.destroy();
+        }
+
+        try (Stream<Path> files = Files.walk(folder)) {
+            assertThat(files.filter(log -> log.endsWith("n0-db.log"))).as(Files.readString(folder.resolve("console")))
+                    .hasSize(1);
+        }
     }
 }

@@ -41,6 +41,7 @@ class ComposeProjectTest {
                 "tasks.db", "shop-db-2", "h", "sql", "database", "db.lan", "db-2.lan", "tasks.db.lan", "shop-db-2.lan",
                 "h.lan", "sql.lan", "database.lan");
         assertThat(model.pod(2, Map.of()).networks().get("default").aliases()).contains("front", "web.shop_default");
+        assertThat(stack.warnings()).singleElement().asString().contains("one cluster at a time");
         assertThat(model.networks()).containsExactly(
                 new NetworkPlan("back", Optional.of("10.0.0.0/24"), Optional.empty()),
                 new NetworkPlan("default", Optional.empty(), Optional.empty()));
