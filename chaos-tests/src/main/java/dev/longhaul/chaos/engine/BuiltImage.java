@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.model.Image;
 import java.io.IOException;
 import java.io.InputStream;
@@ -149,7 +150,9 @@ enum BuiltImage {
             Path context = Files.createTempDirectory("longhaul-image");
             try {
                 fill(context, files);
-                client.buildImageCmd(context.toFile()).withTags(Set.of(name)).withPull(false).withForcerm(true)
+                BuildImageCmd command = client.buildImageCmd(context.toFile());
+                BuildProxies.arguments(System.getenv()).forEach(command::withBuildArg);
+                command.withTags(Set.of(name)).withPull(false).withForcerm(true)
                         .withBuildArg(this == NODE ? "JRE" : "BASE", base.name()).start()
                         .awaitImageId(BUILD_MINUTES, TimeUnit.MINUTES);
             } finally {
@@ -187,8 +190,9 @@ enum BuiltImage {
         return switch (this) {
             case NODE -> "choose another base image with -Dimage.jre=, or a complete node image with -Dimage.node=";
             case LINKS -> "choose another base image with -Dimage.jre=, or use Toxiproxy with -Dlinks=toxiproxy";
-            case PACKETS -> "let containers reach a package mirror, or load the image from another machine and select"
-                    + " it with -Dimage.packets=";
+            case PACKETS -> "let containers reach a package mirror (behind a proxy, set 'proxies' in"
+                    + " ~/.docker/config.json), or load the image from another machine and select it with"
+                    + " -Dimage.packets=";
             case PATRONI ->
                 "the build downloads Debian and Python packages, so check that containers can reach the network";
         };

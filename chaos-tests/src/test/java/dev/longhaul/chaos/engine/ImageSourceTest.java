@@ -12,8 +12,11 @@ import com.github.dockerjava.api.command.BuildImageResultCallback;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ContainerConfig;
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -96,7 +100,8 @@ class ImageSourceTest {
         assertEquals(List.of("builds longhaul/packets"), Images.routerSteps(client, ImageNames.DEFAULTS));
         buildFailure = "The command '/bin/sh -c apt-get update' returned a non-zero code: 100";
         assertEquals("cannot build the image longhaul/packets from " + ImageNames.JRE + ": apt could not install"
-                + " iproute2 and nftables; let containers reach a package mirror, or load the image from another"
+                + " iproute2 and nftables; let containers reach a package mirror (behind a proxy, set 'proxies' in"
+                + " ~/.docker/config.json), or load the image from another"
                 + " machine and select it with -Dimage.packets=",
                 assertThrows(EngineException.class, () -> Images.router(client, ImageNames.DEFAULTS)).getMessage());
     }
@@ -109,6 +114,19 @@ class ImageSourceTest {
         assertTrue(assertThrows(EngineException.class, () -> Images.router(client, router("nats:2"))).getMessage()
                 .startsWith("nats:2 is not an image of Longhaul's packet router"));
         assertEquals(List.of(), calls);
+    }
+
+    @Test
+    void buildsGetTheProxiesOfTheDockerCli(@TempDir Path home) throws IOException {
+        assertEquals(Map.of(), BuildProxies.arguments(Map.of("HOME", home.toString())));
+        Path config = Files.createDirectory(home.resolve(".docker"));
+        Files.writeString(config.resolve("config.json"), """
+                {"proxies": {"default": {"httpProxy": "http://proxy:1"}, "tcp://far:2376": {"noProxy": "*"}}}""");
+
+        assertEquals(Map.of("http_proxy", "http://proxy:1", "HTTP_PROXY", "http://proxy:1"),
+                BuildProxies.arguments(Map.of("HOME", home.toString())));
+        assertEquals(Map.of("no_proxy", "*", "NO_PROXY", "*"),
+                BuildProxies.arguments(Map.of("DOCKER_CONFIG", config.toString(), "DOCKER_HOST", "tcp://far:2376")));
     }
 
     private static ImageNames router(String name) {
@@ -159,7 +177,7 @@ class ImageSourceTest {
             }
             if (call.getName().equals("withTags")) {
                 ((Set<?>) given[0]).forEach(tag -> labelsOfPresent.put((String) tag, Map.of()));
-            } else if (call.getName().equals("withBuildArg")) {
+            } else if (call.getName().equals("withBuildArg") && given[0].equals("BASE")) {
                 calls.add("build on " + given[1]);
             }
             return !call.getName().equals("start") ? command : new BuildImageResultCallback() {
