@@ -23,6 +23,7 @@ import dev.longhaul.regions.ProfileException;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +59,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
     private String noEngine = "";
     private ImageNames images;
     /** What a run of any product has to pull or build; found once, because that reads whole jars. */
-    private List<String> commonSteps;
+    private final Map<ImageNames, List<String>> commonSteps = new HashMap<>();
 
     @Override
     public List<Setting<?>> properties() {
@@ -199,7 +200,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
                     () -> lines
                             .add("no local image of " + kind.name() + "; if no registry is reachable, " + cure(kind)));
         }
-        List<String> steps = steps(kinds);
+        List<String> steps = steps(images.withComposeOnly(system.isComposeOnly()), kinds);
         lines.add(0, steps.isEmpty()
                 ? "can run here" + (present.isEmpty() ? "" : ", from image ")
                         + String.join(", ", present.stream().distinct().toList())
@@ -207,11 +208,8 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         return String.join(System.lineSeparator() + "    ", lines);
     }
 
-    private List<String> steps(List<ProcessKind> kinds) {
-        if (commonSteps == null) {
-            commonSteps = Images.steps(engine.get(), images);
-        }
-        return Stream.concat(commonSteps.stream(),
+    private List<String> steps(ImageNames names, List<ProcessKind> kinds) {
+        return Stream.concat(commonSteps.computeIfAbsent(names, first -> Images.steps(engine.get(), names)).stream(),
                 kinds.stream().flatMap(kind -> Images.steps(engine.get(), kind.images()).stream())).distinct().toList();
     }
 

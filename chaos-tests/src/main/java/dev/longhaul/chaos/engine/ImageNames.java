@@ -12,9 +12,11 @@ import java.util.Optional;
  * @param proxy the image of the embedded proxy; not chosen: built from {@code jre}
  * @param router the image of the packet router; not chosen: built from {@code jre}
  * @param mayFallBack whether the embedded proxy replaces packet links on an engine that cannot carry packets
+ * @param composeOnly whether all systems are Compose projects, which need no image of the built-in node
  */
 public record ImageNames(Optional<String> node, Optional<String> toxiproxy, Optional<String> jre,
-        Optional<LinkServer> links, Optional<String> proxy, Optional<String> router, boolean mayFallBack) {
+        Optional<LinkServer> links, Optional<String> proxy, Optional<String> router, boolean mayFallBack,
+        boolean composeOnly) {
     /** The official Toxiproxy. */
     public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
     /** The official JRE. */
@@ -23,6 +25,12 @@ public record ImageNames(Optional<String> node, Optional<String> toxiproxy, Opti
     public static final String NODE = "longhaul/node";
     /** Nothing chosen. */
     public static final ImageNames DEFAULTS = new ImageNames(Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** For any kind of system. */
+    public ImageNames(Optional<String> node, Optional<String> toxiproxy, Optional<String> jre,
+            Optional<LinkServer> links, Optional<String> proxy, Optional<String> router, boolean mayFallBack) {
+        this(node, toxiproxy, jre, links, proxy, router, mayFallBack, false);
+    }
 
     /** With the usual links. */
     public ImageNames(Optional<String> node, Optional<String> toxiproxy, Optional<String> jre) {
@@ -40,8 +48,18 @@ public record ImageNames(Optional<String> node, Optional<String> toxiproxy, Opti
         return links.equals(Optional.of(LinkServer.PACKETS));
     }
 
+    /** Returns the same images for a run that tests only Compose projects, or for one that does not. */
+    public ImageNames withComposeOnly(boolean only) {
+        return new ImageNames(node, toxiproxy, jre, links, proxy, router, mayFallBack, only);
+    }
+
+    /** Whether the run needs Toxiproxy's image. */
+    boolean needsToxiproxy() {
+        return !composeOnly && !choosesPackets();
+    }
+
     /** Returns the same images with exactly these links. */
     public ImageNames with(LinkServer other) {
-        return new ImageNames(node, toxiproxy, jre, Optional.of(other), proxy, router, false);
+        return new ImageNames(node, toxiproxy, jre, Optional.of(other), proxy, router, false, composeOnly);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The images of a run, all of them present. */
+/** The images of a run, all of them present. One that the run does not need has an empty name. */
 public record Images(Image node, Image toxiproxy) {
     /** Built by {@code chaos-tests/images/build} where no registry answers. */
     private static final String OWN_TOXIPROXY = "longhaul/toxiproxy:2.12.0";
@@ -23,6 +23,7 @@ public record Images(Image node, Image toxiproxy) {
     /** What to do in a project of others, which has no jar to make an image of. */
     static final String NODE_ELSEWHERE = "run Longhaul once in a source checkout with -Dcluster=containers to build the"
             + " node image, then use -Dimage.node=" + ImageNames.NODE;
+    private static final Image UNUSED = new Image("", "", List.of());
     private static final int PULL_MINUTES = 5;
 
     /**
@@ -55,7 +56,10 @@ public record Images(Image node, Image toxiproxy) {
      */
     public static Images of(Engine engine, ImageNames names) {
         DockerClient client = engine.client();
-        Image toxiproxy = toxiproxy(client, names).get(cure("image.toxiproxy"));
+        Image toxiproxy = names.needsToxiproxy() ? toxiproxy(client, names).get(cure("image.toxiproxy")) : UNUSED;
+        if (names.composeOnly()) {
+            return new Images(UNUSED, toxiproxy);
+        }
         if (names.node().isEmpty()) {
             return new Images(BuiltImage.NODE.on(client, jre(client, names).get(cure("image.jre"))), toxiproxy);
         }
@@ -130,7 +134,10 @@ public record Images(Image node, Image toxiproxy) {
     }
 
     static List<String> steps(DockerClient client, ImageNames names) {
-        List<String> steps = new ArrayList<>(toxiproxy(client, names).steps());
+        if (names.composeOnly()) {
+            return routerSteps(client, names);
+        }
+        List<String> steps = new ArrayList<>(names.needsToxiproxy() ? toxiproxy(client, names).steps() : List.of());
         if (names.node().isEmpty()) {
             steps.addAll(jre(client, names).stepsToBuild(BuiltImage.NODE));
         } else if (newestNode(client, names).isEmpty()) {

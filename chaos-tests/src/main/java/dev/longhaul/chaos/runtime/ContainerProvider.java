@@ -94,7 +94,9 @@ public final class ContainerProvider implements RuntimeProvider {
         Map<String, String> facts = new TreeMap<>();
         facts.put("engine", setup.engine().name());
         facts.put("kernel", setup.engine().system());
-        facts.put("node_image", setup.images().node().text());
+        if (!setup.images().node().name().isEmpty()) {
+            facts.put("node_image", setup.images().node().text());
+        }
         boolean packets = setup.builtInProxy().router();
         facts.put(packets ? "packets_image" : usesToxiproxy() ? "toxiproxy_image" : "links_image",
                 setup.builtInProxy().text());

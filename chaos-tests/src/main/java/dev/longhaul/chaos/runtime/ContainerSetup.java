@@ -52,8 +52,10 @@ public record ContainerSetup(Engine engine, Images images, Images.Image productP
             if (!names.mayFallBack()) {
                 throw new EngineException("packet links are unavailable: " + unavailable.getMessage());
             }
-            Images.Image proxy = Images.between(engine, names.with(LinkServer.LONGHAUL), images.toxiproxy());
-            return new ContainerSetup(engine, images, proxy, proxy, false, Optional.of(unavailable.getMessage()));
+            ImageNames fallback = names.with(LinkServer.LONGHAUL);
+            Images all = Images.of(engine, fallback);
+            Images.Image proxy = Images.between(engine, fallback, all.toxiproxy());
+            return new ContainerSetup(engine, all, proxy, proxy, false, Optional.of(unavailable.getMessage()));
         }
     }
 

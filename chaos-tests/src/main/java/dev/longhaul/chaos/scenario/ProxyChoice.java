@@ -7,6 +7,7 @@ import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.network.Capability;
 import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
+import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.regions.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,19 +39,20 @@ final class ProxyChoice {
                 throw values.error(Settings.LINKS, "this network does not support " + lacking.get() + ". Use "
                         + (faultsNeedPackets ? "-Dlinks=packets" : "-Dproxy=longhaul") + ", or remove the property.");
             }
-            return images(values, preferred, false);
+            return images(values, systems, preferred, false);
         }
         boolean prefersPackets = preferred.equals(Optional.of(LinkServer.LONGHAUL)) || values.has(Settings.FILL)
                 || systems.stream()
                         .flatMap(system -> system.running().stream())
                         .anyMatch(system -> system.descriptor().needsPackets());
         if (NodeRuntimes.canRunImages(backend) && (faultsNeedPackets || prefersPackets)) {
-            return images(values, Optional.of(LinkServer.PACKETS), !faultsNeedPackets);
+            return images(values, systems, Optional.of(LinkServer.PACKETS), !faultsNeedPackets);
         }
         // With 'auto', random schedules draw from all faults.
         boolean drawsAll = backend.equals(Backend.AUTO) && !values.has(Settings.IMAGE_TOXIPROXY)
                 && schedules.stream().anyMatch(ScheduleChoice.Drawn.class::isInstance);
-        return images(values, lacking.isPresent() || drawsAll ? Optional.of(LinkServer.LONGHAUL) : preferred, false);
+        return images(values, systems, lacking.isPresent() || drawsAll ? Optional.of(LinkServer.LONGHAUL) : preferred,
+                false);
     }
 
     /** Drops the loss of tables and logs, with a warning, if the user chose links that cannot lose packets. */
@@ -66,10 +68,13 @@ final class ProxyChoice {
         return lossless.orElse(world);
     }
 
-    private static ImageNames images(SettingValues values, Optional<LinkServer> links, boolean mayFallBack) {
+    private static ImageNames images(SettingValues values, List<SystemChoice> systems, Optional<LinkServer> links,
+            boolean mayFallBack) {
+        boolean composeOnly = links.equals(Optional.of(LinkServer.PACKETS)) && !systems.isEmpty() && systems.stream()
+                .allMatch(system -> system.described().filter(DescribedSystem::isComposeOnly).isPresent());
         return new ImageNames(values.find(Settings.IMAGE_NODE), values.find(Settings.IMAGE_TOXIPROXY),
                 values.find(Settings.IMAGE_JRE), links, values.find(Settings.IMAGE_LINKS),
-                values.find(Settings.IMAGE_PACKETS), mayFallBack);
+                values.find(Settings.IMAGE_PACKETS), mayFallBack, composeOnly);
     }
 
     /** The faults that {@code -Dfaults=each} stands for. */

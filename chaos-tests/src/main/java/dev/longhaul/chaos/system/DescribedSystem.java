@@ -55,6 +55,11 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
         return descriptor.processes().stream().allMatch(ProcessKind::isOwnNode);
     }
 
+    /** Whether this is a Compose project in which not even a client uses the built-in node's image. */
+    public boolean isComposeOnly() {
+        return descriptor.compose().isPresent() && descriptor.containers().stream().noneMatch(ProcessKind::isOwnNode);
+    }
+
     @Override
     public Optional<Simulated> simulated() {
         return isOwnNode()

@@ -95,6 +95,14 @@ class ImageSourceTest {
     }
 
     @Test
+    void packetLinksNeedNoToxiproxyAndComposeNeedsNoBuiltInNode() {
+        labelsOfPresent.put(ImageNames.JRE, Map.of());
+        ImageNames packets = links(LinkServer.PACKETS);
+        assertFalse(Images.steps(client, packets).toString().contains("toxiproxy"));
+        assertEquals(List.of("builds longhaul/packets"), Images.steps(client, packets.withComposeOnly(true)));
+    }
+
+    @Test
     void aFailedBuildOfTheRouterNamesTheFix() {
         labelsOfPresent.put(ImageNames.JRE, Map.of());
         assertEquals(List.of("builds longhaul/packets"), Images.routerSteps(client, ImageNames.DEFAULTS));
