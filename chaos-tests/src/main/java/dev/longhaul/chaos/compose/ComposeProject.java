@@ -24,6 +24,7 @@ public final class ComposeProject {
 
     private final Source source;
     private final JsonNode model;
+    private final String defaultPlatform;
     private final List<ComposeService> services = new ArrayList<>();
     private final Map<String, String> values = new TreeMap<>();
     private final Secrets secrets = new Secrets();
@@ -55,6 +56,7 @@ public final class ComposeProject {
     public ComposeProject(Source source, JsonNode model, JsonNode withoutEnvFiles, Map<String, String> variables) {
         this.source = source;
         this.model = model;
+        defaultPlatform = variables.getOrDefault("DOCKER_DEFAULT_PLATFORM", "");
         ComposeService.fields(model.path("services")).forEach(this::addReplicas);
         collectEnvironments(withoutEnvFiles);
         ComposeService.fields(model.path("secrets")).forEach((name, secret) -> {
@@ -159,6 +161,11 @@ public final class ComposeProject {
     /** The container with this name, or all replicas of the service with this name. */
     public List<ComposeService> named(String name) {
         return services.stream().filter(one -> one.name().equals(name) || one.service().equals(name)).toList();
+    }
+
+    /** The platform of a service's image, such as {@code linux/amd64}; empty for the engine's own. */
+    String platform(ComposeService service) {
+        return service.definition().path("platform").asText(defaultPlatform);
     }
 
     /** Whether another service waits for this one to complete, which makes it an init container. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.engine.Images;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -90,7 +92,7 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
     /** The image that the Compose file gives a service. A build gets a tag of ours, so it replaces no user's image. */
     public static String imageOf(ComposeProject project, ComposeService service) {
         return builder(project, service).map(built -> BUILT_IMAGE + UUID.nameUUIDFromBytes(
-                built.definition().get("build").toString().getBytes(StandardCharsets.UTF_8)))
+                (built.definition().get("build") + project.platform(built)).getBytes(StandardCharsets.UTF_8)))
                 .orElse(service.text("image"));
     }
 
@@ -113,9 +115,7 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
         for (ComposeService service : services()) {
             String tag = imageOf(project, service);
             builder(project, service).filter(built -> tag.equals(images.get(service.name())) && tags.add(tag))
-                    .ifPresent(built -> builds.putObject(built.service()).put("image", tag).set("build",
-                            built.definition().get("build").<ObjectNode>deepCopy()
-                                    .without(ComposeKeys.IGNORED.keys("services.build"))));
+                    .ifPresent(built -> builds.set(built.service(), buildOnly(built).put("image", tag)));
         }
         if (builds.isEmpty()) {
             return;
@@ -125,6 +125,48 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
         if (result.status() != 0) {
             throw new EngineException("'docker compose build' failed: " + result.reason());
         }
+    }
+
+    static ObjectNode buildOnly(ComposeService service) {
+        ObjectNode definition = service.definition().<ObjectNode>deepCopy().retain("build", "platform");
+        definition.withObject("/build").remove(ComposeKeys.IGNORED.keys("services.build"));
+        return definition;
+    }
+
+    /**
+     * Pulls the images of services that have a platform, and those of hooks and mounts. The run finds the others.
+     *
+     * @param candidates the images that each container may use, by its name
+     * @throws EngineException if an image is unavailable
+     */
+    public void pull(Map<String, List<String>> candidates) {
+        for (ComposeService service : services()) {
+            String platform = project.platform(service);
+            String cure = "load the image, or change it in the service " + service.service();
+            if (!platform.isEmpty()) {
+                Images.anyOf(Engine.find(), candidates.get(service.name()), platform, cure + " (" + platform + ")");
+            }
+            furtherImages(service.definition(), (part, key) -> {
+                if (replacement(service, part.path(key)).isEmpty()) {
+                    Images.anyOf(Engine.find(), List.of(ComposeService.text(part.path(key))), platform, cure);
+                }
+            });
+        }
+    }
+
+    /** Visits each hook and mount of a service that has an image, with the key that names the image. */
+    static void furtherImages(JsonNode service, BiConsumer<ObjectNode, String> visitor) {
+        service.path("pre_start").forEach(hook -> visitor.accept((ObjectNode) hook, "image"));
+        ComposeService.items(service.path("volumes")).stream().filter(one -> one.path("type").asText().equals("image"))
+                .forEach(mount -> visitor.accept((ObjectNode) mount, "source"));
+    }
+
+    /** If a hook or mount uses the image of a service, returns the image that this service has in the test. */
+    Optional<String> replacement(ComposeService owner, JsonNode image) {
+        return Stream.concat(Stream.of(owner), services().stream())
+                .filter(one -> List.of("", one.text("image"), project.name() + "-" + one.service())
+                        .contains(ComposeService.text(image)))
+                .findFirst().map(one -> images.get(one.name()));
     }
 
     /** Has Compose create and start the containers of a model, in the order of their dependencies. */

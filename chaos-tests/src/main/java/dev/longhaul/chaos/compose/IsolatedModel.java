@@ -115,6 +115,8 @@ public final class IsolatedModel {
         int node = stack.names().indexOf(service.name());
         copy.remove(REMOVED).remove(ComposeKeys.IGNORED.keys("services"));
         copy.put("image", stack.images().get(service.name())).put("container_name", pods.container(service.name()));
+        ComposeStack.furtherImages(copy,
+                (part, key) -> stack.replacement(service, part.path(key)).ifPresent(image -> part.put(key, image)));
         copy.withObject("/deploy").retain("resources");
         pods.labels().forEach(copy.withObject("/labels")::put);
         copy.putObject("logging").put("driver", "json-file").putObject("options").put("max-size", "512m");

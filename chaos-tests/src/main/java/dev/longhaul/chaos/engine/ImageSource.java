@@ -2,6 +2,7 @@ package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.DockerClient;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,13 +32,18 @@ record ImageSource(DockerClient client, List<String> names) {
 
     /** Throws an {@link EngineException} that ends with the cure if the image cannot be had. */
     Images.Image get(String cure) {
+        return get(null, cure);
+    }
+
+    /** @param platform null for any */
+    Images.Image get(String platform, String cure) {
         Optional<Images.Image> present = present();
         if (present.isPresent()) {
-            return present.get();
+            return platform == null ? present.get() : onPlatform(present.get(), platform);
         }
         List<String> failures = new ArrayList<>();
         for (String name : pullable()) {
-            String failure = Images.pull(client, Images.tagged(name));
+            String failure = Images.pull(client, Images.tagged(name), platform);
             Optional<Images.Image> pulled = Images.present(client, name);
             if (pulled.isPresent()) {
                 return pulled.get();
@@ -49,6 +55,18 @@ record ImageSource(DockerClient client, List<String> names) {
         return BuiltImage.named(names).map(built -> built.on(client, baseOf(built).get(cure)))
                 .orElseThrow(() -> new EngineException("the container engine has no image "
                         + (failures.isEmpty() ? neverPulled() : String.join(" or ", failures)) + "; " + cure));
+    }
+
+    /** A failed pull is no error: an engine may hold several platforms of an image, and report only its own. */
+    private Images.Image onPlatform(Images.Image image, String platform) {
+        String name = image.name();
+        String architecture = EngineException.translating("inspecting image " + name,
+                () -> client.inspectImageCmd(name).exec().getArch());
+        if (mayPull(name) && !Arrays.asList(platform.replace("x86_64", "amd64").replace("aarch64", "arm64").split("/"))
+                .contains(architecture)) {
+            Images.pull(client, Images.tagged(name), platform);
+        }
+        return Images.present(client, name).orElse(image);
     }
 
     /** What {@link #get} would have to do, as phrases such as "pulls postgres:15". */

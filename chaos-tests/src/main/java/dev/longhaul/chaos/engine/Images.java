@@ -3,6 +3,7 @@ package dev.longhaul.chaos.engine;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.InspectImageResponse;
+import com.github.dockerjava.api.command.PullImageCmd;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.PullResponseItem;
@@ -176,6 +177,11 @@ public record Images(Image node, Image toxiproxy) {
         return new ImageSource(engine.client(), names).get(cure);
     }
 
+    /** Like {@link #anyOf(Engine, List, String)}, for a platform such as {@code linux/amd64}; empty for any. */
+    public static Image anyOf(Engine engine, List<String> names, String platform, String cure) {
+        return new ImageSource(engine.client(), names).get(platform.isEmpty() ? null : platform, cure);
+    }
+
     private static Optional<Image> newestNode(DockerClient client, ImageNames names) {
         return names.node().filter(ImageNames.NODE::equals).flatMap(name -> BuiltImage.NODE.newest(client));
     }
@@ -234,9 +240,15 @@ public record Images(Image node, Image toxiproxy) {
 
     /** One try, of which people are told beforehand; what went wrong, if anything did. */
     static String pull(DockerClient client, String name) {
+        return pull(client, name, null);
+    }
+
+    /** @param platform null for the engine's own */
+    static String pull(DockerClient client, String name, String platform) {
         System.err.println("pulling image " + name + ", which may take minutes");
         try {
-            Pull pull = client.pullImageCmd(name).exec(new Pull());
+            PullImageCmd command = client.pullImageCmd(name);
+            Pull pull = (platform == null ? command : command.withPlatform(platform)).exec(new Pull());
             return pull.awaitCompletion(PULL_MINUTES, TimeUnit.MINUTES)
                     ? firstLine(pull.failure)
                     : "timed out after " + PULL_MINUTES + " minutes";

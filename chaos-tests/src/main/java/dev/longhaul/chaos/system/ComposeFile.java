@@ -18,10 +18,12 @@ import org.apiguardian.api.API;
  * @param steps where each of the descriptor's setup steps is sent
  * @param leaderAt the services that are asked whether they are the leader
  * @param values the values of the project that requests use as secrets, by name
+ * @param images the images that each container may use, by its name
  */
 @API(status = API.Status.INTERNAL)
 public record ComposeFile(ComposeStack stack, String topology, long failover, Map<Integer, List<Integer>> endpoints,
-        List<List<Endpoint>> steps, List<Endpoint> leaderAt, Map<String, String> values) {
+        List<List<Endpoint>> steps, List<Endpoint> leaderAt, Map<String, String> values,
+        Map<String, List<String>> images) {
     /** The key that marks such a file. */
     static final String KEY = "compose";
     /** In {@link #endpoints}: the nodes for every region that has no entry, which use the nearest one first. */
@@ -63,10 +65,11 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
         return endpoints.values().stream().flatMap(List::stream).distinct().toList();
     }
 
-    /** Builds the project's own images, and returns why that failed; empty if it did not. */
+    /** Builds and pulls the project's images, and returns why that failed; empty if it did not. */
     public Optional<String> build() {
         try {
             stack.build();
+            stack.pull(images);
             return Optional.empty();
         } catch (EngineException failed) {
             return Optional.of("cannot start: " + new Redaction(stack.project().secrets()).apply(failed.getMessage()));

@@ -126,7 +126,8 @@ final class ComposeReader {
                         Forms.yes(clients, "tls")),
                 List.of(), OptionalLong.empty(), spots, Map.of(),
                 Optional.of(new ComposeFile(stack, topology, failover, endpoints, requests.stepTargets(), leaderAt,
-                        Map.copyOf(values))),
+                        Map.copyOf(values),
+                        stack.services().stream().collect(Collectors.toMap(ComposeService::name, this::images)))),
                 Procedures.NONE, Forms.optional(file, "category", file::text).orElse(""))
                 .in(path.getParent());
     }

@@ -111,4 +111,19 @@ class ComposeParityIT {
                     .hasSize(1);
         }
     }
+
+    @Test
+    @Tag("acceptance")
+    void aHookUsesTheBuiltImageAndTheNetworkOfItsService() throws IOException {
+        requireHooks();
+        Files.writeString(folder.resolve("Dockerfile"), "FROM " + Containers.system("valkey").images().get(0));
+        withCluster("""
+                services:
+                  db:
+                    image: longhaul/absent:1
+                    build: .
+                    command: --protected-mode no
+                    pre_start: [{command: [getent, hosts, db]}]
+                """, Map.of(), cluster -> assertThat(cluster.view().allUp()).isTrue());
+    }
 }

@@ -182,4 +182,14 @@ class ComposeProjectTest {
         assertThat(service.at("/volumes/1/bind")).isEmpty();
         assertThat(service.get("volumes_from")).isEqualTo(Projects.tree("['b:ro', c]"));
     }
+
+    @Test
+    void aBuildKeepsItsPlatform() {
+        ComposeProject project = Projects.of("services: {a: {build: {tags: [mine]}, platform: linux/386, user: me},"
+                + " b: {build: {tags: [mine]}}}");
+
+        assertThat(project.services()).map(one -> ComposeStack.imageOf(project, one)).doesNotHaveDuplicates();
+        assertThat(ComposeStack.buildOnly(project.services().get(0)))
+                .isEqualTo(Projects.tree("{build: {}, platform: linux/386}"));
+    }
 }

@@ -40,9 +40,12 @@ class ImageSourceTest {
     private final DockerClient client = proxy(DockerClient.class,
             (self, method, arguments) -> switch (method.getName()) {
                 case "buildImageCmd" -> build();
-                default -> proxy(method.getReturnType(), (command, call, given) -> call.getName().equals("exec")
-                        ? exec(method.getName(), arguments, given)
-                        : command);
+                default -> proxy(method.getReturnType(), (command, call, given) -> {
+                    if (call.getName().equals("withPlatform")) {
+                        calls.add("for " + given[0]);
+                    }
+                    return call.getName().equals("exec") ? exec(method.getName(), arguments, given) : command;
+                });
             });
 
     @ParameterizedTest
@@ -65,6 +68,15 @@ class ImageSourceTest {
         assertEquals("quay.io/a/b:1", source.get("").name());
         assertEquals(List.of("pull a/b:1", "pull quay.io/a/b:1"), calls);
         assertEquals(List.of(), source.steps());
+    }
+
+    @Test
+    void anImageIsPulledUnlessItIsThereForThePlatform() {
+        registry.add("a:1");
+        source("a:1").get("linux/amd64", "");
+        source("a:1").get("linux/x86_64", "");
+        source("a:1").get("linux/arm64/v8", "");
+        assertEquals(List.of("for linux/amd64", "pull a:1", "for linux/arm64/v8", "pull a:1"), calls);
     }
 
     @Test
@@ -174,7 +186,7 @@ class ImageSourceTest {
         if (!labelsOfPresent.containsKey(name)) {
             throw new NotFoundException(name);
         }
-        return new InspectImageResponse().withId("sha256:0123456789abcdef")
+        return new InspectImageResponse().withId("sha256:0123456789abcdef").withArch("amd64")
                 .withConfig(new ContainerConfig().withLabels(labelsOfPresent.get(name)));
     }
 
