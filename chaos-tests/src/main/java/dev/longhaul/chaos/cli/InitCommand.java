@@ -38,6 +38,7 @@ import picocli.CommandLine.Parameters;
 final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
     private static final String OUTPUT = "--output";
+    private static final String DIRECTORY = "--project-directory";
     private static final Setting<List<World>> TOPOLOGY = Settings.REGIONS.byDefault(DEFAULT_TOPOLOGY)
             .help("One topology: a name from 'longhaul topologies', or a YAML file.");
 
@@ -50,6 +51,10 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
     @Option(names = "--profile", paramLabel = "NAME", split = ",", description = "A Compose profile to enable."
             + " Repeat the option for several.")
     private List<String> profiles = List.of();
+
+    @Option(names = DIRECTORY, paramLabel = "DIR", description = "The base of the Compose files' relative paths."
+            + " Default: the directory of the first file")
+    private Optional<Path> directory = Optional.empty();
 
     @Option(names = OUTPUT, paramLabel = "FILE", description = "The file to write. Default: " + Draft.FILE
             + " beside the first Compose file")
@@ -86,7 +91,7 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
         if (worlds.size() != 1) {
             throw new BadChoice(TOPOLOGY.name(), topology, "name one topology. A run can use others with -Dregions.");
         }
-        List<Path> files = named.isEmpty() ? ComposeFiles.find(Path.of(""), System.getenv()) : named;
+        List<Path> files = files();
         Path file = output.orElseGet(() -> files.get(0).resolveSibling(Draft.FILE));
         check(files, file);
         Draft draft = new Draft(load(files),
@@ -96,6 +101,18 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
         Files.writeString(file, draft.text());
         print(draft, file);
         return 0;
+    }
+
+    private List<Path> files() {
+        Path start = directory.orElse(Path.of(""));
+        if (!Files.isDirectory(start)) {
+            throw new BadOption(DIRECTORY, start.toString(), "no such directory");
+        }
+        try {
+            return named.isEmpty() ? ComposeFiles.find(start, System.getenv()) : named;
+        } catch (EngineException rejected) {
+            throw new BadFile(rejected.getMessage());
+        }
     }
 
     private void check(List<Path> files, Path file) throws IOException {
@@ -119,8 +136,15 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
     }
 
     private ComposeProject load(List<Path> files) {
+        ComposeProject.Source source = new ComposeProject.Source(files, Map.of(), profiles);
+        Path here = Path.of("").toAbsolutePath();
+        if (named.isEmpty() && directory.isEmpty() && !source.directory().equals(here)
+                && Files.isRegularFile(here.resolve(".env"))) {
+            System.out.println("Warning: Longhaul takes variables from the .env in " + source.directory() + ", not"
+                    + " from the one here. Export those that the project needs, or list them under 'variables'.");
+        }
         try {
-            return loader.apply(new ComposeProject.Source(files, Map.of(), profiles));
+            return loader.apply(directory.map(source::in).orElse(source));
         } catch (EngineException rejected) {
             throw new BadFile(rejected.getMessage());
         }

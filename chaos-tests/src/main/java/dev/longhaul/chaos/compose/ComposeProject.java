@@ -34,10 +34,17 @@ public final class ComposeProject {
      *
      * @param files later files override earlier ones
      * @param variables for the {@code ${NAME}} placeholders in the files; they override the environment
+     * @param directory the project directory, which holds {@code .env} and is the base of relative paths
      */
-    public record Source(List<Path> files, Map<String, String> variables, List<String> profiles) {
-        Path directory() {
-            return files.get(0).toAbsolutePath().getParent();
+    public record Source(List<Path> files, Map<String, String> variables, List<String> profiles, Path directory) {
+        /** The project directory is that of the first file. */
+        public Source(List<Path> files, Map<String, String> variables, List<String> profiles) {
+            this(files, variables, profiles, files.get(0).toAbsolutePath().normalize().getParent());
+        }
+
+        /** Returns this source with another project directory. */
+        public Source in(Path other) {
+            return new Source(files, variables, profiles, other.toAbsolutePath().normalize());
         }
 
         /** The variables may contain secrets. */
@@ -77,9 +84,7 @@ public final class ComposeProject {
      * @throws EngineException if Compose is missing or rejects the files
      */
     public static ComposeProject load(Source source) {
-        Map<String, String> variables = new HashMap<>();
-        config(source, "", "--environment").lines().map(line -> line.split("=", 2)).filter(pair -> pair.length == 2)
-                .forEach(pair -> variables.put(pair[0], pair[1]));
+        Map<String, String> variables = variables(source, "");
         try {
             JsonNode model = JSON.readTree(config(source, "", "--format=json"));
             // Compose 2 ignores --no-env-resolution, and its --no-interpolate rejects valid files.
@@ -92,9 +97,21 @@ public final class ComposeProject {
         }
     }
 
+    /** Returns these variables, with those of the environment and of a directory's {@code .env}. */
+    public static Map<String, String> variables(Path directory, Map<String, String> given) {
+        return variables(new Source(List.of(), given, List.of(), directory), "{name: longhaul, services: {}}");
+    }
+
+    private static Map<String, String> variables(Source source, String override) {
+        Map<String, String> variables = new HashMap<>();
+        config(source, override, "--environment").lines().map(line -> line.split("=", 2))
+                .filter(pair -> pair.length == 2).forEach(pair -> variables.put(pair[0], pair[1]));
+        return variables;
+    }
+
     /** @param override the text of a last Compose file; empty for none */
     private static String config(Source source, String override, String... options) {
-        List<String> arguments = new ArrayList<>();
+        List<String> arguments = new ArrayList<>(List.of("--project-directory=" + source.directory()));
         source.files().forEach(file -> arguments.add("--file=" + file.toAbsolutePath()));
         if (!override.isEmpty()) {
             arguments.add("--file=-");
@@ -106,7 +123,8 @@ public final class ComposeProject {
         if (result.status() != 0) {
             // Compose quotes the text that it cannot parse, which in an env_file is a secret.
             String reason = result.reason();
-            throw new EngineException("Docker Compose rejected " + source.files().get(0) + ": "
+            throw new EngineException("Docker Compose rejected "
+                    + source.files().stream().findFirst().orElse(source.directory()) + ": "
                     + (reason.contains("failed to read") ? reason.replaceAll("(line \\d+): .*", "$1") : reason));
         }
         return result.output();

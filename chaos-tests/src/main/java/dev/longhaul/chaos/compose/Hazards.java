@@ -163,6 +163,20 @@ public final class Hazards {
         }
     }
 
+    /** The Dockerfile and the mounted files that do not exist. A directory for data need not exist yet. */
+    public static List<Path> missingFiles(ComposeService service) {
+        JsonNode build = service.definition().path("build");
+        // A context that is not an absolute path is a URL.
+        Stream<Path> dockerfile = Stream.of(Path.of(ComposeService.text(build.path("context"))))
+                .filter(context -> context.isAbsolute() && !build.has("dockerfile_inline"))
+                .map(context -> context.resolve(build.path("dockerfile").asText("Dockerfile")));
+        Stream<Path> mounted = service.mounts().stream().filter(mount -> Mounts.isBind(mount) && !reachesHost(mount))
+                .filter(mount -> mount.path("read_only").asBoolean()
+                        || mount.path("source").asText().matches(".*[^/]\\.\\p{Alpha}+"))
+                .map(Mounts::source);
+        return Stream.concat(dockerfile, mounted).filter(Files::notExists).toList();
+    }
+
     /** Returns a likely reason why the service does not find its peers. The name alone proves nothing. */
     public static Optional<String> usesHost(ComposeService service) {
         return HOST_NAME.matcher(service.definition().toString()).results().findFirst()

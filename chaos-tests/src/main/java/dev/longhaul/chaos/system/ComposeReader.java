@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 final class ComposeReader {
     static final List<String> KEYS = List.of(ComposeFile.KEY, "name", "title", "variables", "profiles", "images",
             "topology", "regions", "jobs", "without", "shared", "failover", "clients", "setup", "write", "read",
-            "leader", "category");
+            "leader", "category", "directory");
     static final String[] CLIENTS = {"connect", "tls", "headers", "jdbc", "libraries", "vendored", "program", "image",
             "environment", "copy"};
     private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
@@ -88,9 +88,14 @@ final class ComposeReader {
             }
             variables.put(name, Forms.whole(named, name));
         }));
+        Optional<Path> directory = Forms.optional(file, "directory", file::text).map(path::resolveSibling);
+        if (directory.isPresent() && !Files.isDirectory(directory.get())) {
+            throw file.error("directory", "no such directory. Give a path relative to " + path.getParent());
+        }
+        ComposeProject.Source source = new ComposeProject.Source(files, variables,
+                ComposePlacement.oneOrMore(file, "profiles"));
         try {
-            return ComposeProject
-                    .load(new ComposeProject.Source(files, variables, ComposePlacement.oneOrMore(file, "profiles")));
+            return ComposeProject.load(directory.map(source::in).orElse(source));
         } catch (EngineException rejected) {
             throw file.error(ComposeFile.KEY, rejected.getMessage());
         }

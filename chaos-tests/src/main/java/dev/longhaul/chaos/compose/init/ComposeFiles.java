@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.compose.init;
 
+import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.text.BadFile;
 import java.io.File;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -23,9 +25,14 @@ public final class ComposeFiles {
 
     /** @throws BadFile if neither the directory nor one of its parents has a Compose file */
     public static List<Path> find(Path directory, Map<String, String> environment) {
-        String listed = environment.getOrDefault("COMPOSE_FILE", "");
+        Map<String, String> variables = Files.isRegularFile(directory.resolve(".env"))
+                ? ComposeProject.variables(directory.toAbsolutePath(), environment)
+                : environment;
+        String listed = variables.getOrDefault("COMPOSE_FILE", "");
         if (!listed.isBlank()) {
-            return Stream.of(listed.split(File.pathSeparator)).map(directory::resolve).toList();
+            String separator = variables.getOrDefault("COMPOSE_PATH_SEPARATOR", "");
+            return Stream.of(listed.split(Pattern.quote(separator.isEmpty() ? File.pathSeparator : separator)))
+                    .map(directory::resolve).toList();
         }
         for (Path at = directory.toAbsolutePath(); at != null; at = at.getParent()) {
             Optional<Path> file = first(at, NAMES);

@@ -59,6 +59,10 @@ public final class Draft {
         comment("Written by 'longhaul init'. Check each guess. Keys: docs/reference/compose.md.");
         lines.add("compose: "
                 + YamlText.oneOrList(project.source().files().stream().map(file -> relative(file, output)).toList()));
+        Path directory = project.source().directory();
+        if (!directory.equals(project.source().files().get(0).toAbsolutePath().normalize().getParent())) {
+            lines.add("directory: " + YamlText.word(relative(directory, output).replaceFirst("^$", ".")));
+        }
         String stem = output.getFileName().toString().replaceAll("\\.ya?ml$", "");
         if (!(stem.equals("longhaul") ? project.name() : stem).matches("(?!longhaul$)\\w[\\w.-]{0,62}")) {
             lines.add("name: my-cluster");
@@ -124,6 +128,8 @@ public final class Draft {
                 found.add(service.name() + " has access to the host (" + String.join(", ", privileges) + "). If you"
                         + " trust it, add -Dprivileged to the commands below. Otherwise list it under 'without'.");
             }
+            Hazards.missingFiles(service).forEach(file -> found.add(service.name() + " uses " + file + ", which does"
+                    + " not exist. Create it, or pass --project-directory if paths start in another directory."));
             Hazards.usesHost(service).ifPresent(found::add);
         }
         return found;
