@@ -1,5 +1,5 @@
 # Substitute for cassandra:5.0.9, from the jars on Maven Central, which do not include the scripts of bin/.
-ARG BASE=eclipse-temurin:17-jre
+ARG BASE=eclipse-temurin:17-jre-noble
 FROM ${BASE}
 COPY shared /shared
 COPY lib /opt/cassandra/lib

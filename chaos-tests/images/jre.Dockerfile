@@ -1,4 +1,4 @@
-# Substitute for eclipse-temurin:17-jre, from Debian's Java 17.
+# Substitute for eclipse-temurin:17-jre-noble, from Debian's Java 17.
 ARG BASE=debian:bookworm-slim
 FROM ${BASE}
 COPY shared /shared

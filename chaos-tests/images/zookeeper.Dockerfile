@@ -1,5 +1,5 @@
 # Substitute for zookeeper:3.9.5, from the jars on Maven Central, which do not include the scripts of bin/.
-ARG BASE=eclipse-temurin:17-jre
+ARG BASE=eclipse-temurin:17-jre-noble
 FROM ${BASE}
 COPY shared/entrypoint /docker-entrypoint.sh
 WORKDIR /apache-zookeeper-3.9.5-bin

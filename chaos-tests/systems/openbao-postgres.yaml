@@ -39,7 +39,7 @@ processes:
         log_format = "json"
 
   postgres:
-    images: ["postgres:15", "longhaul/postgres:15"]
+    images: ["postgres:15-bookworm", "postgres:15", "longhaul/postgres:15"]
     build: postgres
     count: 1
     ports: {sql: nodes}

@@ -38,7 +38,7 @@ processes:
 
   # The primary runs in the first region, and the replica in the second.
   postgres:
-    images: ["postgres:15", "longhaul/postgres:15"]
+    images: ["postgres:15-bookworm", "postgres:15", "longhaul/postgres:15"]
     build: postgres
     regions: [1, 2]
     ports: {sql: [nodes, postgres]}

@@ -7,7 +7,7 @@ tried: yes
 
 processes:
   postgres:
-    images: ["postgres:15", "longhaul/postgres:15"]
+    images: ["postgres:15-bookworm", "postgres:15", "longhaul/postgres:15"]
     build: postgres
     ports: {sql: [nodes, clients]}
     command: [/bin/sh, /start.sh]

@@ -60,11 +60,11 @@ enum BuiltImage {
         return "longhaul/" + kind;
     }
 
-    /** The images on which it can be built, the official one first. */
+    /** The images on which it can be built, the official one first. A mirror may have only the unpinned JRE. */
     List<String> bases() {
         return this == PATRONI
                 ? List.of("postgres:15-bookworm", "longhaul/postgres:15")
-                : List.of(ImageNames.JRE, "longhaul/jre:17");
+                : List.of(ImageNames.JRE, "eclipse-temurin:17-jre", "longhaul/jre:17");
     }
 
     /** False if its jar is missing, as in a project that only depends on Longhaul's modules. */

@@ -71,7 +71,7 @@ class CompanionsOfASystemTest {
     void theDatabaseIsStartedFromItsOwnImageAndSaysWhenItCanBeUsed() {
         Launch launch = cluster().launch(3);
 
-        assertEquals("postgres:15", launch.image());
+        assertEquals("postgres:15-bookworm", launch.image());
         assertEquals("a+b/c=", launch.files().get("/password"));
         assertTrue(launch.files().get("/start.sh").contains("-p 7003 "), launch.files()::toString);
         assertFalse(cluster().isReady(3, "LOG:  database system was shut down"));
