@@ -130,7 +130,7 @@ public final class IsolatedModel {
         if (node < 0) {
             // Longhaul itself restarts a node that has crashed, because the engine would also undo a kill.
             copy.put("restart", jobRestart(service));
-        } else if (!copy.has("pid") && pods.canSignal(stack.images().get(service.name()), service.texts("entrypoint"),
+        } else if (!copy.has("pid") && pods.sharesPids(stack.images().get(service.name()), service.texts("entrypoint"),
                 service.texts("command"))) {
             copy.put("pid", "container:" + pods.pod(node));
         }

@@ -150,6 +150,12 @@ public final class Engine {
         return String.valueOf(info.getSecurityOptions()).contains("selinux");
     }
 
+    /** A rootless engine can pause containers only if it manages their cgroups, which needs cgroup v2. */
+    boolean canPause() {
+        return !String.valueOf(info.getSecurityOptions()).contains("rootless")
+                || "2".equals(info.getCGroupVersion()) && !"none".equals(info.getCGroupDriver());
+    }
+
     /** The system it runs on, for example {@code Debian GNU/Linux 12 (bookworm), kernel 6.1.0}. */
     public String system() {
         return info.getOperatingSystem() + ", kernel " + info.getKernelVersion();

@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.Event;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -190,6 +192,28 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
     public CompletableFuture<Void> killByEngine() {
         return EngineCalls.begin(
                 () -> EngineException.translating("killing container " + id, () -> client.killContainerCmd(id).exec()));
+    }
+
+    /**
+     * Completes with {@link System#nanoTime()} when the engine next reports that it has signaled the container. That
+     * report comes long before the container's state changes. Cancel the result to stop listening.
+     */
+    public CompletableFuture<Long> nextSignal() {
+        CompletableFuture<Long> signaled = new CompletableFuture<>();
+        ResultCallback.Adapter<Event> events = new ResultCallback.Adapter<>() {
+            @Override
+            public void onNext(Event event) {
+                signaled.complete(System.nanoTime());
+            }
+        };
+        signaled.whenComplete((time, cancelled) -> events.onComplete());
+        try {
+            EngineException.translating("watching container " + id, () -> client.eventsCmd().withContainerFilter(id)
+                    .withEventFilter("kill").exec(events).awaitStarted(1, TimeUnit.SECONDS));
+        } catch (EngineException unavailable) {
+            // The result never completes, and the caller relies on the container's state.
+        }
+        return signaled;
     }
 
     /** Has the engine freeze it. */

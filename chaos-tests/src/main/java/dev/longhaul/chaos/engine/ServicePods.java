@@ -156,8 +156,14 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
         return nodes.get(node).helper();
     }
 
-    /** Whether a container may join its pod's PID namespace. An init system refuses to run unless it is process 1. */
-    public boolean canSignal(String serviceImage, List<String> entryPoint, List<String> command) {
+    /**
+     * Whether a container joins its pod's PID namespace. Images expect to own process 1, so it does that only where the
+     * engine cannot pause it, and never if it runs an init system.
+     */
+    public boolean sharesPids(String serviceImage, List<String> entryPoint, List<String> command) {
+        if (owner.engine().canPause()) {
+            return false;
+        }
         return EngineException.translating("inspecting image " + serviceImage, () -> !NodeDefinition
                 .needsPid1(owner.client(), new Launch(serviceImage, entryPoint, command, Map.of(), Map.of())));
     }

@@ -244,7 +244,10 @@ public abstract class ContainerProcess implements NodeProcess {
         private Optional<DeathWatch> watch = Optional.empty();
         private CompletableFuture<Void> kill;
         private long inspected;
+        private CompletableFuture<Long> signaled = new CompletableFuture<>();
         private long lastRunning = System.nanoTime();
+        /** The engine reports a container as running for some time after its death. */
+        private long beforeKill;
         private boolean running = true;
         private volatile boolean paused;
 
@@ -255,6 +258,9 @@ public abstract class ContainerProcess implements NodeProcess {
 
         @Override
         String killMethod(Engine engine) {
+            if (http.isEmpty()) {
+                return "by the container engine";
+            }
             return "by the container engine, because " + (engine.onThisKernel()
                     ? "this user may not signal the node's processes"
                     : "the node's processes run on another kernel");
@@ -282,7 +288,9 @@ public abstract class ContainerProcess implements NodeProcess {
         public void kill() {
             watch = http.filter(address -> !paused).map(address -> DeathWatch.start(address, SILENCE_MILLIS))
                     .filter(started -> started.awaitAnswer(RESPONSE_MILLIS));
+            signaled = watch.isEmpty() ? container.nextSignal() : signaled;
             inspect();
+            beforeKill = lastRunning;
             kill = container.killByEngine();
         }
 
@@ -294,11 +302,13 @@ public abstract class ContainerProcess implements NodeProcess {
             }
             try {
                 long dead = awaitExit(this::inspect, POLL);
-                return new Death(lastRunning, dead, dead);
+                return new Death(beforeKill, Math.min(dead, signaled.getNow(dead)), dead);
             } catch (ClusterFailure failed) {
                 String refusal = kill.handle((done, error) -> error == null ? "" : ": " + error.getMessage())
                         .getNow("");
                 throw new ClusterFailure(failed.getMessage() + refusal, failed);
+            } finally {
+                signaled.cancel(false);
             }
         }
 

@@ -10,6 +10,8 @@ import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.real.RealCluster;
 import dev.longhaul.chaos.experiment.RunSystems;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -125,5 +127,32 @@ class ComposeParityIT {
                     command: --protected-mode no
                     pre_start: [{command: [getent, hosts, db]}]
                 """, Map.of(), cluster -> assertThat(cluster.view().allUp()).isTrue());
+    }
+
+    @Test
+    void aServiceHasProcess1ItsNamesAndItsResolverWithoutUnusedImages() throws IOException {
+        withCluster("""
+                services:
+                  db:
+                    image: IMAGE
+                    dns: 127.0.0.2
+                    dns_opt: ["attempts:1"]
+                    entrypoint: [sh, -ec]
+                    command:
+                      - |
+                        getent hosts db.test_default
+                        cat /etc/resolv.conf
+                        printf 'redis://me:%s%s db\\n' made-up @
+                        printf '%020000d END\\n' 0 >/proc/1/fd/1
+                        exec valkey-server --protected-mode no
+                """, Map.of("image.toxiproxy", "longhaul/absent:1", "image.node", "longhaul/absent:1", "links",
+                "packets"), cluster -> {
+                    cluster.heal(cluster.apply(new Fault.Pause(Target.node(0))));
+                    cluster.apply(new Fault.Kill(Target.node(0)));
+                    assertThat(cluster.view().allUp()).isFalse();
+                });
+
+        assertThat(folder.resolve("run/logs/c1-test/n0-db.log")).content().contains("attempts:1", "me:(secret)@",
+                "0".repeat(20_000) + " END\n");
     }
 }
