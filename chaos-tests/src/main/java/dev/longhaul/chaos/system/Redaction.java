@@ -2,8 +2,8 @@ package dev.longhaul.chaos.system;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,9 +21,7 @@ final class Redaction {
     private final List<String> forms;
 
     Redaction(Collection<String> secrets) {
-        // Longest first, so that a secret inside another leaves nothing of the longer one.
-        forms = secrets.stream().flatMap(Redaction::forms).filter(form -> !form.isBlank()).distinct()
-                .sorted(Comparator.comparingInt(String::length).reversed()).toList();
+        forms = secrets.stream().flatMap(Redaction::forms).filter(form -> !form.isBlank()).distinct().toList();
     }
 
     /** A log has a secret of several lines, such as a private key, line by line. */
@@ -34,44 +32,30 @@ final class Redaction {
                 .flatMap(each -> each);
     }
 
+    /** Finds all secrets before it replaces any, because they may overlap. */
     String apply(String text) {
-        String shown = text;
+        BitSet hidden = new BitSet();
         for (String form : forms) {
-            shown = hide(shown, form);
+            String start = form.substring(0, Math.min(form.length(), SHORTEST_PART));
+            for (int at = text.indexOf(start); at >= 0; at = text.indexOf(start, at + 1)) {
+                int length = start.length();
+                while (text.regionMatches(at + length, form, length, 1)) {
+                    length++;
+                }
+                hidden.set(at, at + length);
+            }
         }
-        return shown;
+        StringBuilder shown = new StringBuilder();
+        int done = 0;
+        for (int at = hidden.nextSetBit(0); at >= 0; at = hidden.nextSetBit(done)) {
+            shown.append(text, done, at).append(HIDDEN);
+            done = hidden.nextClearBit(at);
+        }
+        return shown.append(text, done, text.length()).toString();
     }
 
     /** Also hides what is labelled as a secret: a product may print one that Longhaul never learns. */
     String applyToLog(String line) {
         return LABELLED.matcher(IN_URL.matcher(apply(line)).replaceAll("$1" + HIDDEN)).replaceAll("$1" + HIDDEN);
-    }
-
-    private String hide(String text, String form) {
-        String start = form.substring(0, Math.min(form.length(), SHORTEST_PART));
-        int at = text.indexOf(start);
-        if (at < 0) {
-            return text;
-        }
-        StringBuilder shown = new StringBuilder();
-        int done = 0;
-        for (; at >= 0; at = text.indexOf(start, done)) {
-            shown.append(text, done, at).append(HIDDEN);
-            done = at + longestMatch(text, at);
-        }
-        return shown.append(text, done, text.length()).toString();
-    }
-
-    /** Tokens of one product share a prefix, so the match has to be extended over all secrets. */
-    private int longestMatch(String text, int at) {
-        int longest = 0;
-        for (String form : forms) {
-            int same = 0;
-            while (same < form.length() && at + same < text.length() && text.charAt(at + same) == form.charAt(same)) {
-                same++;
-            }
-            longest = Math.max(longest, same);
-        }
-        return longest;
     }
 }
