@@ -10,6 +10,9 @@ ip route add default dev tun0 table 100
 ip route add blackhole default table 100 metric 9
 for device in /sys/class/net/eth*; do ip rule add iif "${device##*/}" lookup 100; done
 
+# The container's copy of the device has the host's mode, which may be 0600. A mounted device is the host's own.
+[ -z "$ROUTER_USER" ] || grep -q " /dev/net/tun " /proc/mounts || chown "$ROUTER_USER" /dev/net/tun || true
+
 # Most of the work is the kernel's. The C2 compiler would gain little, and would compete with the nodes during trials.
 exec ${ROUTER_USER:+setpriv --reuid "${ROUTER_USER%:*}" --regid "${ROUTER_USER#*:}" --clear-groups} \
     java -Xmx256m -Xmn16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djna.tmpdir=/tmp \
