@@ -65,7 +65,9 @@ class OutputsAgreeTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"timeouts, 30 00 22 30 30 20 30", "products, 30 00 22 30 30 20 20",
-            "lost-writes, 11 11 11 11 11 11 11", "leaderless, 30 00 22 22 30 22 20"})
+            "lost-writes, 11 11 11 11 11 11 11", "leaderless, 30 00 22 22 30 22 20",
+            "compose, 32 00 22 22 32 22 22", "scenario, 30 00 22 22 22 22 22",
+            "existing-cluster, 30 00 22 30 30 20 22", "data-size, 30 00 22 30 30 22 22"})
     void storedRuns(String name, String exitCodes) throws IOException {
         assertThat(exitCodes(RunReader.read(STORED.resolve(name)))).isEqualTo(exitCodes);
     }

@@ -1,12 +1,11 @@
 package dev.longhaul.results.measure;
 
-import java.util.List;
-import java.util.stream.Stream;
-
 import dev.longhaul.results.record.Run;
-import dev.longhaul.results.record.RunHeader.LeftOut;
+import dev.longhaul.results.record.SkipCause;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.PairProbe;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Whether the machine was busy with something else, by what a run can see of that: links between its nodes took longer than they were told to, or
@@ -21,7 +20,7 @@ public record MachineLoad(int trials, int late, long worst, boolean leftOut) {
     static MachineLoad of(Run run) {
         List<TrialRecord> real = run.header().backendDescription().simulated() ? List.of() : run.trials();
         return of(real, run.header().cells().stream().flatMap(cell -> cell.leftOut().stream())
-                .anyMatch(left -> left.why().equals(LeftOut.BUSY)));
+                .anyMatch(left -> left.cause() == SkipCause.HOST_BUSY));
     }
 
     private static MachineLoad of(List<TrialRecord> all, boolean leftOut) {
