@@ -29,6 +29,7 @@ jobs:
           - products
           - consul
           - valkey
+          - calibration
           - compose
           - up
           - roles

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep;
@@ -134,6 +135,18 @@ public interface Cluster extends AutoCloseable {
 
     /** Starts open-loop clients, one in each client region of the world. */
     Load start(Workload workload);
+
+    /** The cluster's probes; empty if it supports none. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<Probes> probes() {
+        return Optional.empty();
+    }
+
+    /** Returns true once for a cluster that Longhaul has just formed, and whose replicas may not be in sync yet. */
+    @API(status = API.Status.INTERNAL)
+    default boolean takeUnsettled() {
+        return false;
+    }
 
     /**
      * Begins to use, at each node, what can be withdrawn from people; empty where that cannot be tried.

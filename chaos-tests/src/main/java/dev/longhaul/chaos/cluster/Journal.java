@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunLine;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +54,7 @@ public final class Journal {
                 view = view.after(event);
                 watcher.accept(view);
                 changed.signalAll();
-            } else if (line instanceof Operation) {
+            } else if (line instanceof Operation || line instanceof Probe) {
                 changed.signalAll();
             }
         } catch (RuntimeException e) {

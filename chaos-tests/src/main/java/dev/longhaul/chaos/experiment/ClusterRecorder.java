@@ -14,6 +14,7 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
@@ -55,6 +56,7 @@ final class ClusterRecorder implements RunSink {
     private final Deque<Operation> writes = new ArrayDeque<>();
     /** Of the trial under way. */
     private final List<Access> accesses = new ArrayList<>();
+    private final List<Probe> probes = new ArrayList<>();
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
     private Optional<ServiceFault> serviceFault = Optional.empty();
@@ -74,6 +76,9 @@ final class ClusterRecorder implements RunSink {
         synchronized (this) {
             if (line instanceof RunEvent event) {
                 keep(event);
+            } else if (line instanceof Probe probe && probe.kind() != Probe.Kind.READ_BACK
+                    && probes.size() < MOST_WRITES) {
+                probes.add(probe);
             } else if (line instanceof Access access) {
                 accesses.add(access);
             } else if (line instanceof Operation operation && operation.writes()) {
@@ -128,7 +133,9 @@ final class ClusterRecorder implements RunSink {
         List<Operation> own = writes.stream().filter(write -> write.trial().equals(trial.trial())).toList();
         Run run = Run.of(writer.directory(), header).withTrials(List.of(trial)).withEvents(events).withFaults(faults);
         // Only the line of a leaderless system needs its writes measured, and measuring them takes time.
-        Run measured = isLeaderless(trial) && trial.kind().takesTheLeader() ? run.withOperations(own) : run;
+        Run measured = isLeaderless(trial) && trial.kind().takesTheLeader()
+                ? run.withOperations(own).withProbes(probes)
+                : run;
         Optional<Analysis> analysis = crowded
                 ? Optional.empty()
                 : Optional.of(Analysis.of(measured, Safety.quick(run)));
@@ -140,6 +147,7 @@ final class ClusterRecorder implements RunSink {
                 : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");
         writes.clear();
         accesses.clear();
+        probes.clear();
         crowded = false;
         events = latest(events, trial.phases().end());
         return told;
@@ -197,7 +205,7 @@ final class ClusterRecorder implements RunSink {
 
     private String failover(TrialResult result, List<Operation> own) {
         // The outage of a Compose project may begin after the first write, so its line gives the longest wait.
-        if (serviceFault.isPresent() && own.size() < MOST_WRITES) {
+        if (serviceFault.isPresent() && (probes.isEmpty() ? own : probes).size() < MOST_WRITES) {
             return ServiceText.worstCase(serviceFault.get());
         }
         return isLeaderless(result.trial())

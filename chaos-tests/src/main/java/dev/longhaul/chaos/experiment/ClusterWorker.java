@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.LateLinks;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.experiment.Scheduler.Slot;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.ProbeWatch;
 import dev.longhaul.chaos.simulation.invariant.Violation;
 import dev.longhaul.chaos.system.DescriptorFailure;
 import dev.longhaul.chaos.system.SystemFailure;
@@ -51,6 +52,7 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
                 new TrialRunner(cluster, slot, random.named("trials"), recorder, log,
                         Goals.of(header.objectives()).revocation(), cpu).run();
                 recorder.release();
+                ProbeWatch.readAllBack(cluster);
             } catch (Violation violation) {
                 report(violation, queue, recorder, cluster.id());
             } catch (ClusterFailure | EngineException | LinkException | IllegalStateException failure) {

@@ -65,7 +65,8 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
 
     private static long most(Run run, ToLongFunction<RunLine> of) {
         return Stream.<List<? extends RunLine>>of(run.trials(), run.events(), run.faults(), run.links(),
-                run.operations(), run.accesses(), run.steps()).flatMap(List::stream).mapToLong(of).max().orElse(0);
+                run.operations(), run.accesses(), run.steps(), run.probes()).flatMap(List::stream).mapToLong(of).max()
+                .orElse(0);
     }
 
     private static long end(RunLine line) {
@@ -111,7 +112,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         Run run = RunReader.read(directory);
         UnaryOperator<Cell> moved = renaming(later);
         run.trials().forEach(trial -> writer.accept(trial.withCell(moved.apply(trial.cell()))));
-        Stream.<List<? extends RunLine>>of(run.events(), run.faults(), run.accesses(), run.steps())
+        Stream.<List<? extends RunLine>>of(run.events(), run.faults(), run.accesses(), run.steps(), run.probes())
                 .flatMap(List::stream).forEach(writer::accept);
         run.links().stream().filter(link -> twins || !link.cause().equals(DelayChange.MEASURED))
                 .forEach(writer::accept);

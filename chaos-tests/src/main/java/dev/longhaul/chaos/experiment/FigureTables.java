@@ -46,8 +46,10 @@ final class FigureTables {
         if (all.isEmpty() && !facts.projects().isEmpty()) {
             return "";
         }
+        // The names of systems leave no room for read downtime, which then has a table of its own.
         List<Figure> shown = Figures.columns(all, Figures.SERVICE_RECOVERY, Figures.REDUNDANCY_RECOVERY,
-                Figures.CATCH_UP);
+                Figures.CATCH_UP).stream().filter(one -> !namesSystems() || !Figures.READ_DOWNTIME.contains(one))
+                .toList();
         boolean simulated = all.stream().anyMatch(row -> shown.stream().map(row::get).anyMatch(FigureValue::simulated));
         // Two-line headings keep the columns narrow.
         List<Column> columns = Stream.concat(
@@ -68,13 +70,19 @@ final class FigureTables {
 
     /** Write downtime by fault, which is how products are compared; empty for other runs without a region loss. */
     String downtime() {
-        List<Column> columns = Stream.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS)
-                .map(fault -> column(Words.sentence(Words.kind(fault).replace("leader ", "")),
-                        Figures.writeDowntime(fault)))
-                .toList();
+        List<Column> writes = byFault(Figures.WRITE_DOWNTIME);
+        List<Column> reads = byFault(Figures.READ_DOWNTIME);
         boolean wanted = namesSystems()
                 || all.stream().anyMatch(figures -> !figures.writeDowntime(TrialKind.REGION_LOSS).isEmpty());
-        return wanted && !measured(columns).isEmpty() ? table("Median write downtime", columns) + leaderlessNote() : "";
+        String tables = (writes.isEmpty() ? "" : table("Median write downtime", writes))
+                + (reads.isEmpty() ? "" : table("Median read downtime", reads));
+        return wanted && !tables.isEmpty() ? tables + leaderlessNote() : "";
+    }
+
+    private List<Column> byFault(List<Figure> figures) {
+        return measured(figures.stream().map(figure -> column(
+                Words.sentence(Words.kind(figure.scope().fault().orElseThrow()).replace("leader ", "")), figure))
+                .toList());
     }
 
     /** Recovery by partition length, or else the headline of each product and recommended setting; then any advice. */

@@ -5,6 +5,9 @@ import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.WorldRecords;
+import dev.longhaul.chaos.workload.Probes;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader;
@@ -160,12 +163,26 @@ final class Header {
                     cell -> lines.add("  planned: " + run.label(cell.cell()) + ": "
                             + TrialWords.byKind(cell.trials(), kind -> Words.kind(kind, run, cell.cell()))));
         }
+        if (backend.description().existingCluster()) {
+            probeKeys().map(TerminalText::paragraph).ifPresent(lines::add);
+        }
         earlier.ifPresent(before -> lines.add(before.told()));
         earlier.ifPresent(before -> before.warnings(own()).stream().map(TerminalText::paragraph).forEach(lines::add));
         LinkNotes.warning(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         ImitatedTimers.notice(running()).map(TerminalText::paragraph).ifPresent(lines::add);
         lines.addAll(ImitatedTimers.settings(running()));
         return String.join(System.lineSeparator(), lines);
+    }
+
+    /** The owner of an existing cluster has to delete these keys afterwards. */
+    private Optional<String> probeKeys() {
+        World world = plan.worlds().get(0).world();
+        double perSecond = world.clients().size() * plan.cells().get(0).in(world).probeRate();
+        long keys = Math.min(Probes.MAX_KEYS, Math.round(perSecond * Math.min(config.budget(), plan.length()) / 1e9));
+        return Optional.of("Probes will create about " + Numbers.count(keys) + " keys that start with 'longhaul-' ("
+                + Numbers.significant(perSecond) + " per second of a fault trial, at most "
+                + Numbers.count(Probes.MAX_KEYS) + "). They only read if the workload only reads.")
+                .filter(text -> keys > 0);
     }
 
     /** The reason matters only where Longhaul chose the backend. */

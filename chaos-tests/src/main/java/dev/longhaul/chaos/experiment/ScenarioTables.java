@@ -8,7 +8,7 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.FaultText;
-import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.page.ProbeText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,17 +51,28 @@ final class ScenarioTables {
                 .forEach(one -> worst.merge(one.trial().trial().cell(), one,
                         (first, later) -> later.longestDowntime() > first.longestDowntime() ? later : first));
         List<List<String>> rows = new ArrayList<>(List.of(List.of("Schedule with the longest downtime",
-                "Client region", "Longest write downtime", "Median write latency", "Failed writes")));
+                "Client region", "Longest write downtime", "Longest read downtime", "Median write\nlatency",
+                "Failed\nwrites",
+                "Failed\nreads", "Conflicts")));
         worst.forEach((cell, schedule) -> schedule.regions()
                 .forEach(region -> rows
                         .add(List.of(run.header().label(cell) + ", trial " + schedule.trial().trial().trial(),
-                                region.name(), downtime(region), FigureTables.median(region.latency()),
-                                Numbers.count(region.failed())))));
-        return rows.size() == 1 ? List.of() : rows.stream().map(row -> row.subList(several ? 0 : 1, 5)).toList();
+                                region.name(), downtime(region.writes()), downtime(region.reads()),
+                                FigureTables.median(region.latency()), failed(region.writes()), failed(region.reads()),
+                                Numbers.count(region.conflicts())))));
+        int end = worst.values().stream().flatMap(one -> one.regions().stream()).anyMatch(one -> one.conflicts() > 0)
+                ? 8
+                : 7;
+        return rows.size() == 1 ? List.of() : rows.stream().map(row -> row.subList(several ? 0 : 1, end)).toList();
     }
 
-    private static String downtime(ScenarioFigures.Region region) {
-        return (region.downtime().isEmpty() ? "-" : Words.longest(region.downtime()))
-                + (region.downAtEnd() ? " (not resumed by the end)" : "");
+    private static String downtime(ScenarioFigures.Requests requests) {
+        String note = ProbeText.note(requests).replace(" by the end", "");
+        return (requests.downtime().isEmpty() ? "-" : ProbeText.downtime(requests.downtime()))
+                + (note.isEmpty() ? "" : " (" + note + ")");
+    }
+
+    private static String failed(ScenarioFigures.Requests requests) {
+        return Numbers.count(requests.failed().hits()) + "/" + Numbers.count(requests.failed().n());
     }
 }

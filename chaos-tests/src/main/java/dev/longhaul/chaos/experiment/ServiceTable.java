@@ -30,8 +30,8 @@ final class ServiceTable {
         for (Target target : project.targets()) {
             Sample recovery = ServiceFaults.pooled(project.of(target), ServiceFault::recovery);
             rows.add(Stream.of((target.wholeRegion() ? "" : "  ") + target.name(),
-                    ServiceText.downtime(project, target, ServiceText.takeDown(target)),
-                    ServiceText.downtime(project, target, TrialKind.CUT_OFF),
+                    downtime(project, target, ServiceText.takeDown(target)),
+                    downtime(project, target, TrialKind.CUT_OFF),
                     recovery.isEmpty() ? "-" : Words.longest(recovery)).map(text -> text.replace('–', '-')).toList());
         }
         String latency = figures.writeLatencies().stream()
@@ -48,5 +48,10 @@ final class ServiceTable {
                         "Verdict: " + FigureTables.verdict(facts.status(result)))
                 .filter(line -> !line.isEmpty()).map(line -> TerminalText.paragraph(line) + System.lineSeparator())
                 .collect(Collectors.joining());
+    }
+
+    private static String downtime(ServiceFaults project, Target target, TrialKind kind) {
+        String reads = ServiceText.readDowntime(project, target, kind);
+        return ServiceText.downtime(project, target, kind) + (reads.isEmpty() ? "" : " (" + reads + ")");
     }
 }

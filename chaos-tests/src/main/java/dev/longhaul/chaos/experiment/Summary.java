@@ -14,6 +14,7 @@ import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.run.Headline;
@@ -46,7 +47,7 @@ public final class Summary {
                 ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
                 schedules(analysis.run().header(), Schedules.of(analysis)),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), table(ServedTable.of(analysis.run())),
-                table(ScenarioTables.clientRegions(analysis.run(), scenarios)), objectives(facts))
+                table(ScenarioTables.clientRegions(analysis.run(), scenarios)), limits(facts), objectives(facts))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE));
     }
@@ -80,6 +81,11 @@ public final class Summary {
         lines.add(TerminalText.paragraph("Result: " + headline));
         lines.add("report: " + report.toAbsolutePath().normalize());
         return String.join(NEWLINE, lines);
+    }
+
+    private static String limits(Facts facts) {
+        String limits = ProbeText.limits(facts);
+        return limits.isEmpty() ? "" : TerminalText.paragraph(limits) + NEWLINE;
     }
 
     private static String objectives(Facts facts) {

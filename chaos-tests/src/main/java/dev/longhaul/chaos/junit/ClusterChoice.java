@@ -41,7 +41,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
     private static final String OWN_PROTECTION = "all";
     private static final String PREFIX = "longhaul.";
     private static final Pattern REPETITION = Pattern.compile("\\[test-template-invocation:#(\\d+)]");
-    private static final List<String> OVERRIDABLE = List.of("cluster", "seed", "privileged");
+    private static final List<String> OVERRIDABLE = List.of("cluster", "seed", "privileged", "probe.rate");
     private static final List<String> IMAGES = List.of("image.node", "image.toxiproxy", "image.jre", "image.links",
             "image.packets");
 

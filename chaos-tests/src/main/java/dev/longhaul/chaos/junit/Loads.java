@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.junit;
 
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.scenario.ProbeWatch;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadReport;
+import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.measure.Span;
@@ -16,6 +18,8 @@ public final class Loads {
     private final Cluster cluster;
     private final TestTrials trials;
     private final TestCluster nodes;
+    private final ProbeWatch probes;
+    private final double probeRate;
     private final List<Running> running = new ArrayList<>();
     private final List<Span> worked = new ArrayList<>();
     /** What clients did until the run was looked at. */
@@ -23,7 +27,9 @@ public final class Loads {
 
     private record Running(Workload workload, Load load, long since) {}
 
-    Loads(Cluster cluster, TestTrials trials, TestCluster nodes) {
+    Loads(Cluster cluster, TestTrials trials, TestCluster nodes, double probeRate) {
+        this.probeRate = probeRate;
+        probes = new ProbeWatch(cluster);
         this.cluster = cluster;
         this.trials = trials;
         this.nodes = nodes;
@@ -45,6 +51,7 @@ public final class Loads {
     }
 
     private void begin(Workload workload) {
+        probes.start(new Probes.Plan(probeRate, workload.opTimeout(), workload.mix().writes()));
         if (!trials.inEffect().isEmpty()) {
             running.add(new Running(workload, cluster.start(workload), cluster.now()));
             return;
@@ -102,6 +109,7 @@ public final class Loads {
             }
             running.forEach(one -> reports.addAll(one.load().stop().clients()));
             running.clear();
+            probes.finish(trials.inEffect().isEmpty());
             if (trials.inEffect().isEmpty()) {
                 trials.next(TrialKind.QUIET);
             }

@@ -10,6 +10,8 @@ import dev.longhaul.chaos.experiment.ExitCode;
 import dev.longhaul.chaos.junit.service.ServiceSystem;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.BadChoice;
+import dev.longhaul.chaos.scenario.ProbeWatch;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.FailedTest;
@@ -134,7 +136,9 @@ final class TestSession implements AutoCloseable {
         trials.next(TrialKind.QUIET);
         nodes = new TestCluster(cluster, cap, choice.takesLoads(), recording.directory(),
                 choice.config().systems().get(0).services());
-        loads = new Loads(cluster, trials, nodes);
+        // A simulated test must repeat exactly in every release, and probes would change its course.
+        loads = new Loads(cluster, trials, nodes,
+                backend.description().simulated() ? 0 : choice.config().get(Settings.PROBE_RATE));
         nodes.beforeGoingOn(loads::goOn);
         faults = new Faults(cluster, trials, nodes, loads, random.named("faults"), choice.timeouts());
         run = new TestRun(choice, trials, loads, recording);
@@ -185,6 +189,8 @@ final class TestSession implements AutoCloseable {
             if (!harness) {
                 faults.healAtTheEnd();
                 loads.stop();
+                trials.close();
+                ProbeWatch.readAllBack(cluster);
             }
             trials.end();
         } catch (ClusterFailure lost) {

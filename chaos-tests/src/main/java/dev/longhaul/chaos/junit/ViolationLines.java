@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.junit;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.check.ProbeWrites;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.report.section.ViolationText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,14 +21,20 @@ final class ViolationLines {
     static List<String> of(List<Violation> violations) {
         List<String> lines = new ArrayList<>();
         Map<String, List<Violation>> byKey = new LinkedHashMap<>();
+        List<Violation> lostProbes = new ArrayList<>();
         for (Violation violation : violations) {
-            if (violation.evidence().isEmpty()) {
+            if (ProbeWrites.isLost(violation)) {
+                lostProbes.add(violation);
+            } else if (violation.evidence().isEmpty()) {
                 lines.add("Safety violation: " + violation.detail());
             } else {
                 byKey.computeIfAbsent(witness(violation).key(), key -> new ArrayList<>()).add(violation);
             }
         }
         byKey.forEach((key, ofKey) -> lines.add(line(key, ofKey)));
+        if (!lostProbes.isEmpty()) {
+            lines.add("Lost writes: " + ViolationText.lostProbes(lostProbes));
+        }
         return lines;
     }
 

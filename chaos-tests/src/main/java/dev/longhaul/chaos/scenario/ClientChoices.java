@@ -42,6 +42,8 @@ final class ClientChoices {
             values.defaultTo(Settings.CLIENT_RATE, "5");
             values.defaultTo(Settings.CLIENT_TIMEOUT, "5s");
         }
+        values.defaultTo(Settings.PROBE_RATE,
+                Integer.toString(ProbeRate.of(systems.stream().flatMap(system -> system.running().stream()))));
         OptionalInt keys = values.get(Settings.CLIENT_KEYS);
         Workload shared = Workload.of(kind, values.get(Settings.CLIENT_RATE), "")
                 .onKeys(keys.orElseGet(() -> USUAL.keys())).withOpTimeout(values.get(Settings.CLIENT_TIMEOUT));

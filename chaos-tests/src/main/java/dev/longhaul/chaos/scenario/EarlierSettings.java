@@ -46,8 +46,9 @@ final class EarlierSettings {
     static void takeClientDefaults(SettingValues values) {
         values.find(Settings.ADD).map(EarlierSettings::read).ifPresent(run -> {
             Map<String, String> defaults = new HashMap<>(TrialSettings.of(run).values());
+            defaults.putIfAbsent(Settings.PROBE_RATE.name(), "none");
             defaults.keySet().removeAll(TrialSettings.given(run.command()).keySet());
-            Stream.of(Settings.CLIENT_RATE, Settings.CLIENT_KEYS, Settings.CLIENT_TIMEOUT)
+            Stream.of(Settings.CLIENT_RATE, Settings.CLIENT_KEYS, Settings.CLIENT_TIMEOUT, Settings.PROBE_RATE)
                     .filter(setting -> defaults.containsKey(setting.name()))
                     .forEach(setting -> values.defaultTo(setting, defaults.get(setting.name())));
         });

@@ -71,7 +71,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
     public TrialResult run(Cluster cluster, Streams random) {
         TrialSteps course = TrialSteps.start(cluster, trials);
         try {
-            if (course.warm(load())) {
+            if (course.warmForFaults(load())) {
                 if (trials.clients() == Clients.RESTING) {
                     course.stopClients();
                 }
@@ -168,6 +168,9 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
             }
         }
         course.settle(before);
+        if (!course.probesResume(deadline)) {
+            course.reason("probes still failed when the fault reached its time limit");
+        }
         if (kind == TrialKind.REGION_LOSS && trials.clients() == Clients.WORKING && trials.isDecision()
                 && !trials.settings().isIn(Mode.SIMULATED)) {
             cluster.advanceTo(cluster.now() + DEGRADED);

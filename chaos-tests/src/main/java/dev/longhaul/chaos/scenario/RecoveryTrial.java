@@ -77,7 +77,8 @@ record RecoveryTrial(Trials trials, String name, int index, long deadline) imple
     public TrialResult run(Cluster cluster, Streams random) {
         TrialSteps course = TrialSteps.start(cluster, trials);
         try {
-            if (course.warm(trials.workload().withKeyPrefix(name + "-")) && course.allVote() && course.stillServes()) {
+            if (course.warmForFaults(trials.workload().withKeyPrefix(name + "-")) && course.allVote()
+                    && course.stillServes()) {
                 partitionAndHeal(cluster, course);
             }
             return course.finish();

@@ -34,6 +34,7 @@ final class RecoveryWatch {
     /** The chosen length of a recovery trial's partition; 0 in other trials. */
     private long chosenLength;
     private long latestEnd = Long.MAX_VALUE;
+    private boolean mayWrite = true;
     private int heals;
     /** When the last active fault began to heal; 0 while a fault is active, and after {@link #await}. */
     private long from;
@@ -88,10 +89,43 @@ final class RecoveryWatch {
         length = from - faults.get(0).inEffect();
         length = length < chosenLength + PROMPT && chosenLength > 0 ? chosenLength : length;
         backoffEnd = Math.max(backoffEnd, from + TcpBackoff.after(length));
-        String name = "heal" + ++heals;
+        probe = startProbe("heal" + ++heals, load);
+    }
+
+    private Optional<RecoveryProbe> startProbe(String name, Optional<Load> load) {
         RecoveryProbe next = new RecoveryProbe(cluster, returned(), followersReport, trials.traits().readsLocally());
-        probe = load.filter(clients -> clients.alongside((workload, ways) -> next.start(name, workload, ways)))
+        return load.filter(clients -> mayWrite)
+                .filter(clients -> clients.alongside((workload, ways) -> next.start(name, workload, ways)))
                 .map(clients -> next);
+    }
+
+    /** Without writes, the recovery is awaited but not measured. */
+    void forbidWrites() {
+        mayWrite = false;
+    }
+
+    /**
+     * Waits for a new cluster as for a healed one, so that the first fault finds its replicas in sync.
+     *
+     * @return what is still not ready at the time limit
+     */
+    Optional<String> settleNewCluster(Optional<Load> load) {
+        long deadline = cluster.now() + limit();
+        Optional<String> unhealthy = cluster.awaitHealthy(deadline);
+        List<String> absent = startProbe("start", load).map(running -> awaitRejoined(running, deadline))
+                .orElse(List.of());
+        cluster.advanceTo(cluster.now() + trials.rest());
+        return unhealthy.or(() -> absent.stream().findFirst().map(any -> String.join(", ", absent) + " did not join"))
+                .map(what -> what + " before the first fault");
+    }
+
+    /** Returns the nodes that are still absent at the deadline. */
+    private List<String> awaitRejoined(RecoveryProbe running, long deadline) {
+        while (!absent(running).isEmpty() && cluster.now() < deadline) {
+            cluster.advanceTo(Math.min(deadline, cluster.now() + POLL));
+        }
+        running.stop();
+        return absent(running);
     }
 
     /** The system's return steps and checks, which began at {@code begun}, have just ended. */
@@ -153,10 +187,7 @@ final class RecoveryWatch {
     }
 
     private Optional<String> measure(RecoveryProbe running, long healed, long deadline) {
-        while (!absent(running).isEmpty() && cluster.now() < deadline) {
-            cluster.advanceTo(Math.min(deadline, cluster.now() + POLL));
-        }
-        running.stop();
+        List<String> absent = awaitRejoined(running, deadline);
         List<Integer> returned = returned();
         long voters = last(cluster.world().votingNodes(), running::rejoined);
         long redundant = voters == 0 || restoreFailed != 0 ? 0 : Math.max(voters, restored);
@@ -167,7 +198,6 @@ final class RecoveryWatch {
         measured.add(new RecoveryRecord(length, begin, served, redundant,
                 restoreFailed == 0 ? cluster.now() : restoreFailed,
                 redundant != 0 && returned.stream().allMatch(running::caughtUp)));
-        List<String> absent = absent(running);
         return absent.isEmpty()
                 ? Optional.of("the cluster was not restored").filter(text -> restoreFailed != 0)
                 : Optional.of(String.join(", ", absent) + " did not rejoin");

@@ -24,10 +24,11 @@ record ScheduleTrial(Trials trials, Schedule schedule, String name) implements T
         TrialSteps course = TrialSteps.start(cluster, trials);
         Workload load = schedule.workload().orElseGet(() -> trials.withLocalReads(trials.workload()));
         try {
-            if (course.warm(load.withKeyPrefix(name + "-"))) {
+            if (course.warmForFaults(load.withKeyPrefix(name + "-"))) {
                 course.begin();
                 SchedulePlayer.play(schedule, cluster, trials.timeouts().heartbeat(),
                         random.named("schedule").generator(), course);
+                course.awaitCertainty();
                 course.end();
                 if (course.heal()) {
                     course.live();

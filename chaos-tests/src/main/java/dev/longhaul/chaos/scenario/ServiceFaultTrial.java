@@ -47,7 +47,7 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
     public TrialResult run(Cluster cluster, Streams random) {
         TrialSteps steps = TrialSteps.start(cluster, trials);
         try {
-            if (steps.warm(trials.workload().withKeyPrefix(name + "-"))) {
+            if (steps.warmForFaults(trials.workload().withKeyPrefix(name + "-"))) {
                 List<Target> targets = targets(kind, cluster.world());
                 steps.inject(fault.apply(targets.get(index % targets.size())))
                         .ifPresent(before -> hold(cluster, steps));
@@ -71,9 +71,11 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
         long held = begun + trials.traits().failover();
         cluster.advanceTo(held);
         Set<String> cutOff = cutOffClients(cluster.world(), steps.injected());
-        if (!cluster.await(begun + trials.leaderWait(),
-                view -> steps.clients().everyClientAcknowledgedSince(held, cutOff))) {
+        long deadline = begun + trials.leaderWait();
+        if (!cluster.await(deadline, view -> steps.clients().everyClientAcknowledgedSince(held, cutOff))) {
             steps.censored();
+        } else if (!steps.probesResume(deadline)) {
+            steps.censored("some writes still failed when the fault reached its time limit");
         }
     }
 
@@ -92,7 +94,7 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
      */
     private void rest(Cluster cluster, TrialSteps steps) {
         if (steps.awaitRecovery()) {
-            cluster.advanceTo(cluster.now() + trials.traits().failover() / 2);
+            cluster.advanceTo(cluster.now() + trials.rest());
         }
     }
 }

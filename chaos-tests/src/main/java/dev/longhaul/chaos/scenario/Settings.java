@@ -228,6 +228,7 @@ public final class Settings {
     public static final Setting<Long> CLIENT_TIMEOUT = add(SEPARATE, Setting
             .of(CLIENT, "client.timeout", "TIME", ClientChoices::timeout).byDefault("2s").defaultIn(DEPLOYMENTS, "10s")
             .help("How long a client waits for a response, at most 60s. With a Compose project, the default is `5s`."));
+    public static final Setting<Double> PROBE_RATE = add(SEPARATE, ProbeRate.setting(CLIENT));
 
     /** The objectives that the user sets go to {@code run.json}. The results module applies the defaults. */
     static final List<Setting<Long>> OBJECTIVES = List.of(

@@ -98,6 +98,8 @@ final class TransferTrial implements Trial {
     @Override
     public TrialResult run(Cluster running, Streams random) {
         cluster = running;
+        // This trial may wipe nodes, and a loss that Longhaul causes must not count.
+        ProbeWatch.readAllBack(cluster);
         filled = cluster.filled().orElseThrow(() -> new ClusterFailure("a " + kind.label() + " trial needs -Dfill"));
         store = filled.store();
         steps = TrialSteps.start(cluster, trials);

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.RunEvent;
@@ -27,6 +28,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private final long begun;
     private final Service service;
     private final RecoveryWatch recovery;
+    private final ProbeWatch probes;
     /** Whether the cluster is fit for another fault. */
     private boolean reusable = true;
     /** Clients at work; empty before they are started, and where there are none. */
@@ -59,6 +61,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         this.begun = begun;
         service = Service.of(cluster);
         recovery = new RecoveryWatch(cluster, trials);
+        probes = new ProbeWatch(cluster);
     }
 
     /** Starts a trial now, and probes the latency of its links. */
@@ -71,14 +74,22 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     /** Probes the links again while the clients and the recovery finish, and returns the result. */
     TrialResult finish() {
-        if (cluster.dropsPackets()) {
-            // A connection in backoff would not answer the latency probe.
+        if (cluster.dropsPackets() || probes.isRunning() && !trials.isBuiltIn()) {
+            // A connection in backoff would not answer the latency probe. An old primary still has the lost writes.
             awaitRecovery();
         }
         clients.ifPresent(Load::finish);
+        boolean serves = reusable && live > 0;
+        probes.beginFinish(serves);
         after = calibrate("after");
         awaitRecovery();
         stopClients();
+        probes.finish(serves);
+        long unsent = clients.map(Load::unsent).orElse(0L);
+        if (unsent > 0) {
+            cause = cause == TrialCause.NONE ? TrialCause.CLIENT_LIMITED : cause;
+            reason("Longhaul's client could not keep up with the workload: " + unsent + " requests expired unsent");
+        }
         return result();
     }
 
@@ -133,7 +144,39 @@ final class TrialSteps implements SchedulePlayer.Hands {
      * @return whether the cluster is ready for the trial
      */
     boolean warm(Workload workload) {
-        return trials.clients() == Clients.NONE ? warm() : warm(cluster.start(workload));
+        return trials.clients() == Clients.NONE ? warm() : warm(probes.beside(cluster.start(workload)));
+    }
+
+    /** Like {@link #warm(Workload)} for a trial with faults. Also starts the probes, and lets a new cluster settle. */
+    boolean warmForFaults(Workload workload) {
+        boolean writes = cluster.faultsAreCheap() || workload.mix().writes();
+        if (trials.clients() == Clients.WORKING) {
+            probes.start(new Probes.Plan(trials.probeRate(), workload.opTimeout(), writes));
+        }
+        if (!writes) {
+            recovery.forbidWrites();
+        }
+        if (!warm(workload)) {
+            return false;
+        }
+        if (!trials.isBuiltIn() && cluster.takeUnsettled()) {
+            recovery.settleNewCluster(clients).ifPresent(this::reason);
+        }
+        if (probes.isRunning() && writes) {
+            cluster.advanceTo(cluster.now() + trials.probeLead());
+        }
+        return true;
+    }
+
+    /** Holds the injected fault until the probes keep succeeding, and returns whether writes did by the deadline. */
+    boolean probesResume(long deadline) {
+        // The built-in node has a single log and no load balancer.
+        return probes.awaitResumed(injected, !trials.isBuiltIn(), deadline);
+    }
+
+    /** See {@link ProbeWatch#awaitCertainty}. */
+    void awaitCertainty() {
+        probes.awaitCertainty(from, effects);
     }
 
     /** Waits until the system serves, and for an acknowledgement of every client; without them there is nothing to break. */
@@ -288,6 +331,11 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** The system did not serve within the cap. */
     void censored() {
         fail(Outcome.CENSORED, service.wanting());
+    }
+
+    void censored(String why) {
+        outcome = Outcome.CENSORED;
+        reason(why);
     }
 
     private void fail(Outcome how, String missing) {

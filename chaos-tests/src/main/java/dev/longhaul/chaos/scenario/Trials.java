@@ -8,6 +8,7 @@ import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
+import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.measure.RaftTheory;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.Timeouts;
@@ -40,6 +41,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     private static final long NEAR = 5_000_000;
     /** Start of a cell's nodes. */
     private static final long OPENING = 5 * SECOND;
+    private static final long MAX_PROBE_LEAD = 30 * SECOND;
 
     public Trials {
         clients = world.clients().isEmpty() ? Clients.NONE : clients;
@@ -164,6 +166,30 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
     /** Returns how long a trial waits for all nodes to follow a new leader, or for the old one to step down. */
     long settle() {
         return 2 * timeouts.max();
+    }
+
+    /** Returns the pause in which a Compose project's replicas can catch up, which no client can see. */
+    long rest() {
+        return traits.failover() / 2;
+    }
+
+    /** Returns these trials with probes. Outside a planned run they have none, so that seeds keep their results. */
+    @API(status = API.Status.INTERNAL)
+    public Trials withProbes(double rate) {
+        return new Trials(timeouts, world, clients, workload, traits, settings.with(Settings.PROBE_RATE, rate));
+    }
+
+    /** Returns the probe writes per second of each region; 0 without probes. */
+    @API(status = API.Status.INTERNAL)
+    public double probeRate() {
+        return clients == Clients.WORKING ? settings.find(Settings.PROBE_RATE).orElse(0.0) : 0;
+    }
+
+    /** Returns how long probes write before a fault. A loss beyond the RPO needs writes that are older than it. */
+    long probeLead() {
+        long rpo = Settings.OBJECTIVES.stream().filter(objective -> objective.name().endsWith(Criterion.RPO.key()))
+                .findFirst().flatMap(settings::find).orElse(0L);
+        return isBuiltIn() ? 0 : Math.min(rpo, MAX_PROBE_LEAD) + SECOND / 2;
     }
 
     /** Most nanoseconds from the fault until a leader must be recognised; 0 for kinds that wait for none. */

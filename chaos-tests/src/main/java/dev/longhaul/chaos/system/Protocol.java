@@ -74,4 +74,9 @@ public interface Protocol {
 
     /** Made for each cluster, before its nodes answer. */
     Connector connector(Contact cluster);
+
+    /** Whether a new connection starts a process, in the client or in the server. */
+    default boolean connectsSlowly() {
+        return startsProcesses();
+    }
 }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * A system that can stand in the nodes' place, as its file tells it.
@@ -225,6 +226,12 @@ public record SystemDescriptor(String name, String title, String version, String
     /** Whether each request of a client starts a process. */
     public boolean usesCommands() {
         return protocol().startsProcesses();
+    }
+
+    /** Whether a new connection starts a process, in the client or in the server. */
+    @API(status = API.Status.INTERNAL)
+    public boolean connectsSlowly() {
+        return protocol().connectsSlowly();
     }
 
     /** Whether a TCP proxy cannot carry its traffic, because it uses UDP or advertises its IP address. */

@@ -144,7 +144,7 @@ public final class Twin {
     public static SimulatedCell measure(World world, Measured measured, CellPlan plan, Extent extent, long seed) {
         try (Backend backend = Backend.simulated(Invariants::cheap, Map.of(world.name(), measured))) {
             return new Twin(world, plan.cell(), extent, seed, backend, Stretch.WHOLE, plan.system().described(),
-                    plan.in(world)).measure(seed);
+                    plan.in(world).withProbes(0)).measure(seed);
         }
     }
 

@@ -23,7 +23,7 @@ import java.util.Set;
  * leader of a later term.
  */
 final class Client {
-    private static final long SUSPICIOUS = 50_000_000;
+    static final long SUSPICIOUS = 50_000_000;
     /** What waited is not sent in the last tenth of its time. */
     private static final long LAST_PART = 10;
 
@@ -63,13 +63,7 @@ final class Client {
         processes = new Processes(number, site.clients().size());
         // A load balancer closes idle connections, which is no reason to leave it.
         transport = transports.of(number, mine.fixed() ? node -> {} : this::lost);
-        if (mine.fixed()) {
-            aim = new EndpointAim(mine.nearest());
-        } else {
-            aim = site.stay().isPresent()
-                    ? new NearestAim(transport, mine, site.leaderless(), this::dispatchWaiting)
-                    : new LeaderAim(transport, mine, this::dispatchWaiting);
-        }
+        aim = NodeChooser.of(site, number, transport, LeaderAim.AVOID, transport::full, this::dispatchWaiting);
     }
 
     void start() {
@@ -154,6 +148,7 @@ final class Client {
 
     private void dispatch(ClientOperation op) {
         if (!sendable(op)) {
+            op.queued = node(op) != Belief.NOBODY;
             waiting.addLast(op);
             return;
         }
@@ -205,7 +200,9 @@ final class Client {
 
     private void giveUp(ClientOperation op) {
         Handle attempt = op.attempt;
-        waiting.remove(op);
+        if (waiting.remove(op) && op.queued) {
+            tally.droppedFromQueue();
+        }
         end(op, attempt == null ? Outcome.REFUSED : Outcome.UNKNOWN, Answer.NONE);
         if (attempt != null && site.stay().isEmpty()) {
             attempt.cancel();

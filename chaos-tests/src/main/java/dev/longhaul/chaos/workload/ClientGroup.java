@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * The clients of one load, one per client region. All calls belong on the clients' thread but for {@link #acknowledgedSince},
@@ -128,5 +129,11 @@ public final class ClientGroup {
     /** What was done up to now. */
     public LoadReport report() {
         return new LoadReport(tallies.stream().map(ClientTally::report).toList());
+    }
+
+    /** See {@link Load#unsent}. */
+    @API(status = API.Status.INTERNAL)
+    public long unsent() {
+        return tallies.stream().mapToLong(ClientTally::unsent).sum();
     }
 }

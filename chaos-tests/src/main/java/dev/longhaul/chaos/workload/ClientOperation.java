@@ -60,6 +60,8 @@ final class ClientOperation {
     /** Its attempt under way, or null. */
     Handle attempt;
     boolean done;
+    /** Whether it had a node to go to, but the client had reached its limit of open requests. */
+    boolean queued;
     /** Whether it reads its key back when nothing is written any more. */
     boolean last;
     /** Whether such a read found all that had been acknowledged. */

@@ -11,6 +11,7 @@ final class ClientTally {
     private long acknowledged;
     private long refused;
     private long unknown;
+    private long unsent;
     private long lastAcknowledged = -1;
     private long lastAcknowledgedWrite = -1;
     private long lastServed = -1;
@@ -53,5 +54,13 @@ final class ClientTally {
     synchronized ClientReport report() {
         return new ClientReport(client, region, started, acknowledged, refused, unknown, lastAcknowledged,
                 lastAcknowledgedWrite);
+    }
+
+    synchronized void droppedFromQueue() {
+        unsent++;
+    }
+
+    synchronized long unsent() {
+        return unsent;
     }
 }

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.workload;
 import dev.longhaul.chaos.workload.HttpConnection.Asked;
 import dev.longhaul.chaos.workload.Transport.Call;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -28,6 +29,7 @@ final class ConnectionPool {
     private final Runnable idleLost;
     private final Set<HttpConnection> all = new HashSet<>();
     private final Deque<HttpConnection> idle = new ArrayDeque<>();
+    private final Set<HttpConnection> singleUse = new HashSet<>();
     private boolean ended;
 
     /** @param idleLost called when the node closes a connection on which nothing was asked: it may be gone */
@@ -80,12 +82,27 @@ final class ConnectionPool {
         return fresh;
     }
 
+    /** Sends over a new connection, and closes it after the answer. */
+    HttpConnection sendOnce(Asked asked) {
+        HttpConnection fresh = new HttpConnection(this);
+        all.add(fresh);
+        singleUse.add(fresh);
+        // Only the request's timeout applies, so that a lost SYN can be sent again.
+        fresh.open(bootstrap.clone().option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0), asked);
+        return fresh;
+    }
+
     void idle(HttpConnection connection) {
-        idle.addLast(connection);
+        if (singleUse.contains(connection)) {
+            connection.close();
+        } else {
+            idle.addLast(connection);
+        }
     }
 
     void closed(HttpConnection connection, boolean busy) {
         all.remove(connection);
+        singleUse.remove(connection);
         if (idle.remove(connection) && !busy && !ended) {
             idleLost.run();
         }

@@ -2,24 +2,26 @@ package dev.longhaul.chaos.workload;
 
 import dev.longhaul.chaos.workload.LoadSite.ClientSite;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** Straight to the leader that the client believes in. */
 final class LeaderAim implements NodeChooser {
-    private static final long AVOID = 500_000_000;
+    static final long AVOID = 500_000_000;
 
     private final Transport transport;
     private final List<Integer> serving;
-    private final Belief belief = new Belief(AVOID);
+    private final Belief belief;
     private final Scouts scouts;
     private final Runnable found;
     private boolean stopped;
 
     /** @param found called when there is another node to ask */
-    LeaderAim(Transport transport, ClientSite site, Runnable found) {
+    LeaderAim(Transport transport, ClientSite site, long avoid, IntPredicate full, Runnable found) {
+        belief = new Belief(avoid);
         this.transport = transport;
         this.found = found;
         serving = site.nearest();
-        scouts = new Scouts(transport, site, this::learn);
+        scouts = new Scouts(transport, site, full, this::learn);
     }
 
     @Override

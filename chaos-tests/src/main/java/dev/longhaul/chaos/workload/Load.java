@@ -3,6 +3,7 @@ package dev.longhaul.chaos.workload;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
+import org.apiguardian.api.API;
 
 /** A running {@link Workload}. */
 public interface Load extends AutoCloseable {
@@ -31,6 +32,12 @@ public interface Load extends AutoCloseable {
      */
     default boolean alongside(BiConsumer<Workload, IntFunction<Transport>> task) {
         return false;
+    }
+
+    /** Returns how many requests expired in a client's own queue, because too many others were open. */
+    @API(status = API.Status.INTERNAL)
+    default long unsent() {
+        return 0;
     }
 
     /** What was done up to now. */

@@ -1,7 +1,27 @@
 package dev.longhaul.chaos.workload;
 
+import java.util.function.IntPredicate;
+
 /** Which node a client asks, and how it finds another one. Lives on the client's thread. */
 interface NodeChooser {
+    /**
+     * Returns the chooser that the system's clients use.
+     *
+     * @param avoid the nanoseconds for which a leader that failed a request gets no other
+     * @param full whether a status request to a node has to wait
+     * @param found called when there is another node to ask
+     */
+    static NodeChooser of(LoadSite site, int client, Transport transport, long avoid, IntPredicate full,
+            Runnable found) {
+        LoadSite.ClientSite mine = site.clients().get(client);
+        if (mine.fixed()) {
+            return new EndpointAim(mine.nearest());
+        }
+        return site.stay().isPresent()
+                ? new NearestAim(transport, mine, site.leaderless(), found)
+                : new LeaderAim(transport, mine, avoid, full, found);
+    }
+
     /** Begins to look for a node. */
     void start();
 

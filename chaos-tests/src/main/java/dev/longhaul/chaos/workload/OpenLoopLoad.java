@@ -13,6 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /** The clients of a load on real sockets: one event loop for all of them. */
 public final class OpenLoopLoad implements Load {
@@ -39,7 +40,8 @@ public final class OpenLoopLoad implements Load {
 
     /** Of the class that Netty 4.1 has as well, which many a project with tests of its own brings. */
     @SuppressWarnings("deprecation")
-    private static EventLoopGroup thread(String name) {
+    @API(status = API.Status.INTERNAL)
+    public static EventLoopGroup thread(String name) {
         return new NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
     }
 
@@ -90,6 +92,11 @@ public final class OpenLoopLoad implements Load {
             loop.execute(() -> clients.alongside(task));
         }
         return !closed;
+    }
+
+    @Override
+    public long unsent() {
+        return clients.unsent();
     }
 
     @Override

@@ -49,6 +49,12 @@ final class SocketTransport extends EventLoopTransport {
     }
 
     @Override
+    public Handle sendOnNewConnection(int node, Call call, long patience, Exchange exchange) {
+        HttpConnection connection = pools.get(node).sendOnce(new Asked(call, patience, exchange));
+        return connection::close;
+    }
+
+    @Override
     public void end() {
         pools.forEach(ConnectionPool::end);
     }

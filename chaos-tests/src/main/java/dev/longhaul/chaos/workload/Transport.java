@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.workload;
 
 import java.util.function.IntConsumer;
+import org.apiguardian.api.API;
 
 /**
  * How one client reaches the nodes, and its clock: sockets when real, actors on an event heap when simulated. All of it happens on the client's
@@ -23,6 +24,15 @@ public interface Transport {
      * @param exchange told once what became of it, perhaps before this returns
      */
     Handle send(int node, Call call, long patience, Exchange exchange);
+
+    /**
+     * Like {@link #send}, on a connection that serves only this request. The default suits transports that have no
+     * control over their connections.
+     */
+    @API(status = API.Status.INTERNAL)
+    default Handle sendOnNewConnection(int node, Call call, long patience, Exchange exchange) {
+        return send(node, call, patience, exchange);
+    }
 
     /** Gives up what is under way and closes all connections. */
     void end();

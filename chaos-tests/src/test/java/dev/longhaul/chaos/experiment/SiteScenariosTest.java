@@ -42,7 +42,7 @@ class SiteScenariosTest {
 
     private static List<Long> downtimeSeconds(Analysis analysis) {
         return ScenarioFigures.of(analysis).get(0).regions().stream()
-                .map(region -> Math.round(region.downtime().longest() / 1e9)).toList();
+                .map(region -> Math.round(region.writes().downtime().longest() / 1e9)).toList();
     }
 
     private static String markdown(Analysis analysis) throws IOException {
@@ -81,7 +81,7 @@ class SiteScenariosTest {
         assertThat(downtimeSeconds(analysis)).containsExactlyInAnyOrder(0L, 75L);
         assertThat(Report.headline(analysis)).containsPattern("writes in dc[12] had not resumed by the end");
         assertThat(Summary.of(analysis)).contains("to the end  Network partition: " + DC1_AND_DC2)
-                .containsPattern("over 7\\d(\\.\\d)? s \\(not resumed by the end\\)");
+                .containsPattern("over 7\\d(\\.\\d)? s \\(not resumed\\)");
         assertThat(markdown(analysis)).contains("not resumed by the end", "lasts to the end");
     }
 }

@@ -47,6 +47,11 @@ final class CheckTally {
         count(line.cluster(), line.trial()).undecided++;
     }
 
+    void examinedViolation(Violation violation) {
+        count(violation.cluster(), violation.trial()).examined++;
+        violation(violation);
+    }
+
     void violation(Violation violation) {
         count(violation.cluster(), violation.trial()).violations++;
         violations.add(violation);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Whether reads know what was acknowledged before they began.
@@ -26,12 +27,15 @@ final class Freshness {
     private final Map<Index, Operation> indices = new HashMap<>();
 
     private final Predicate<String> others;
+    private final ProbeWrites probes;
 
     /** A place of the cluster's log; of another system's cluster perhaps one of this key's changes. */
     private record Index(String cluster, String key, long version) {}
 
     /** @param others whether a cluster is of another system than Longhaul's own node */
-    Freshness(Predicate<String> others) {
+    Freshness(Predicate<String> others, ProbeWrites probes) {
+        this.probes = probes;
+        probes.addTo(lost);
         this.others = others;
     }
 
@@ -79,16 +83,18 @@ final class Freshness {
         }
 
         void examine() {
-            acknowledged.forEach(lost::examined);
+            unprobed(acknowledged).forEach(lost::examined);
             acknowledged.forEach(this::sameIndex);
             List<Operation> reads = key.reads();
             Operation last = reads.isEmpty() ? null : reads.get(reads.size() - 1);
+            // The probes show that the last read may only be early, so it can be stale but proves no loss.
+            boolean lags = !acknowledged.isEmpty() && probes.of(acknowledged.get(acknowledged.size() - 1)).lagged();
             for (Operation read : reads) {
                 if (before(read) > 0) {
                     stale.examined(read);
                     if (!age.known() && !contents.readable(read)) {
                         stale.undecided(read);
-                    } else if (read != last) {
+                    } else if (read != last || lags) {
                         stale(read, last);
                     }
                 } else if (read.invoked() > unorderedFrom) {
@@ -97,10 +103,10 @@ final class Freshness {
                 }
             }
             key.localReads().forEach(this::local);
-            if (last == null) {
-                acknowledged.forEach(lost::undecided);
+            if (last == null || lags) {
+                unprobed(acknowledged).forEach(lost::undecided);
             } else {
-                acknowledged.subList(before(last), acknowledged.size()).forEach(lost::undecided);
+                unprobed(acknowledged.subList(before(last), acknowledged.size())).forEach(lost::undecided);
                 lost(last);
             }
         }
@@ -194,7 +200,7 @@ final class Freshness {
         }
 
         private void lost(Operation write, Operation read, String text) {
-            lost.violation(
+            reportLoss(write,
                     new Violation(write.invoked(), write.end(), write.cluster(), write.trial(), Kind.LOST_WRITE, text,
                             List.of(write, read)));
         }
@@ -210,8 +216,22 @@ final class Freshness {
                                 + " and for key " + write.key()
                         : "version " + write.version() + " of key " + apart + " was acknowledged for both '"
                                 + Age.value(other) + "' and '" + Age.value(write) + "', so one of these writes is lost";
-                lost.violation(Violation.of(Kind.LOST_WRITE, detail, other, write));
+                reportLoss(write, Violation.of(Kind.LOST_WRITE, detail, other, write));
             }
+        }
+    }
+
+    /** Overwrites hide most losses of the workload, so its writes count as checked only in trials without probes. */
+    private Stream<Operation> unprobed(List<Operation> writes) {
+        return writes.stream().filter(write -> !probes.of(write).complete());
+    }
+
+    /** The probes' count is exact, and stands alone. A loss that fell between two probes is still reported. */
+    private void reportLoss(Operation write, Violation loss) {
+        if (!probes.of(write).complete()) {
+            lost.violation(loss);
+        } else if (probes.of(write).lost() == 0) {
+            lost.examinedViolation(loss);
         }
     }
 

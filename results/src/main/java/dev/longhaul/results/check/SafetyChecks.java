@@ -28,7 +28,7 @@ final class SafetyChecks {
         this.told = told;
         keys = KeyHistory.of(run.operations());
         foreign = ForeignValues.in(run, keys);
-        freshness = new Freshness(others());
+        freshness = new Freshness(others(), new ProbeWrites(run.probes(), run.faults()));
     }
 
     /** Clusters that are not known to be of Longhaul's own nodes; none where no other system was planned. */

@@ -115,10 +115,11 @@ public record Choice(CellResult cell, Effort effort, Interruptions interruptions
 
     /** Whether no more acknowledged writes are gone than may be. */
     public Status loss(Goals goals) {
-        if (lost.writes() > 0) {
-            return goals.loss() > 0 && lost.reach() <= goals.loss() ? Status.KEPT : Status.MISSED;
+        if (lost.writes() > 0 && (goals.loss() == 0 || lost.reach() > goals.loss())) {
+            return Status.MISSED;
         }
-        return lost.examined() > 0 && lost.failures() > 0 ? Status.KEPT : Status.OPEN;
+        boolean tested = lost.writes() > 0 || lost.examined() > 0 && lost.failures() > 0;
+        return tested && lost.coverage().openTrials() == 0 ? Status.KEPT : Status.OPEN;
     }
 
     /** What counts against the limit: clients get a node's own copy only if they ask for it. */

@@ -1,6 +1,7 @@
 package dev.longhaul.results.decision;
 
 import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.check.ProbeWrites;
 import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.Analysis;
@@ -45,18 +46,19 @@ public record Decision(Goals goals, List<Choice> choices) {
         Map<String, TrialResult> trials = new HashMap<>();
         analysis.trials().forEach(trial -> trials.put(trial.trial().trial(), trial));
         Gaps gaps = Gaps.of(run);
+        ProbeWrites probes = new ProbeWrites(run.probes(), run.faults());
         List<Choice> choices = new ArrayList<>();
         for (CellResult cell : analysis.cells()) {
             Optional<WorldRecord> world = run.header().worlds().stream()
                     .filter(w -> w.name().equals(cell.cell().world())).findFirst();
             if (world.isPresent()) {
-                choices.add(choice(analysis, cell, world.get(), gaps, trials));
+                choices.add(choice(analysis, cell, world.get(), gaps, probes, trials));
             }
         }
         return choices;
     }
 
-    private static Choice choice(Analysis analysis, CellResult cell, WorldRecord world, Gaps gaps,
+    private static Choice choice(Analysis analysis, CellResult cell, WorldRecord world, Gaps gaps, ProbeWrites probes,
             Map<String, TrialResult> trials) {
         List<TrialResult> own = analysis.trials().stream().filter(t -> t.trial().cell().equals(cell.cell())).toList();
         Optional<Safety> safety = analysis.clients(cell.cell()).map(CellClients::safety);
@@ -71,7 +73,7 @@ public record Decision(Goals goals, List<Choice> choices) {
         return new Choice(cell, effort, interruptions,
                 each.stream().flatMap(trial -> Outage.of(trial).stream()).toList(),
                 Gaps.pooled(each), gaps.returns(world, own),
-                kept.map(check -> Lost.of(check, trials, gaps.failures(own))).orElse(Lost.UNKNOWN),
+                kept.map(check -> Lost.of(check, trials, gaps.failures(own, probes))).orElse(Lost.UNKNOWN),
                 Withdrawn.of(world, accesses(analysis.run(), cell.cell(), trials), trials), contradictions,
                 led(analysis.run(), own));
     }

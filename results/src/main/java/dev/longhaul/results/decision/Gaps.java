@@ -1,8 +1,9 @@
 package dev.longhaul.results.decision;
 
+import dev.longhaul.results.check.ProbeWrites;
 import dev.longhaul.results.measure.Downtime;
-import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Wait;
 import dev.longhaul.results.record.FaultRecord;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds the {@link Gap}s of a cell in what its clients did. */
@@ -26,13 +28,13 @@ final class Gaps {
             .thenComparing(Gap::client);
 
     private final Map<String, List<Operation>> byTrial;
-    private final Lateness lateness;
+    private final Function<TrialRecord, ServiceLog> logs;
     private final RunHeader header;
 
     /** @param byTrial operations of the run */
-    private Gaps(Map<String, List<Operation>> byTrial, Lateness lateness, RunHeader header) {
+    private Gaps(Map<String, List<Operation>> byTrial, Function<TrialRecord, ServiceLog> logs, RunHeader header) {
         this.byTrial = byTrial;
-        this.lateness = lateness;
+        this.logs = logs;
         this.header = header;
     }
 
@@ -40,7 +42,7 @@ final class Gaps {
     static Gaps of(Run run) {
         Map<String, List<Operation>> operations = new HashMap<>();
         run.operations().forEach(o -> operations.computeIfAbsent(o.trial(), t -> new ArrayList<>()).add(o));
-        return new Gaps(operations, Lateness.of(run), run.header());
+        return new Gaps(operations, ServiceLog.of(run), run.header());
     }
 
     private interface Looking<T> {
@@ -52,7 +54,7 @@ final class Gaps {
         return each(trials, (trial, fault) -> new Interruption(trial.trial().kind(), fault.nodes(),
                 fault.nodes().isEmpty() ? "" : world.nodes().get(fault.nodes().get(0)),
                 between(world, trial, fault,
-                        Downtime.ofFailover(header, trial.trial(), fault, requests(trial), lateness))))
+                        log -> Downtime.ofFailover(header, trial.trial(), fault, log))))
                 .stream()
                 .filter(found -> !found.gaps().isEmpty()).toList();
     }
@@ -62,7 +64,7 @@ final class Gaps {
         return pooled(each(trials.stream().filter(trial -> trial.trial().kind() == TrialKind.REGION_LOSS).toList(),
                 (trial, fault) -> fault.healBegun() == 0
                         ? List.of()
-                        : between(world, trial, fault, Downtime.afterHeal(trial.trial(), fault, lateness)).stream()
+                        : between(world, trial, fault, log -> Downtime.afterHeal(trial.trial(), fault, log)).stream()
                                 .filter(Gap::apart).toList()));
     }
 
@@ -80,11 +82,14 @@ final class Gaps {
     }
 
     /** Trials with a failover or a schedule that had writes acknowledged and reads answered after that: a loss would have been seen. */
-    int failures(List<TrialResult> trials) {
-        return (int) trials.stream().filter(trial -> trial.trial().valid())
+    List<ProbeWrites.Tally> failures(List<TrialResult> trials, ProbeWrites probes) {
+        return trials.stream().filter(trial -> trial.trial().valid())
                 .filter(trial -> trial.trial().kind().takesTheLeader()
                         || ScheduleOutages.measures(trial.trial().kind()))
-                .filter(trial -> trial.fault().filter(fault -> tells(trial, fault.inEffect())).isPresent()).count();
+                .filter(trial -> trial.fault()
+                        .filter(fault -> probes.of(trial.trial()).written() > 0 || tells(trial, fault.inEffect()))
+                        .isPresent())
+                .map(trial -> probes.of(trial.trial())).toList();
     }
 
     private boolean tells(TrialResult trial, long fault) {
@@ -94,12 +99,15 @@ final class Gaps {
                 && done.stream().anyMatch(o -> o.op().equals("get") && o.end() > fault);
     }
 
-    private List<Gap> between(WorldRecord world, TrialResult trial, FaultRecord fault, Downtime downtime) {
+    private List<Gap> between(WorldRecord world, TrialResult trial, FaultRecord fault,
+            Function<ServiceLog, Downtime> window) {
+        ServiceLog log = logs.apply(trial.trial());
+        Downtime downtime = window.apply(log);
         List<Gap> gaps = new ArrayList<>();
-        Downtime.byClient(requests(trial).stream()).forEach((client, own) -> {
+        Downtime.byClient(log.requests().stream()).forEach((client, own) -> {
             if (own.stream().anyMatch(downtime::covers)) {
                 gaps.add(gap(trial.trial(), client, fault.cutsOff(client, world.nodes()),
-                        downtime.of(select(own, true)), downtime.of(select(own, false))));
+                        downtime.of(ServiceLog.select(own, true)), downtime.of(ServiceLog.select(own, false))));
             }
         });
         return gaps;
@@ -124,23 +132,7 @@ final class Gaps {
                 .sum();
     }
 
-    /** Returns the writes of one client region, or those of its reads that count as service. */
-    static List<Operation> select(List<Operation> inOrder, boolean writes) {
-        boolean local = !writes && readsOwnStateAlone(inOrder);
-        return inOrder.stream().filter(o -> writes ? o.writes() : local ? !o.writes() : o.op().equals("get")).toList();
-    }
-
     private List<Operation> requests(TrialResult trial) {
         return byTrial.getOrDefault(trial.trial().trial(), List.of());
-    }
-
-    /**
-     * Reads of one node's own state promise nothing, and are no service where others do. A system that has no others is judged by them: of these clients
-     * nothing but the last reads, which look for what was acknowledged, is told as more.
-     */
-    static boolean readsOwnStateAlone(List<Operation> inOrder) {
-        long last = inOrder.stream().filter(o -> o.op().equals("stale_get")).mapToLong(Operation::t).max()
-                .orElse(Long.MIN_VALUE);
-        return last > Long.MIN_VALUE && inOrder.stream().noneMatch(o -> o.op().equals("get") && o.t() < last);
     }
 }

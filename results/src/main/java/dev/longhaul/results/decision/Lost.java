@@ -1,6 +1,7 @@
 package dev.longhaul.results.decision;
 
 import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.check.ProbeWrites;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.FaultRecord;
@@ -10,6 +11,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * Acknowledged writes that were gone afterwards.
@@ -21,15 +23,33 @@ import java.util.Map;
  * @param failures trials that lost the active node and would have shown a loss; without one nothing was put to the test
  * @param after how many of them by what was done to the cluster; of some that is not known
  * @param reaches the reach of each trial that lost a write
+ * @param coverage how far the probes vouch for these figures
  */
 public record Lost(long writes, long examined, long reach, int failures, Map<TrialKind, Long> after,
-        List<Long> reaches) {
+        List<Long> reaches, Coverage coverage) {
     /** Where nothing is known. */
     static final Lost UNKNOWN = new Lost(0, 0, 0, 0, Map.of());
+
+    /**
+     * The limits of the evidence.
+     *
+     * @param lowerBound whether a failure had no probes, so that overwrites may hide lost writes
+     * @param unchecked the acknowledged probe writes that could not be read back
+     * @param openTrials the failures with unchecked writes, or with a loss that may predate the first probe
+     */
+    @API(status = API.Status.INTERNAL)
+    public record Coverage(boolean lowerBound, long unchecked, int openTrials) {
+        public static final Coverage NONE = new Coverage(true, 0, 0);
+    }
 
     public Lost {
         after = Map.copyOf(after);
         reaches = List.copyOf(reaches);
+    }
+
+    /** The figures of a run without probes. */
+    public Lost(long writes, long examined, long reach, int failures, Map<TrialKind, Long> after, List<Long> reaches) {
+        this(writes, examined, reach, failures, after, reaches, Coverage.NONE);
     }
 
     /** Takes all lost writes to belong to one trial. */
@@ -47,24 +67,28 @@ public record Lost(long writes, long examined, long reach, int failures, Map<Tri
         this(writes, examined, reach, examined > 0 ? 1 : 0, after);
     }
 
-    /** @param failures as in {@link Lost} */
-    static Lost of(CheckResult check, Map<String, TrialResult> trials, int failures) {
+    /** @param failures the probe writes of each trial that {@link #failures()} counts */
+    static Lost of(CheckResult check, Map<String, TrialResult> trials, List<ProbeWrites.Tally> failures) {
         Map<String, long[]> spans = new HashMap<>();
         Map<TrialKind, Long> after = new EnumMap<>(TrialKind.class);
         List<Violation> lost = check.violations().stream()
                 .filter(v -> v.kind() == Violation.Kind.LOST_WRITE && !v.evidence().isEmpty()).toList();
         for (Violation violation : lost) {
             Operation write = violation.evidence().get(0);
-            TrialResult trial = trials.get(write.trial());
+            String name = ProbeWrites.isLost(violation) ? violation.trial() : write.trial();
+            TrialResult trial = trials.get(name);
             if (trial != null) {
                 after.merge(trial.trial().kind(), 1L, Long::sum);
             }
             long fault = trial == null ? 0 : trial.fault().map(FaultRecord::inEffect).orElse(0L);
-            spans.merge(write.trial(), new long[]{write.end(), Math.max(fault, write.end())},
+            spans.merge(name, new long[]{write.end(), Math.max(fault, write.end())},
                     (a, b) -> new long[]{Math.min(a[0], b[0]), Math.max(a[1], b[1])});
         }
         List<Long> reaches = spans.values().stream().map(span -> span[1] - span[0]).sorted().toList();
         return new Lost(check.violations().size(), check.examined() - check.undecided(),
-                reaches.stream().max(Long::compare).orElse(0L), failures, after, reaches);
+                reaches.stream().max(Long::compare).orElse(0L), failures.size(), after, reaches,
+                new Coverage(!failures.stream().allMatch(ProbeWrites.Tally::complete),
+                        failures.stream().mapToLong(ProbeWrites.Tally::unchecked).sum(),
+                        (int) failures.stream().filter(one -> one.unchecked() > 0 || one.lostOldest()).count()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.longhaul.results.decision;
 
+import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
@@ -29,7 +30,7 @@ public final class OwnState {
         Set<Cell> others = new HashSet<>();
         clients.forEach((client, operations) -> {
             if (operations.stream().anyMatch(operation -> operation.op().equals("stale_get"))) {
-                (Gaps.readsOwnStateAlone(operations) ? alone : others).add(trials.get(client.get(0)).cell());
+                (ServiceLog.readsOnlyLocally(operations) ? alone : others).add(trials.get(client.get(0)).cell());
             }
         });
         alone.removeAll(others);

@@ -42,7 +42,7 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
      */
     public record Period(Sample writes, Sample reads, int requests, int failed) {
         private static Period of(List<Operation> all) {
-            long failed = all.stream().filter(RegionAway::failed).count();
+            long failed = all.stream().filter(Operation::failed).count();
             return new Period(latency(all, true), latency(all, false), all.size(), (int) failed);
         }
 
@@ -50,11 +50,6 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
             return Sample.of(all.stream().filter(one -> one.outcome() == Outcome.OK && one.writes() == writes)
                     .mapToLong(one -> one.end() - one.t()));
         }
-    }
-
-    /** Returns whether a request failed. A refusal that names a version is a correct answer to a conditional write. */
-    public static boolean failed(Operation request) {
-        return request.outcome() == Outcome.UNKNOWN || request.outcome() == Outcome.REFUSED && request.version() == 0;
     }
 
     /** Returns the figures of every configuration of a run. */
@@ -109,7 +104,7 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
     private static long resumed(List<Operation> away) {
         return away.stream().filter(Operation::writes)
                 .collect(Collectors.toMap(Operation::client,
-                        one -> one.outcome() == Outcome.OK ? one.end() : Long.MAX_VALUE, Math::min))
+                        one -> one.failed() ? Long.MAX_VALUE : one.end(), Math::min))
                 .values().stream().max(Long::compare).orElse(Long.MAX_VALUE);
     }
 

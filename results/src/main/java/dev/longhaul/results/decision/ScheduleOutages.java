@@ -1,8 +1,8 @@
 package dev.longhaul.results.decision;
 
 import dev.longhaul.results.measure.Downtime;
-import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.Wait;
 import dev.longhaul.results.record.Cell;
@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apiguardian.api.API;
@@ -28,18 +28,14 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ScheduleOutages {
     private final List<TrialRecord> trials;
-    private final Map<String, List<Operation>> requests;
+    private final Function<TrialRecord, ServiceLog> logs;
     private final Map<String, List<FaultRecord>> faults;
-    private final Lateness lateness;
 
     public ScheduleOutages(Run run) {
         trials = run.trials().stream().filter(trial -> trial.valid() && measures(trial.kind())).toList();
-        Set<String> names = trials.stream().map(TrialRecord::trial).collect(Collectors.toSet());
-        requests = run.operations().stream().filter(one -> names.contains(one.trial()))
-                .collect(Collectors.groupingBy(Operation::trial));
+        logs = ServiceLog.of(run);
         faults = run.faults().stream().filter(fault -> fault.inEffect() > 0)
                 .sorted(Comparator.comparingLong(FaultRecord::t)).collect(Collectors.groupingBy(FaultRecord::trial));
-        lateness = Lateness.of(run);
     }
 
     public static boolean measures(TrialKind kind) {
@@ -55,12 +51,13 @@ public final class ScheduleOutages {
         List<Gap> gaps = new ArrayList<>();
         List<Span> watched = new ArrayList<>();
         List<FaultRecord> injected = faults.getOrDefault(trial.trial(), List.of());
-        Downtime.byClient(requests.getOrDefault(trial.trial(), List.of()).stream()).forEach((client, own) -> {
+        ServiceLog log = logs.apply(trial);
+        Downtime.byClient(log.requests().stream()).forEach((client, own) -> {
             for (Span span : connected(trial, own,
                     injected.stream().filter(fault -> fault.cutsOff(client, topology.nodes())).toList())) {
                 watched.add(span);
-                gaps.addAll(waits(trial, client, Gaps.select(own, true), span));
-                gaps.addAll(waits(trial, client, Gaps.select(own, false), span));
+                gaps.addAll(waits(trial, log, client, ServiceLog.select(own, true), span));
+                gaps.addAll(waits(trial, log, client, ServiceLog.select(own, false), span));
             }
         });
         // Nothing is known about a fault that struck while every client was isolated.
@@ -83,7 +80,7 @@ public final class ScheduleOutages {
             }
             from = Math.max(from, own.stream()
                     .filter(one -> fault.healBegun() > 0 && one.t() >= fault.healBegun()
-                            && one.outcome() == Operation.Outcome.OK && !one.op().equals("stale_get"))
+                            && !one.failed() && !one.op().equals("stale_get"))
                     .mapToLong(Operation::end).min().orElse(end));
         }
         if (from < end) {
@@ -93,10 +90,10 @@ public final class ScheduleOutages {
     }
 
     /** The window opens with the first request, because nobody waited before it was due. */
-    private List<Gap> waits(TrialRecord trial, String client, List<Operation> own, Span span) {
+    private static List<Gap> waits(TrialRecord trial, ServiceLog log, String client, List<Operation> own, Span span) {
         List<Gap> gaps = new ArrayList<>();
         own.stream().filter(one -> span.contains(one.t())).findFirst().ifPresent(first -> {
-            Downtime downtime = Downtime.within(new Span(first.t(), span.to()), lateness);
+            Downtime downtime = Downtime.within(new Span(first.t(), span.to()), log);
             Wait wait = downtime.of(own).orElseThrow();
             boolean open = span.to() == trial.phases().to() && downtime.downAtEnd(own);
             Sample time = open || wait.untold() ? wait.sample() : Sample.of(LongStream.of(wait.least()));

@@ -147,8 +147,10 @@ public record Confidence(List<Claim> claims) {
                 ? 0
                 : (int) Math.max(1,
                         lost.reaches().stream().filter(reach -> goals.loss() == 0 || reach > goals.loss()).count());
-        return new Claim(Criterion.RPO, faults, status == Choice.Status.OPEN ? 0 : Math.max(misses, lost.failures()),
-                misses, 0, Sample.of(lost.reaches().stream().mapToLong(Long::longValue)));
+        int open = lost.coverage().openTrials();
+        int trials = status == Choice.Status.OPEN && open == 0 ? 0 : Math.max(misses, lost.failures());
+        return new Claim(Criterion.RPO, faults, trials, misses, Math.min(open, trials - misses),
+                Sample.of(lost.reaches().stream().mapToLong(Long::longValue)));
     }
 
     private static Claim revocation(Choice choice, long limit) {

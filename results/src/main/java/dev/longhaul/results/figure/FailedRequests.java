@@ -1,13 +1,10 @@
 package dev.longhaul.results.figure;
 
-import dev.longhaul.results.decision.RegionAway;
-import dev.longhaul.results.measure.Lateness;
+import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Measures {@link Figures#FAILED_REQUESTS}. */
 final class FailedRequests {
@@ -16,17 +13,13 @@ final class FailedRequests {
 
     /** Leaves out local reads, and requests that failed because Longhaul's own client was late. */
     static FigureValue afterKill(FigureSet figures) {
-        return figures.analysis().map(analysis -> {
-            Map<String, TrialResult> kills = analysis.trials().stream()
-                    .filter(one -> one.trial().valid() && one.trial().kind() == TrialKind.KILL
-                            && one.fault().isPresent() && one.trial().cell().equals(figures.result().cell()))
-                    .collect(Collectors.toMap(one -> one.trial().trial(), one -> one));
-            Lateness lateness = Lateness.of(analysis.run());
-            List<Operation> due = analysis.run().operations().stream()
-                    .filter(one -> kills.containsKey(one.trial()) && duringFault(one, kills.get(one.trial())))
-                    .filter(one -> !one.op().equals("stale_get") && !lateness.excuses(one)).toList();
-            return FigureValue.counted(due.stream().filter(RegionAway::failed).count(), due.size());
-        }).orElse(FigureValue.NONE);
+        List<Operation> due = figures.trials()
+                .filter(one -> one.trial().kind() == TrialKind.KILL && one.fault().isPresent()).flatMap(kill -> {
+                    ServiceLog log = figures.log(kill.trial());
+                    return log.requests().stream().filter(one -> duringFault(one, kill) && !one.op().equals("stale_get")
+                            && !log.lateness().excuses(one));
+                }).toList();
+        return FigureValue.counted(due.stream().filter(Operation::failed).count(), due.size());
     }
 
     private static boolean duringFault(Operation request, TrialResult kill) {

@@ -5,10 +5,12 @@ import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Interruptions;
+import dev.longhaul.results.decision.Lost;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellClients;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ClientView;
+import dev.longhaul.results.measure.PartialOutage;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
@@ -17,22 +19,28 @@ import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.ServiceFault;
 import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.StaleReads;
 import dev.longhaul.results.measure.TransferTimes;
+import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
+import dev.longhaul.results.measure.summary.ProbedTrial;
 import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -56,6 +64,8 @@ public final class FigureSet {
     private final Map<String, FigureValue> values = new HashMap<>();
     private final List<RecoveryTimes> recoveries;
     private final List<TransferTimes> transfers;
+    private Function<TrialRecord, ServiceLog> logs;
+    private List<ProbedTrial> probed;
 
     /**
      * The periods in which two nodes claimed leadership.
@@ -113,6 +123,53 @@ public final class FigureSet {
     /** Returns the whole run, for figures that need its requests or events. */
     Optional<Analysis> analysis() {
         return analysis;
+    }
+
+    /** Returns the configuration's valid trials. */
+    Stream<TrialResult> trials() {
+        return analysis.stream().flatMap(run -> run.trials().stream())
+                .filter(one -> one.trial().valid() && one.trial().cell().equals(result.cell()));
+    }
+
+    ServiceLog log(TrialRecord trial) {
+        if (logs == null) {
+            logs = ServiceLog.of(analysis.orElseThrow().run());
+        }
+        return logs.apply(trial);
+    }
+
+    /** Returns what the probes showed in each valid trial that had them. */
+    public List<ProbedTrial> probedTrials() {
+        if (probed == null) {
+            probed = trials()
+                    .flatMap(one -> ProbedTrial.of(analysis.orElseThrow().run(), one, log(one.trial())).stream())
+                    .toList();
+        }
+        return probed;
+    }
+
+    /** Returns the resolution of the downtimes in nanoseconds, or 0 without probes. */
+    public long probeInterval() {
+        return probedTrials().stream().mapToLong(ProbedTrial::interval).max().orElse(0);
+    }
+
+    FigureValue partialOutage() {
+        return FigureValue.of(probedTrials().stream().flatMap(trial -> trial.longestPartial().stream())
+                .map(PartialOutage::length).reduce(Sample.EMPTY, Sample::plus), probedTrials().size());
+    }
+
+    /** Returns how far the probes vouch for {@link #lostWrites()}. */
+    public Lost.Coverage lossCoverage() {
+        return choice.map(one -> one.lost().coverage()).orElse(Lost.Coverage.NONE);
+    }
+
+    /** Returns "lower bound", "12 unchecked" or nothing. */
+    public String lossCaveat() {
+        Lost.Coverage coverage = lossCoverage();
+        if (coverage.unchecked() > 0) {
+            return String.format(Locale.ROOT, "%,d unchecked", coverage.unchecked());
+        }
+        return coverage.lowerBound() && lostWrites().checked() > 0 ? "lower bound" : "";
     }
 
     /** Replaces a value about leaders if the system has none. */
@@ -175,11 +232,11 @@ public final class FigureSet {
                 .orElse(Sample.EMPTY);
     }
 
-    Sample scheduleDowntime() {
+    Sample scheduleDowntime(boolean writes) {
         return analysis.filter(any -> result.trials().containsKey(TrialKind.SCHEDULE)).stream()
                 .flatMap(run -> ScenarioFigures.of(run).stream())
                 .filter(one -> one.trial().trial().valid() && one.trial().trial().cell().equals(result.cell()))
-                .flatMap(one -> one.worst().stream()).map(ScenarioFigures.Region::downtime)
+                .map(one -> one.downtime(writes))
                 .reduce(Sample.EMPTY, Sample::plus);
     }
 

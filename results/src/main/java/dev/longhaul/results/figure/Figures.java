@@ -31,11 +31,11 @@ public final class Figures {
     /** After a kill, a partition and a region loss. */
     public static final List<Figure> WRITE_DOWNTIME = FAULTS.stream().map(fault -> headline(downtime(fault, true)))
             .toList();
-    public static final List<Figure> READ_DOWNTIME = FAULTS.stream().map(fault -> detail(downtime(fault, false)))
+    public static final List<Figure> READ_DOWNTIME = FAULTS.stream().map(fault -> headline(downtime(fault, false)))
             .toList();
     public static final Figure SCHEDULE_DOWNTIME = detail(new Figure("write-downtime-schedule", "Write downtime",
             "longest time for which any client region cannot write during a schedule", Statistic.MAXIMUM,
-            Scope.of("during a schedule"), set -> FigureValue.of(set.scheduleDowntime())));
+            Scope.of("during a schedule"), set -> FigureValue.of(set.scheduleDowntime(true))));
     public static final Figure SERVICE_RECOVERY = headline(new Figure("recovery-service", "Recovery of service",
             "median time from the heal until the affected nodes serve clients again", Statistic.MEDIAN, Scope.ALL,
             set -> set.recoveryTime(Stage.SERVICE)));
@@ -58,7 +58,8 @@ public final class Figures {
             Scope.ALL, set -> set.ofLeader(set.splitBrain())));
     public static final Figure LOST_WRITES = headline(new Figure("lost-writes", "Lost writes",
             "acknowledged writes that a later read did not find, of those that were checked", Statistic.TOTAL,
-            Scope.ALL, set -> FigureValue.counted(set.lostWrites().lost(), set.lostWrites().checked())));
+            Scope.ALL,
+            set -> FigureValue.counted(set.lostWrites().lost(), set.lostWrites().checked()).with(set.lossCaveat())));
     public static final Figure REVOCATION_DELAY = detail(new Figure("revocation-delay", "Revocation delay",
             "longest time for which a revoked token or a replaced secret still worked", Statistic.MAXIMUM, Scope.ALL,
             set -> FigureValue.of(set.revocationDelay())));
@@ -66,6 +67,12 @@ public final class Figures {
     public static final Figure FAILED_REQUESTS = detail(new Figure("failed-requests", "Failed requests",
             "share of requests that were refused or timed out, from a leader kill until the restart",
             Statistic.PROPORTION, Scope.after(TrialKind.KILL), FailedRequests::afterKill));
+    public static final Figure SCHEDULE_READ_DOWNTIME = detail(new Figure("read-downtime-schedule", "Read downtime",
+            "longest time for which any client region cannot read during a schedule", Statistic.MAXIMUM,
+            Scope.of("during a schedule"), set -> FigureValue.of(set.scheduleDowntime(false))));
+    public static final Figure PARTIAL_OUTAGE = detail(new Figure("partial-outage", "Partial outage",
+            "longest time for which some probes kept failing while others succeeded; it counts as downtime",
+            Statistic.MAXIMUM, Scope.ALL, FigureSet::partialOutage));
 
     private Figures() {
     }

@@ -34,7 +34,7 @@ public record ClientImpact(Sample downtime, Map<String, Sample> latencies, Propo
                 .flatMap(own -> Downtime.startingIn(period, lateness).of(own).stream()).map(Wait::sample)
                 .max(Comparator.comparingLong(Sample::longest)).orElse(Sample.EMPTY);
         return new ClientImpact(downtime, latencies,
-                Proportion.of(due.stream().filter(write -> !acknowledged(write)).count(), due.size()));
+                Proportion.of(due.stream().filter(Operation::failed).count(), due.size()));
     }
 
     private static boolean acknowledged(Operation write) {

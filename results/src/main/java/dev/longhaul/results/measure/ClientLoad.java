@@ -1,14 +1,13 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-
-import dev.longhaul.results.record.Operation;
-import dev.longhaul.results.record.Operation.Outcome;
 
 /** What the open-loop clients of a trial met, per client region. */
 final class ClientLoad {
@@ -22,8 +21,14 @@ final class ClientLoad {
      */
     static SortedMap<String, Sample> firstWrite(ClusterRun run, Span span, SortedMap<String, Sample> late) {
         SortedMap<String, Sample> result = new TreeMap<>();
-        byClient(run, span).forEach((client, writes) -> {
-            long first = writes.stream().filter(w -> w.outcome() == Outcome.OK).mapToLong(Operation::end).min()
+        Map<String, List<Operation>> due = byClient(run, span);
+        for (Probe probe : InOrder.between(run.probes, Probe::t, span.from(), span.to())) {
+            if (probe.writes() && probe.measuresService()) {
+                due.computeIfAbsent(probe.client(), client -> new ArrayList<>()).add(probe.request());
+            }
+        }
+        due.forEach((client, writes) -> {
+            long first = writes.stream().filter(w -> !w.failed()).mapToLong(Operation::end).min()
                     .orElse(Long.MAX_VALUE);
             long over = Math.min(first, span.to());
             long wait = over - span.from();

@@ -1,5 +1,18 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.DelayChange;
+import dev.longhaul.results.record.FaultNature;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.RunLine;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,19 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-
-import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.DelayChange;
-import dev.longhaul.results.record.FaultNature;
-import dev.longhaul.results.record.FaultRecord;
-import dev.longhaul.results.record.FollowerTimer;
-import dev.longhaul.results.record.Operation;
-import dev.longhaul.results.record.Run;
-import dev.longhaul.results.record.RunEvent;
-import dev.longhaul.results.record.RunHeader.WorldRecord;
-import dev.longhaul.results.record.RunLine;
-import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.record.TrialRecord;
 
 /** One cluster of a recorded run, or a part of it: its lines in order of time, and what the fold over them found. */
 final class ClusterRun {
@@ -33,6 +33,7 @@ final class ClusterRun {
     private static final Comparator<Operation> BY_OPERATION = (a, b) -> a.t() == b.t()
             ? Integer.compare(a.process(), b.process())
             : Long.compare(a.t(), b.t());
+    private static final Comparator<Probe> BY_PROBE = Comparator.comparingLong(Probe::t);
     private static final Comparator<Step> BY_STEP = (a, b) -> Long.compare(a.t(), b.t());
 
     final String cluster;
@@ -58,8 +59,13 @@ final class ClusterRun {
     private final Map<String, Long> usualWrites = new HashMap<>();
     private Stalls stalls;
     final Lateness lateness;
+    final List<Probe> probes;
+    private final Function<TrialRecord, ServiceLog> logs;
 
-    private ClusterRun(WorldRecord world, List<TrialRecord> trials, Lines lines, Lateness lateness, Fold fold) {
+    private ClusterRun(WorldRecord world, List<TrialRecord> trials, Lines lines, Lateness lateness,
+            Function<TrialRecord, ServiceLog> logs, Fold fold) {
+        this.logs = logs;
+        this.probes = sorted(lines.probes(), BY_PROBE);
         this.lateness = lateness;
         this.cluster = trials.get(0).cluster();
         this.cell = trials.get(0).cell();
@@ -94,9 +100,9 @@ final class ClusterRun {
 
     /** The lines of one cluster by their kind. */
     private record Lines(List<RunEvent> events, List<FaultRecord> faults, List<DelayChange> links,
-            List<Operation> operations) {
+            List<Operation> operations, List<Probe> probes) {
         Lines() {
-            this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+            this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         }
     }
 
@@ -115,11 +121,13 @@ final class ClusterRun {
         add(lines, run.faults(), Lines::faults);
         add(lines, run.links(), Lines::links);
         add(lines, run.operations(), Lines::operations);
+        add(lines, run.probes(), Lines::probes);
         Lateness lateness = Lateness.of(run);
+        Function<TrialRecord, ServiceLog> logs = ServiceLog.of(run);
         return trials.values().stream().map(list -> {
             TrialRecord first = list.get(0);
             WorldRecord world = world(run, first);
-            return new ClusterRun(world, list, lines.get(first.cluster()), lateness,
+            return new ClusterRun(world, list, lines.get(first.cluster()), lateness, logs,
                     new Fold(run.header(), first.cluster(), world, first.cell()));
         }).toList();
     }
@@ -141,7 +149,8 @@ final class ClusterRun {
      */
     static ClusterRun part(Run part, Fold fold) {
         return new ClusterRun(world(part, part.trials().get(0)), part.trials(),
-                new Lines(part.events(), part.faults(), part.links(), part.operations()), Lateness.of(part), fold);
+                new Lines(part.events(), part.faults(), part.links(), part.operations(), part.probes()),
+                Lateness.of(part), trial -> ServiceLog.of(part).apply(trial), fold);
     }
 
     /** The fault of a trial: the first that took effect in it. The cuts that place the leader of a window of writes are over before that. */
@@ -165,6 +174,10 @@ final class ClusterRun {
     long usualWrite(String client) {
         return usualWrites.computeIfAbsent(client,
                 c -> ServedWindows.usual(operations.stream().filter(o -> o.client().equals(c)).toList()));
+    }
+
+    ServiceLog log(TrialRecord trial) {
+        return logs.apply(trial);
     }
 
     Stalls stalls() {

@@ -30,61 +30,69 @@ public final class Downtime {
 
     private final Span window;
     private final Overrun overrun;
-    private final Lateness lateness;
+    private final ServiceLog log;
+    /** Whether the fault is known to interrupt the service, even if it is too brief for a probe to notice. */
+    private final boolean certain;
 
-    private Downtime(Span window, Overrun overrun, Lateness lateness) {
+    private Downtime(Span window, Overrun overrun, ServiceLog log, boolean certain) {
         this.window = window;
         this.overrun = overrun;
-        this.lateness = lateness;
+        this.log = log;
+        this.certain = certain;
     }
 
-    /** Measures within a window, for simulated clients, which are never late. */
+    /** Measures within a window, for a simulated workload, which is never late. */
     public static Downtime within(Span window) {
-        return within(window, Lateness.NONE);
+        return within(window, new ServiceLog(List.of(), 0, Lateness.NONE, List.of()));
     }
 
     /** Measures within a window. A wait that outlasts it is a lower bound. */
-    public static Downtime within(Span window, Lateness lateness) {
-        return new Downtime(window, Overrun.CENSORED, lateness);
+    public static Downtime within(Span window, ServiceLog log) {
+        return between(window.from(), window.to(), log, false);
     }
 
-    /** Measures the waits that begin in a window, however long they last. */
+    /** Measures the workload's waits that begin in a window, however long they last. */
     static Downtime startingIn(Span window, Lateness lateness) {
-        return new Downtime(window, Overrun.FOLLOWED, lateness);
+        return new Downtime(window, Overrun.FOLLOWED, new ServiceLog(List.of(), 0, lateness, List.of()), false);
     }
 
     /** Measures a schedule up to its end, when Longhaul heals all faults. */
-    public static Downtime ofSchedule(TrialRecord trial, Lateness lateness) {
-        return between(trial.phases().from(), trial.phases().to(), lateness);
+    public static Downtime ofSchedule(TrialRecord trial, ServiceLog log) {
+        return between(trial.phases().from(), trial.phases().to(), log, false);
     }
 
     /** Measures from a fault until its heal begins. */
-    static Downtime untilHeal(TrialRecord trial, FaultRecord fault, Lateness lateness) {
-        return between(fault.inEffect(), trial.phases().to(), lateness);
+    static Downtime untilHeal(TrialRecord trial, FaultRecord fault, ServiceLog log) {
+        return between(fault.inEffect(), trial.phases().to(), log, false);
     }
 
     /**
-     * Measures a failover. The heal would help a cluster that serves nobody, so it ends the window. If a write has
-     * succeeded by then, the other clients are followed to the end of the trial, unless the trial has already waited
-     * for every client, as those of a Compose project do.
+     * Measures a failover. The heal would help a cluster that does not serve, so it ends the window. If the service has
+     * resumed by then, the clients are followed to the end of the trial, except those of a Compose project.
      */
-    public static Downtime ofFailover(RunHeader run, TrialRecord trial, FaultRecord fault, List<Operation> requests,
-            Lateness lateness) {
+    public static Downtime ofFailover(RunHeader run, TrialRecord trial, FaultRecord fault, ServiceLog log) {
         long heal = trial.phases().to();
-        boolean served = requests.stream()
+        boolean heldToLimit = log.probed() && heal - fault.inEffect() >= trial.cap();
+        boolean resumed = !heldToLimit && log.requests().stream()
                 .anyMatch(one -> one.t() >= fault.inEffect() && one.end() <= heal && one.writes() && succeeded(one));
-        return served && !run.compose(trial.cell())
-                ? between(fault.inEffect(), Math.max(heal, trial.phases().end()), lateness)
-                : untilHeal(trial, fault, lateness);
+        long end = resumed && !run.compose(trial.cell()) ? Math.max(heal, end(trial, log)) : heal;
+        return between(fault.inEffect(), end, log, !run.leaderless(trial.cell()));
     }
 
     /** Measures from the start of a heal to the end of the trial. */
-    public static Downtime afterHeal(TrialRecord trial, FaultRecord fault, Lateness lateness) {
-        return between(fault.healBegun(), trial.phases().end(), lateness);
+    public static Downtime afterHeal(TrialRecord trial, FaultRecord fault, ServiceLog log) {
+        return between(fault.healBegun(), end(trial, log), log, true);
     }
 
-    private static Downtime between(long from, long to, Lateness lateness) {
-        return within(new Span(from, Math.max(from, to)), lateness);
+    /** Probes stop before the trial reads them back. */
+    private static long end(TrialRecord trial, ServiceLog log) {
+        return log.probed()
+                ? log.requests().stream().mapToLong(Operation::end).max().orElse(0)
+                : trial.phases().end();
+    }
+
+    private static Downtime between(long from, long to, ServiceLog log, boolean certain) {
+        return new Downtime(new Span(from, Math.max(from, to)), Overrun.CENSORED, log, certain);
     }
 
     /** Groups requests by client region, each region's in the order in which they were due. */
@@ -111,13 +119,49 @@ public final class Downtime {
             return Optional.empty();
         }
         Operation first = due.get(0);
-        LongBinaryOperator own = (since, until) -> lateness.of(first.cluster(), first.client(), since, until);
+        LongBinaryOperator own = (since, until) -> log.lateness().of(first.cluster(), first.client(), since, until);
         if (overrun == Overrun.CENSORED) {
-            return Optional.of(Wait.longest(due, window.from(), window.to(), own));
+            if (log.probed() && !certain && undisturbed(requests, due, own)) {
+                return Optional.of(new Wait(0, 0, true));
+            }
+            Wait wait = Wait.longest(due, window.from(), window.to(), own);
+            for (PartialOutage outage : partial(due)) {
+                wait = wait.orLonger(outage, own);
+            }
+            return Optional.of(wait);
         }
         // These clients send few requests. If the first one succeeds, nobody waited before it was due.
         return Optional.of(Wait.longest(due, succeeded(first) ? first.t() : window.from(),
                 due.stream().mapToLong(Operation::end).max().orElseThrow(), own));
+    }
+
+    /** Neither normal latency nor the time between two probes is downtime. */
+    private boolean undisturbed(List<Operation> all, List<Operation> due, LongBinaryOperator own) {
+        if (due.stream().anyMatch(Operation::failed)) {
+            return false;
+        }
+        // Probes that waited for a failover can be the majority, so the lowest decile stands for normal latency.
+        long[] latencies = all.stream().filter(Downtime::succeeded).mapToLong(probe -> probe.end() - probe.t()).sorted()
+                .toArray();
+        return Wait.longest(due, due.get(0).t(), Long.MAX_VALUE, own).least() <= 2 * latencies[latencies.length / 10]
+                + log.interval();
+    }
+
+    /** Returns the share of failed probes if one region's downtime is a partial outage. */
+    public Optional<Proportion> failedShare(List<Operation> requests) {
+        long longest = of(requests).map(Wait::most).orElse(0L);
+        return partial(requests).stream().filter(outage -> outage.to() - outage.from() >= longest).findFirst()
+                .map(PartialOutage::failed);
+    }
+
+    /** Returns the partial outages in one region's writes or reads. Only probes can show them. */
+    public List<PartialOutage> partial(List<Operation> requests) {
+        List<Operation> due = requests.stream()
+                .filter(probe -> log.probed() && covers(probe) && !log.lateness().excuses(probe)).toList();
+        return PartialOutage.find(due, log.changes(), window.to()).stream()
+                .map(found -> new PartialOutage(found.from() == due.get(0).t() ? window.from() : found.from(),
+                        found.to(), found.failed(), found.over()))
+                .toList();
     }
 
     private List<Operation> followed(List<Operation> requests) {
@@ -135,10 +179,11 @@ public final class Downtime {
                 .reduce((earlier, later) -> later);
         long since = last.map(Operation::t).orElse(Long.MIN_VALUE);
         long patience = Math.max(Wait.IN_FLIGHT, last.map(request -> 2 * (request.end() - request.t())).orElse(0L));
-        return due.stream().anyMatch(request -> request.t() > since && window.to() - request.t() >= patience);
+        return due.stream().anyMatch(request -> request.t() > since && window.to() - request.t() >= patience)
+                || partial(due).stream().anyMatch(outage -> !outage.over());
     }
 
     private static boolean succeeded(Operation request) {
-        return request.outcome() == Operation.Outcome.OK;
+        return !request.failed();
     }
 }

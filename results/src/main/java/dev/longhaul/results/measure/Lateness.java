@@ -2,6 +2,7 @@ package dev.longhaul.results.measure;
 
 import dev.longhaul.results.record.LateStretch;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import java.util.ArrayList;
@@ -30,8 +31,18 @@ public final class Lateness {
 
     /** Of all clusters of a run. */
     public static Lateness of(Run run) {
+        return of(run, run.late());
+    }
+
+    /** Probes have a thread and connections of their own, so the workload's lateness does not apply to them. */
+    static Lateness ofProbes(Run run) {
+        return of(run, run.probes().stream().filter(probe -> probe.result() == Probe.Result.SKIPPED)
+                .map(probe -> new LateStretch(probe.cluster(), probe.client(), probe.t(), probe.end())).toList());
+    }
+
+    private static Lateness of(Run run, List<LateStretch> stretches) {
         Lateness lateness = new Lateness();
-        for (LateStretch late : run.late()) {
+        for (LateStretch late : stretches) {
             lateness.clients.computeIfAbsent(new Client(late.cluster(), late.client()), c -> new ArrayList<>())
                     .add(new Span(late.from(), late.to()));
         }

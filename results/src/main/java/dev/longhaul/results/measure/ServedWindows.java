@@ -1,5 +1,7 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -7,9 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-
-import dev.longhaul.results.record.Operation;
-import dev.longhaul.results.record.Operation.Outcome;
 
 /**
  * Whether the writes of one client were served, in whole windows of {@link Availability#WINDOW}. A window is out of service where no write was
@@ -46,7 +45,7 @@ public final class ServedWindows {
                 operations.stream().filter(o -> o.writes() && !lateness.excuses(o)).toList(), span, lateness);
         for (Operation write : service.writes) {
             int window = service.window(write.end() - span.from());
-            if (write.outcome() == Outcome.OK && window >= 0 && window < service.out.length) {
+            if (!write.failed() && window >= 0 && window < service.out.length) {
                 service.acknowledged[window] = true;
             }
         }
@@ -54,7 +53,7 @@ public final class ServedWindows {
             // A client that finds no node to send to holds its writes, so the wait begins before "sent".
             // The second limit leaves one window for lateness that is too short to be recorded.
             long ready = lateness.ready(write);
-            if (write.outcome() != Outcome.OK || write.end() - write.invoked() > usual + Availability.WINDOW
+            if (write.failed() || write.end() - write.invoked() > usual + Availability.WINDOW
                     || write.end() - ready > usual + 2 * Availability.WINDOW) {
                 long from = Math.max(ready, span.from());
                 if (from <= write.end()) {

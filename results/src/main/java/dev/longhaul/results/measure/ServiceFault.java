@@ -2,6 +2,7 @@ package dev.longhaul.results.measure;
 
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.apiguardian.api.API;
 
@@ -17,13 +18,14 @@ import org.apiguardian.api.API;
  * @param conclusive whether the trial shows that writes either stopped or went on
  * @param failed the requests that were refused or got no answer
  * @param recovery from the heal until the regions of the returned services could write
- * @param lostWrites empty if no linearizable read after the fault could have shown a loss
+ * @param lostWrites empty if no loss was found, but some writes could not be checked
+ * @param partial the failed writes during the write downtime, unless all of them failed
  */
 @API(status = API.Status.INTERNAL)
 public record ServiceFault(String trial, TrialKind kind, Target target, long length, Sample writes, Sample reads,
         List<String> stopped, int clients, boolean conclusive, Proportion failed, Sample recovery,
         OptionalLong lostWrites,
-        long staleReads, Leadership leadership) {
+        long staleReads, Leadership leadership, Optional<Proportion> partial) {
     /**
      * A service, or a region with all its services.
      *

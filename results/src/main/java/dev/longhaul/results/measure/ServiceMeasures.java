@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.check.ProbeWrites;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.ServiceFault.Target;
 import dev.longhaul.results.record.Cell;
@@ -10,6 +11,7 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,30 +67,38 @@ final class ServiceMeasures {
             List<Violation> violations) {
         TrialRecord trial = result.trial();
         FaultRecord fault = result.fault().orElseThrow();
-        List<Operation> requests = run.operations(window).stream()
+        ServiceLog log = run.log(trial);
+        Downtime downtime = Downtime.untilHeal(trial, fault, log);
+        List<Operation> requests = log.requests().stream()
                 .filter(request -> !fault.cutsOff(request.client(), world.nodes())).toList();
-        Downtime downtime = Downtime.untilHeal(trial, fault, run.lateness);
         Map<String, Wait> writes = waits(downtime, requests.stream().filter(Operation::writes));
         Map<String, Wait> reads = waits(downtime, requests.stream().filter(request -> !request.writes()));
         // An outage that began just before the heal, or that Longhaul's own errors may explain, proves nothing.
         List<String> stopped = writes.keySet().stream().filter(client -> !writes.get(client).over()
                 && writes.get(client).least() >= estimate && ExactTrials.waitedInVain(result)).toList();
         boolean resumed = !writes.isEmpty() && trial.outcome() != TrialRecord.Outcome.CENSORED;
-        List<Operation> counted = requests.stream().filter(request -> !run.lateness.excuses(request)).toList();
+        List<Operation> counted = requests.stream()
+                .filter(request -> downtime.covers(request) && !log.lateness().excuses(request)).toList();
         Span rest = new Span(window.from(), Math.max(window.to(), trial.phases().end()));
         long lost = count(violations, Violation.Kind.LOST_WRITE);
-        boolean checked = lost > 0
-                || run.operations(rest).stream().anyMatch(request -> request.op().equals("get") && succeeded(request));
+        ProbeWrites.Tally probes = new ProbeWrites(run.probes, run.faults).of(trial);
+        boolean checked = lost > 0 || (probes.written() > 0
+                ? probes.unchecked() == 0
+                : run.operations(rest).stream().anyMatch(request -> request.op().equals("get") && succeeded(request)));
         return new ServiceFault(trial.trial(), trial.kind(), target(trial, fault), window.length(),
                 longest(writes).from(trial), longest(reads).from(trial), stopped, writes.size(),
                 resumed || !stopped.isEmpty(),
-                Proportion.of(counted.stream().filter(request -> !succeeded(request)).count(), counted.size()),
+                Proportion.of(counted.stream().filter(Operation::failed).count(), counted.size()),
                 RecoveryTimes.sinceHeal(trial.recovery().stream().toList(), RecoveryRecord::served),
                 checked ? OptionalLong.of(lost) : OptionalLong.empty(),
                 count(violations, Violation.Kind.STALE_READ) + count(violations, Violation.Kind.STALE_LOCAL_READ),
                 new ServiceFault.Leadership(
                         claims.before(fault).stream().map(node -> services.get(node).name()).toList(),
-                        claims.timeToLeader(fault, window), claims.splitBrain(rest)));
+                        claims.timeToLeader(fault, window), claims.splitBrain(rest)),
+                Downtime.byClient(requests.stream().filter(Operation::writes)).entrySet().stream()
+                        .filter(client -> writes.containsKey(client.getKey()))
+                        .max(Comparator.comparingLong(client -> writes.get(client.getKey()).least()))
+                        .flatMap(worst -> downtime.failedShare(worst.getValue())));
     }
 
     private Target target(TrialRecord trial, FaultRecord fault) {

@@ -25,7 +25,7 @@ final class TrialMeasures {
         Optional<FaultRecord> fault = run.fault(trial);
         Span whole = new Span(trial.t(), Math.max(trial.t(), trial.phases().end()));
         List<DualLeader> duals = begun(run.found.duals, DualLeader::from, whole);
-        FirstWrites writes = fault.isEmpty() || run.operations.isEmpty()
+        FirstWrites writes = fault.isEmpty() || run.operations.isEmpty() && run.probes.isEmpty()
                 ? FirstWrites.NONE
                 : afterFault(trial, fault).map(span -> FirstWrites.of(run, fault.get(), span)).orElse(FirstWrites.NONE);
         Optional<Takeover> takeover = Takeovers.of(run, trial);

@@ -32,7 +32,7 @@ public record Wait(long least, long most, boolean over) {
         Wait censored = NONE;
         for (int i = meant.size() - 1; i >= 0; i--) {
             Operation operation = meant.get(i);
-            served = operation.outcome() == Operation.Outcome.OK && operation.end() <= to
+            served = !operation.failed() && operation.end() <= to
                     ? Math.min(served, operation.end())
                     : served;
             long since = i == 0 ? from : operation.t();
@@ -43,6 +43,11 @@ public record Wait(long least, long most, boolean over) {
             }
         }
         return censored.least > observed.least ? censored : observed;
+    }
+
+    /** Returns the longer of this wait and a partial outage. One that is not over makes the result a lower bound. */
+    Wait orLonger(PartialOutage outage, LongBinaryOperator own) {
+        return orLonger(outage.from(), outage.to(), over && outage.over(), own);
     }
 
     private Wait orLonger(long since, long until, boolean served, LongBinaryOperator own) {

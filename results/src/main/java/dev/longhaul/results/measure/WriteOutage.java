@@ -1,7 +1,6 @@
 package dev.longhaul.results.measure;
 
 import dev.longhaul.results.record.Operation;
-import dev.longhaul.results.record.Operation.Outcome;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +42,7 @@ public record WriteOutage(long from, long to, long late, boolean over) {
     }
 
     private static LongStream acknowledgements(List<Operation> writes) {
-        return writes.stream().filter(write -> write.outcome() == Outcome.OK).mapToLong(Operation::end);
+        return writes.stream().filter(write -> !write.failed()).mapToLong(Operation::end);
     }
 
     /** The lengths of these outages; one that no acknowledged write ended is censored. */

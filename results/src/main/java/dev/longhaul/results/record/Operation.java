@@ -1,5 +1,7 @@
 package dev.longhaul.results.record;
 
+import org.apiguardian.api.API;
+
 /**
  * One operation of an open-loop client, written when it has ended.
  *
@@ -26,6 +28,12 @@ public record Operation(long t, String cluster, String trial, String client, int
     /** Whether it would change its key. */
     public boolean writes() {
         return !op.equals("get") && !op.equals("stale_get");
+    }
+
+    /** Returns whether the request failed. A refusal that names a version correctly answers a conditional write. */
+    @API(status = API.Status.INTERNAL)
+    public boolean failed() {
+        return outcome == Outcome.UNKNOWN || outcome == Outcome.REFUSED && (version == 0 || op.equals("put"));
     }
 
     /** What the client knows. */

@@ -2,6 +2,7 @@ package dev.longhaul.results.record;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A run as read back: every line of its directory, in the order of the files.
@@ -18,7 +19,7 @@ import java.util.List;
 public record Run(Path directory, RunHeader header, List<TrialRecord> trials, List<RunEvent> events,
         List<FaultRecord> faults, List<DelayChange> links, List<Operation> operations, List<Integer> operationLines,
         List<TwinRecord> twins, List<Access> accesses, List<ManualStep> steps, List<LateStretch> late,
-        List<String> remarks) {
+        List<String> remarks, List<Probe> probes) {
     private static final Path NOWHERE = Path.of("");
 
     public Run {
@@ -33,6 +34,16 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
         steps = List.copyOf(steps);
         late = List.copyOf(late);
         remarks = List.copyOf(remarks);
+        probes = List.copyOf(probes);
+    }
+
+    /** A run without probes. */
+    public Run(Path directory, RunHeader header, List<TrialRecord> trials, List<RunEvent> events,
+            List<FaultRecord> faults, List<DelayChange> links, List<Operation> operations, List<Integer> operationLines,
+            List<TwinRecord> twins, List<Access> accesses, List<ManualStep> steps, List<LateStretch> late,
+            List<String> remarks) {
+        this(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses, steps, late,
+                remarks, List.of());
     }
 
     /** A run with nothing in it; each {@code with...} is the same run with something else in one place. */
@@ -50,27 +61,27 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
 
     public Run withHeader(RunHeader other) {
         return new Run(directory, other, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks);
+                steps, late, remarks, probes);
     }
 
     public Run withTrials(List<TrialRecord> others) {
         return new Run(directory, header, others, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks);
+                steps, late, remarks, probes);
     }
 
     public Run withEvents(List<RunEvent> others) {
         return new Run(directory, header, trials, others, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks);
+                steps, late, remarks, probes);
     }
 
     public Run withFaults(List<FaultRecord> others) {
         return new Run(directory, header, trials, events, others, links, operations, operationLines, twins, accesses,
-                steps, late, remarks);
+                steps, late, remarks, probes);
     }
 
     public Run withLinks(List<DelayChange> others) {
         return new Run(directory, header, trials, events, faults, others, operations, operationLines, twins, accesses,
-                steps, late, remarks);
+                steps, late, remarks, probes);
     }
 
     /** These operations, which come from no file. */
@@ -81,32 +92,38 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
     /** These operations, with the {@link #operationLines} of each. */
     public Run withOperations(List<Operation> others, List<Integer> lines) {
         return new Run(directory, header, trials, events, faults, links, others, lines, twins, accesses, steps, late,
-                remarks);
+                remarks, probes);
     }
 
     public Run withTwins(List<TwinRecord> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, others, accesses,
-                steps, late, remarks);
+                steps, late, remarks, probes);
     }
 
     public Run withAccesses(List<Access> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, others,
-                steps, late, remarks);
+                steps, late, remarks, probes);
     }
 
     public Run withSteps(List<ManualStep> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                others, late, remarks);
+                others, late, remarks, probes);
     }
 
     public Run withLate(List<LateStretch> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, others, remarks);
+                steps, others, remarks, probes);
     }
 
     public Run withRemarks(List<String> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, others);
+                steps, late, others, probes);
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public Run withProbes(List<Probe> others) {
+        return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
+                steps, late, remarks, others);
     }
 
     /** Where in {@code history.ndjson} the operation of this index stands; its number where it comes from no file. */

@@ -66,7 +66,8 @@ final class RunFormat {
                 TwinRecord.class),
         ACCESSES("accesses.ndjson",
                 Access.class),
-        STEPS("steps.ndjson", ManualStep.class);
+        STEPS("steps.ndjson", ManualStep.class),
+        PROBES("probes.ndjson", Probe.class);
 
         final String file;
         final Class<? extends RunLine> type;

@@ -1,20 +1,18 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.longhaul.results.record.RunFormat.Lines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-
-import dev.longhaul.results.record.RunFormat.Lines;
 
 /** Reads a run directory back, also one that a crash left behind or that is still being written. */
 public final class RunReader {
@@ -67,6 +65,7 @@ public final class RunReader {
                 .withTwins(twins(ends))
                 .withAccesses(ends.readNewer(Lines.ACCESSES, Access.class))
                 .withSteps(ends.readNewer(Lines.STEPS, ManualStep.class))
+                .withProbes(ends.readNewer(Lines.PROBES, Probe.class))
                 .withRemarks(ends.remarks());
     }
 

@@ -12,6 +12,8 @@ public enum TrialCause {
     NONE,
     /** The trial is valid, but a node was not ready in time after its restart. */
     NO_RESTART,
+    /** The trial is valid, but some of the workload's requests expired in the queue of Longhaul's own client. */
+    CLIENT_LIMITED,
     /** Other programs saturated the host's CPUs. */
     HOST_BUSY,
     /** The run's other clusters saturated the host's CPUs. */
@@ -36,7 +38,7 @@ public enum TrialCause {
 
     /** Returns whether a trial with this cause counts. */
     public boolean valid() {
-        return this == NONE || this == NO_RESTART;
+        return this == NONE || this == NO_RESTART || this == CLIENT_LIMITED;
     }
 
     /** Returns the cause of a trial in which {@code next} occurred after this one. */

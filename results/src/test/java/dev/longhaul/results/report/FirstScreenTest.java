@@ -107,7 +107,8 @@ class FirstScreenTest {
         }
         String screen = screen(drill.run());
         assertTrue(screen.contains("Longest write downtime 6.03 s, in us"), screen);
-        assertTrue(screen.contains("eu 20 ms 20 ms n = 16 0 us 6.03 s 30 ms n = 4 12"), screen);
+        assertTrue(screen.contains("eu 20 ms Not measured 20 ms n = 16 0 of 16 0 of 0 "
+                + "us 6.03 s Not measured 30 ms n = 4 12 of 16"), screen);
         assertFalse(screen.contains("recommend"), screen);
     }
 

@@ -41,7 +41,7 @@ class LeaderlessReportTest {
         ReportParts page = new ReportParts(FILES.get("report.html"));
         assertEquals(List.of("downtime", "safety", "method"), page.found("<section id=\"([^\"]*)\""));
         String downtime = page.part("downtime").visible().rows().get(0);
-        assertTrue(downtime.endsWith("| 3 s n = 2 · node 1 in eu, worst of 3"), downtime);
+        assertTrue(downtime.endsWith("| 3 s n = 2 · node 1 in eu, worst of 3 · reads 2.9 s"), downtime);
         List<String> regions = page.part("downtime-by-region").rows();
         for (String times : List.of("ap | node 1 in eu | 2 | 3 s | 3 s | 2.9 s | 2.9 s",
                 "eu | node 1 in eu | 2 | 500 ms | 500 ms | 400 ms | 400 ms")) {

@@ -16,17 +16,21 @@ import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.chaos.workload.LoadSite.ClientSite;
 import dev.longhaul.chaos.workload.OpenLoopLoad;
+import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunEvent.Stall;
+import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -40,6 +44,9 @@ public abstract class RealTimeCluster implements Cluster {
     private final Journal journal;
     private final HarnessWatch watch;
     private final List<Load> loads = new ArrayList<>();
+    private EventLoop probeThread;
+    private Probes probes;
+    private boolean settled;
     private boolean closed;
 
     /**
@@ -147,14 +154,43 @@ public abstract class RealTimeCluster implements Cluster {
     public final Load start(Workload workload) {
         journal.check();
         Streams draws = streams.named("load " + (loads.size() + 1));
-        LoadSite site = new LoadSite(id, clients(), backend::now, journal::trial, () -> journal.view().leader(),
-                journal::publish, deployment().stay(), deployment().answersLate(), deployment().readsLocally(),
-                journal.view().isLeaderless());
-        Load load = OpenLoopLoad.start(backend.mark() + id + "-l" + (loads.size() + 1), site, addresses(),
+        Load load = OpenLoopLoad.start(backend.mark() + id + "-l" + (loads.size() + 1), site(), addresses(),
                 this::reached, workload.withKeyPrefix(backend.mark() + workload.keyPrefix()),
                 client -> draws.named("client " + client).generator());
         loads.add(load);
         return load;
+    }
+
+    private LoadSite site() {
+        return new LoadSite(id, clients(), backend::now, journal::trial, () -> journal.view().leader(),
+                journal::publish, deployment().stay(), deployment().answersLate(), deployment().readsLocally(),
+                journal.view().isLeaderless());
+    }
+
+    @Override
+    public synchronized Optional<Probes> probes() {
+        if (probes == null && !closed) {
+            probeThread = OpenLoopLoad.thread(id + "-probes").next();
+            probes = new Probes(this::site, () -> reached(new Wires(probeThread, backend::now, addresses(),
+                    clients().stream().map(ClientSite::region).toList())), this::onProbeThread, backend.mark(),
+                    journal::publish);
+        }
+        return Optional.ofNullable(probes);
+    }
+
+    private void onProbeThread(Runnable task) {
+        try {
+            probeThread.execute(task);
+        } catch (RejectedExecutionException stopped) {
+            journal.fail(new ClusterFailure("the cluster was closed", stopped));
+        }
+    }
+
+    @Override
+    public boolean takeUnsettled() {
+        boolean unsettled = !settled && faultsAreCheap();
+        settled = true;
+        return unsettled;
     }
 
     @Override
@@ -194,6 +230,10 @@ public abstract class RealTimeCluster implements Cluster {
         closed = true;
         watch.close();
         loads.forEach(Load::close);
+        if (probes != null) {
+            probes.close();
+            probeThread.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
+        }
         try {
             closeNodes();
         } finally {

@@ -15,17 +15,20 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.DiskModel;
 import dev.longhaul.chaos.simulation.Host;
 import dev.longhaul.chaos.simulation.Observer;
+import dev.longhaul.chaos.simulation.SimTransport;
 import dev.longhaul.chaos.simulation.Simulation;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.chaos.workload.LoadSite.ClientSite;
+import dev.longhaul.chaos.workload.Probes;
+import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.Event;
 import dev.longhaul.raft.RoleName;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
-import dev.longhaul.results.record.HistoryLine;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunLine;
@@ -35,7 +38,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -67,6 +72,7 @@ final class SimulatedCluster implements Cluster {
     private final SimulatedWorld links;
     private final SimulatedFaults faults;
     private final List<SimulatedLoad> loads = new ArrayList<>();
+    private final Probes probes = new Probes(this::site, () -> this::connect, Runnable::run, "", this::told);
     private ClusterView view;
     /** The latest of all nodes, and after how many changes of links. */
     private Calibration calibration;
@@ -178,20 +184,31 @@ final class SimulatedCluster implements Cluster {
     public Load start(Workload workload) {
         String name = id + "-l" + (loads.size() + 1);
         Streams draws = streams.named("load " + (loads.size() + 1));
-        List<ClientSite> clients = IntStream.range(0, world.clients().size())
-                .mapToObj(client -> ClientSite.of(world, client))
-                .toList();
-        LoadSite site = nodes.site(
-                new LoadSite(id, clients, this::now, this::trial, () -> view.leader(), this::told));
-        SimulatedLoad load = SimulatedLoad.start(name, site, workload,
+        SimulatedLoad load = SimulatedLoad.start(name, site(), workload,
                 client -> draws.named("client " + client).generator(), simulation, origin);
         loads.add(load);
         return load;
     }
 
-    private void told(HistoryLine line) {
+    private LoadSite site() {
+        List<ClientSite> clients = IntStream.range(0, world.clients().size())
+                .mapToObj(client -> ClientSite.of(world, client))
+                .toList();
+        return nodes.site(new LoadSite(id, clients, this::now, this::trial, () -> view.leader(), this::told));
+    }
+
+    @Override
+    public Optional<Probes> probes() {
+        return Optional.of(probes);
+    }
+
+    private Transport connect(int client, IntConsumer idleLost) {
+        return new SimTransport(simulation, client, origin, idleLost);
+    }
+
+    private void told(RunLine line) {
         publish(line);
-        if (line instanceof Operation) {
+        if (line instanceof Operation || line instanceof Probe) {
             simulation.stir();
         }
     }

@@ -61,6 +61,11 @@ final class SimulatedLoad implements Load {
     }
 
     @Override
+    public long unsent() {
+        return clients.unsent();
+    }
+
+    @Override
     public LoadReport report() {
         return clients.report();
     }

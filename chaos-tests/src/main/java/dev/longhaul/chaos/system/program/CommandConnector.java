@@ -148,6 +148,9 @@ final class CommandConnector implements Connector {
 
     /** One client's commands. */
     private static final class ShellTransport extends EventLoopTransport {
+        /** Leaves room in the region's shell for the probes. */
+        private static final int MAX_RUNNING = 32;
+
         private final Dialect dialect;
         private final CommandShell shell;
         private final List<String> addresses;
@@ -162,7 +165,7 @@ final class CommandConnector implements Connector {
 
         @Override
         public boolean full(int node) {
-            return shell.isFull();
+            return running.size() >= MAX_RUNNING || shell.isFull();
         }
 
         @Override

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class CommandShell implements AutoCloseable {
     /** Bounds the processes, and the pairs of files that hold their output. */
-    private static final int SLOTS = 32;
+    private static final int SLOTS = 256;
     private static final int MAX_OUTPUT = 1 << 20;
     /** Each line of the reply is "SLOT TYPE TEXT". With setsid, a timeout also kills the command's children. */
     private static final String PRELUDE = """
@@ -106,7 +106,7 @@ final class CommandShell implements AutoCloseable {
 
     private void read() {
         try (BufferedReader lines = shell.inputReader(StandardCharsets.UTF_8)) {
-            lines.lines().filter(line -> line.matches("(?s)\\d{1,2} \\w+ .*")).map(line -> line.split(" ", 3))
+            lines.lines().filter(line -> line.matches("(?s)\\d{1,3} \\w+ .*")).map(line -> line.split(" ", 3))
                     .forEach(words -> receive(Integer.parseInt(words[0]) % SLOTS, words[1], words[2]));
         } catch (IOException | UncheckedIOException closed) {
             // The shell is gone either way.

@@ -49,4 +49,9 @@ public final class Sql implements Protocol {
     public Connector connector(Contact cluster) {
         return new SqlConnector(Drivers.of(cluster.system().requirements().libraries()), cluster::connect);
     }
+
+    @Override
+    public boolean connectsSlowly() {
+        return true;
+    }
 }

@@ -74,8 +74,18 @@ final class SqlTransport extends EventLoopTransport {
     @Override
     public Handle send(int node, Call call, long patience, Exchange exchange) {
         Node to = nodes.get(node);
-        Request request = new Request(to, call, exchange, to.idle.pollLast());
-        to.underWay.add(request);
+        return start(new Request(to, call, exchange, to.idle.pollLast()), patience);
+    }
+
+    @Override
+    public Handle sendOnNewConnection(int node, Call call, long patience, Exchange exchange) {
+        Request request = new Request(nodes.get(node), call, exchange, null);
+        request.singleUse = true;
+        return start(request, patience);
+    }
+
+    private Handle start(Request request, long patience) {
+        request.node.underWay.add(request);
         request.patience = schedule(patience, request::giveUp);
         threads.execute(request::run);
         return request::giveUp;
@@ -100,6 +110,7 @@ final class SqlTransport extends EventLoopTransport {
         private Connection connection;
         private boolean sent;
         private boolean over;
+        private boolean singleUse;
         /** Whether the connection opened only after the request was given up, so that it is still unused. */
         private volatile boolean unused;
 
@@ -147,7 +158,9 @@ final class SqlTransport extends EventLoopTransport {
 
         private void done(HttpAnswer said) {
             node.underWay.remove(this);
-            if (unused && !ended) {
+            if (singleUse) {
+                SqlConnector.close(opened());
+            } else if (unused && !ended) {
                 // Closing it would make each request connect again, which keeps a slow server from ever catching up.
                 node.idle.addLast(opened());
             } else if (said == null) {

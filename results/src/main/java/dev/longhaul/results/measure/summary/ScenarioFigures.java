@@ -3,8 +3,9 @@ package dev.longhaul.results.measure.summary;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Downtime;
-import dev.longhaul.results.measure.Lateness;
+import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Wait;
 import dev.longhaul.results.record.Operation;
@@ -17,26 +18,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
- * What the clients of each region saw while one schedule of faults ran. A write that was acknowledged after the
- * schedule's end does not count as a success, because Longhaul heals all faults at that moment.
+ * What the clients of each region saw while one schedule of faults ran. A request that was answered after the
+ * schedule's end does not end an outage, because Longhaul heals all faults at that moment.
  *
- * @param regions the client regions that sent a write during the schedule, by name
+ * @param regions the client regions that sent a request during the schedule, by name
  */
 @API(status = API.Status.INTERNAL)
 public record ScenarioFigures(TrialResult trial, List<Region> regions) {
     /**
-     * The writes of one client region.
+     * The writes or the reads of one region: its probes, or its workload in a trial without probes.
      *
-     * @param downtime the longest {@link Wait} for an acknowledged write; empty if the client's own lateness hides it
-     * @param latency of the acknowledged writes
-     * @param failed writes that were refused or never answered
-     * @param downAtEnd whether writes had stopped and had not resumed when the schedule ended
+     * @param downtime empty if there were no such requests, or if the client's own lateness hides it
+     * @param failed the requests that got an error or no answer
+     * @param partial the failed requests during the downtime, unless all of them failed
+     * @param downAtEnd whether an outage lasted until the schedule ended
      */
-    public record Region(String name, Sample downtime, Sample latency, long failed, boolean downAtEnd) {}
+    public record Requests(Sample downtime, Proportion failed, Optional<Proportion> partial, boolean downAtEnd) {}
+
+    /**
+     * One client region.
+     *
+     * @param latency of the workload's acknowledged writes
+     * @param conflicts the workload's conditional writes that were correctly refused
+     */
+    public record Region(String name, Requests writes, Requests reads, Sample latency, long conflicts) {
+        public Requests requests(boolean ofWrites) {
+            return ofWrites ? writes : reads;
+        }
+    }
 
     /** Returns whether a run consists of schedules. A cold start only precedes them. */
     public static boolean onlySchedules(Analysis analysis) {
@@ -47,32 +61,40 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions) {
 
     /** Returns the figures of every trial that ran a schedule, in the order of the run. */
     public static List<ScenarioFigures> of(Analysis analysis) {
-        Lateness lateness = Lateness.of(analysis.run());
+        Function<TrialRecord, ServiceLog> logs = ServiceLog.of(analysis.run());
         Map<String, List<Operation>> writes = analysis.run().operations().stream().filter(Operation::writes)
                 .collect(Collectors.groupingBy(Operation::trial));
         return analysis.trials().stream().filter(trial -> trial.trial().kind() == TrialKind.SCHEDULE)
-                .map(trial -> new ScenarioFigures(trial,
-                        regions(trial.trial(), writes.getOrDefault(trial.trial().trial(), List.of()), lateness)))
+                .map(trial -> new ScenarioFigures(trial, regions(trial.trial(),
+                        writes.getOrDefault(trial.trial().trial(), List.of()), logs.apply(trial.trial()))))
                 .toList();
     }
 
-    private static List<Region> regions(TrialRecord trial, List<Operation> writes, Lateness lateness) {
-        Downtime downtime = Downtime.ofSchedule(trial, lateness);
-        long to = trial.phases().to();
+    private static List<Region> regions(TrialRecord trial, List<Operation> workload, ServiceLog log) {
+        Downtime downtime = Downtime.ofSchedule(trial, log);
         List<Region> regions = new ArrayList<>();
-        Downtime.byClient(writes.stream().filter(downtime::covers)).forEach((name, own) -> {
-            List<Operation> acknowledged = own.stream()
-                    .filter(write -> write.outcome() == Operation.Outcome.OK && write.end() <= to).toList();
-            Wait wait = downtime.of(own).orElseThrow();
-            regions.add(new Region(name, wait.sample(),
-                    Sample.of(acknowledged.stream().mapToLong(write -> write.end() - write.t())),
-                    own.stream().filter(write -> write.outcome() != Operation.Outcome.OK).count(),
-                    !wait.untold() && downtime.downAtEnd(own)));
+        Downtime.byClient(log.requests().stream()).forEach((name, own) -> {
+            Map<Boolean, List<Operation>> answered = workload.stream()
+                    .filter(write -> write.client().equals(name) && downtime.covers(write) && !write.failed())
+                    .collect(Collectors.partitioningBy(write -> write.outcome() == Operation.Outcome.OK));
+            Sample latency = Sample.of(answered.get(true).stream().filter(write -> write.end() <= trial.phases().to())
+                    .mapToLong(write -> write.end() - write.t()));
+            if (own.stream().anyMatch(downtime::covers)) {
+                regions.add(new Region(name, requests(downtime, ServiceLog.select(own, true)),
+                        requests(downtime, ServiceLog.select(own, false)), latency, answered.get(false).size()));
+            }
         });
         return regions;
     }
 
-    /** Returns the first unsafe trial, or else the valid trial with the longest write downtime. */
+    private static Requests requests(Downtime downtime, List<Operation> all) {
+        List<Operation> due = all.stream().filter(downtime::covers).toList();
+        Sample longest = downtime.of(all).map(Wait::sample).orElse(Sample.EMPTY);
+        return new Requests(longest, Proportion.of(due.stream().filter(Operation::failed).count(), due.size()),
+                downtime.failedShare(all), longest.longest() > 0 && downtime.downAtEnd(all));
+    }
+
+    /** Returns the first unsafe trial, or else the valid trial with the longest downtime. */
     public static ScenarioFigures worst(Analysis analysis, List<ScenarioFigures> trials) {
         Set<String> unsafe = analysis.safety().violations().stream().map(Violation::trial).collect(Collectors.toSet());
         return trials.stream().filter(one -> unsafe.contains(one.trial().trial().trial())).findFirst()
@@ -81,14 +103,19 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions) {
                                 .thenComparingLong(ScenarioFigures::longestDowntime)));
     }
 
-    /** Returns the region with the longest write downtime. */
-    public Optional<Region> worst() {
-        return regions.stream().filter(region -> !region.downtime().isEmpty())
-                .max(Comparator.comparingLong(region -> region.downtime().longest()));
+    /** Returns the region with the longest write or read downtime. */
+    public Optional<Region> worst(boolean writes) {
+        return regions.stream().filter(region -> !region.requests(writes).downtime().isEmpty())
+                .max(Comparator.comparingLong(region -> region.requests(writes).downtime().longest()));
     }
 
-    /** Returns the longest write downtime of any region in nanoseconds, or 0 if there is none. */
+    /** Returns the longest write or read downtime of any region, as a sample of at most one. */
+    public Sample downtime(boolean writes) {
+        return worst(writes).map(region -> region.requests(writes).downtime()).orElse(Sample.EMPTY);
+    }
+
+    /** Returns the longest downtime of any region in nanoseconds, or 0 if there is none. */
     public long longestDowntime() {
-        return worst().map(region -> region.downtime().longest()).orElse(0L);
+        return Math.max(downtime(true).longest(), downtime(false).longest());
     }
 }

@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure.summary;
 
+import dev.longhaul.results.check.ProbeWrites;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.record.Operation;
 import java.util.Comparator;
@@ -28,7 +29,10 @@ public record ViolationGroup(Violation.Kind kind, String key, List<Violation> vi
     }
 
     private static String key(Violation violation) {
-        return witness(violation).map(Operation::key).orElse("");
+        // Each probe has a key of its own, so lost probes are grouped by trial.
+        return ProbeWrites.isLost(violation)
+                ? "probes of " + violation.trial()
+                : witness(violation).map(Operation::key).orElse("");
     }
 
     private static Optional<Operation> witness(Violation violation) {

@@ -41,7 +41,8 @@ record Column(String key, String head, String section, Function<Product, Answer>
             of(Question.WITHDRAWN, "safety", Product::revocation),
             of(Question.TWO_ACTIVE, "safety", Product::splitBrain));
     /** The headline figures that have such a column or a section, and those that clients do not notice. */
-    private static final Figure[] COVERED = {Figures.writeDowntime(TrialKind.KILL), Figures.SERVICE_RECOVERY,
+    private static final Figure[] COVERED = {Figures.writeDowntime(TrialKind.KILL), Figures.READ_DOWNTIME.get(0),
+            Figures.SERVICE_RECOVERY,
             Figures.REDUNDANCY_RECOVERY, Figures.WRITE_LATENCY, Figures.LOST_WRITES, Figures.SPLIT_BRAIN,
             Figures.CATCH_UP, Figures.TIME_TO_LEADER, Figures.SPURIOUS_ELECTIONS};
 

@@ -27,6 +27,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
@@ -81,7 +82,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             String max = writes.n() > 1 && !range ? " · max " + Words.longest(writes) : "";
             String interval = Words.interval(writes.median().orElseThrow());
             answer = Answer.of(Answer.typical(writes))
-                    .brief(n + (missed(rto) ? max : ""))
+                    .brief(n + (missed(rto) ? max : "") + (reads.isEmpty() ? "" : " · reads " + Answer.typical(reads)))
                     .detail(n + max + (interval.isEmpty() ? "" : " · 95% CI " + interval))
                     .figure(range ? "" : Figures.writeDowntime(fault).key());
         }
@@ -125,6 +126,8 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             choice().returned(true).ifPresent(gap -> notes.add(RecoveryText.marked("Clients in the lost region could "
                     + "write " + Answer.typical(gap.writes()) + " after the region returned", facts.header())));
         }
+        figures().probedTrials().stream().filter(one -> one.trial().kind() == fault).findFirst()
+                .ifPresent(one -> notes.add("Resolution: " + Numbers.duration(one.interval())));
         if (assessment.lateness(fault) > 0) {
             notes.add("Longhaul’s clients ran late, so the downtime may be up to "
                     + Numbers.duration(assessment.lateness(fault)) + " longer");
@@ -183,13 +186,16 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     Answer lostWrites() {
         FigureSet.LostWrites writes = figures().lostWrites();
         if (writes.checked() == 0 && writes.lost() == 0) {
+            if (!figures().lossCaveat().isEmpty()) {
+                return Answer.missing(figures().lossCaveat());
+            }
             return project().filter(ServiceFaults::localReads).isPresent()
                     ? Answer.missing("Not checked").brief("reads are local").detail("Reads are local")
                     : Answer.missing(Answer.NOT_MEASURED);
         }
         Lost lost = choice().lost();
         Optional<Claim> rpo = assessment.claims(Criterion.RPO).stream().findFirst();
-        String checked = "of " + Numbers.count(writes.checked()) + " checked";
+        String checked = "of " + Numbers.count(writes.checked()) + " checked" + ProbeText.lossCaveat(figures());
         Answer answer = Answer.of(Numbers.count(writes.lost())).figure("lost-writes").brief(checked).detail(checked)
                 .flag(missed(rpo), Status.MISSES_OBJECTIVE)
                 .detail(lost.failures() == 0 && writes.lost() == 0

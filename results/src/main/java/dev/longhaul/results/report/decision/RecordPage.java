@@ -150,7 +150,11 @@ public final class RecordPage {
         Lost lost = product.choice().lost();
         return Value.of(claim.trials() == 0 ? "–" : switch (claim.objective()) {
             case RPO -> Words.count(lost.writes(), "write", "writes") + " lost"
-                    + (lost.writes() == 0 ? "" : ", up to " + Numbers.duration(lost.reach()) + " old");
+                    + (lost.writes() == 0 ? "" : ", up to " + Numbers.duration(lost.reach()) + " old")
+                    + (lost.coverage().unchecked() > 0
+                            ? ", " + Numbers.count(lost.coverage().unchecked()) + " unchecked"
+                            : "")
+                    + (lost.coverage().lowerBound() ? " (lower bound)" : "");
             default -> claim.observed().longest() == 0 ? "0 s" : Words.longest(claim.observed());
         });
     }

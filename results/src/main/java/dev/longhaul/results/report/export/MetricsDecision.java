@@ -20,7 +20,9 @@ final class MetricsDecision {
         gaps(node.putArray("gaps"), choice.gaps());
         gaps(node.putArray("returns"), choice.returns());
         ObjectNode after = node.putObject("lost").put("writes", choice.lost().writes())
-                .put("examined", choice.lost().examined()).put("reach", choice.lost().reach()).putObject("after");
+                .put("examined", choice.lost().examined()).put("reach", choice.lost().reach())
+                .put("lowerBound", choice.lost().coverage().lowerBound())
+                .put("unchecked", choice.lost().coverage().unchecked()).putObject("after");
         choice.lost().after().entrySet().stream().sorted(java.util.Map.Entry.comparingByKey())
                 .forEach(one -> after.put(one.getKey().name(), one.getValue()));
         ArrayNode withdrawn = node.putArray("withdrawn");

@@ -5,10 +5,12 @@ import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.ServiceFault;
 import dev.longhaul.results.measure.ServiceFault.Target;
 import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.record.TrialKind;
+import java.util.Comparator;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -16,8 +18,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ServiceText {
     /** Defines the figure of each target. */
-    public static final String DOWNTIME = "Write downtime is the longest wait for an acknowledged write during a "
-            + "fault, so it includes normal latency. Isolated clients are excluded.";
+    public static final String DOWNTIME = "Downtime is the longest outage during a fault. Isolated clients are "
+            + "excluded.";
 
     private ServiceText() {
     }
@@ -25,8 +27,23 @@ public final class ServiceText {
     /** Returns the answer in one line: every single point of failure, and the worst case. */
     public static String headline(ServiceFaults project) {
         return project.worst().map(worst -> Words.sentence(singlePoints(project)) + ". Worst case: " + worstCase(worst)
-                + unrecovered(project))
+                + readOutage(project) + unrecovered(project))
                 .orElse("No fault was measured, so single points of failure are unknown");
+    }
+
+    /** Names a read outage that the worst write downtime would hide. */
+    private static String readOutage(ServiceFaults project) {
+        long writes = project.worst().orElseThrow().writes().longest();
+        return project.faults().stream().max(Comparator.comparingLong(fault -> fault.reads().longest()))
+                .filter(fault -> fault.reads().longest() > 2 * writes)
+                .map(fault -> ". Read downtime: " + Words.longest(fault.reads()) + " after the " + fault(fault))
+                .orElse("");
+    }
+
+    /** Returns "reads 3 s" for one target and kind of fault, or nothing. */
+    public static String readDowntime(ServiceFaults project, Target target, TrialKind kind) {
+        Sample reads = ServiceFaults.pooled(project.of(target, kind), ServiceFault::reads);
+        return reads.isEmpty() ? "" : "reads " + ProbeText.downtime(reads);
     }
 
     /** No objective covers recovery, so a good verdict would otherwise hide this. */
@@ -65,8 +82,10 @@ public final class ServiceText {
     /** Returns "no writes for over 45 s after the kill of lb". */
     public static String worstCase(ServiceFault worst) {
         String where = worst.stoppedSome() ? " from " + Words.list(worst.stopped()) : "";
-        return (worst.stoppedWrites() ? "no writes" + where + " for " : "writes waited ")
-                + Words.longest(worst.writes())
+        String writes = worst.partial()
+                .map(failed -> Numbers.percent(failed.share()) + " of writes" + where + " failed for ")
+                .orElse(worst.stoppedWrites() ? "no writes" + where + " for " : "writes waited ");
+        return (worst.writes().longest() == 0 ? "no write downtime" : writes + Words.longest(worst.writes()))
                 + " after the " + fault(worst);
     }
 
@@ -88,7 +107,7 @@ public final class ServiceText {
     /** Returns the longest write downtime of one target and kind of fault, or why there is none. */
     public static String downtime(ServiceFaults project, Target target, TrialKind kind) {
         List<ServiceFault> trials = project.of(target, kind);
-        return ServiceFaults.worst(trials).map(worst -> Words.longest(worst.writes()))
+        return ServiceFaults.worst(trials).map(worst -> ProbeText.downtime(worst.writes()))
                 .orElse(!project.applies(target, kind) ? "–" : trials.isEmpty() ? "untested" : "inconclusive");
     }
 
@@ -104,14 +123,15 @@ public final class ServiceText {
     /** Returns the headline figures that a project's own tables do not show. */
     public static List<Figure> otherFigures(FigureSet figures) {
         return Figures.columns(List.of(figures), Figures.writeDowntime(TrialKind.KILL), Figures.SERVICE_RECOVERY,
-                Figures.WRITE_LATENCY, Figures.LOST_WRITES);
+                Figures.READ_DOWNTIME.get(0), Figures.WRITE_LATENCY, Figures.LOST_WRITES);
     }
 
     /** Returns "0 of 1,200", or "not checked" with the reason if it is known. */
     public static String lostWrites(FigureSet figures) {
         FigureSet.LostWrites writes = figures.lostWrites();
         if (writes.checked() > 0 || writes.lost() > 0) {
-            return Numbers.count(writes.lost()) + " of " + Numbers.count(writes.checked());
+            return Numbers.count(writes.lost()) + " of " + Numbers.count(writes.checked())
+                    + ProbeText.lossCaveat(figures);
         }
         return "not checked" + (localReads(figures) ? ", because reads are local" : "");
     }

@@ -68,7 +68,10 @@ final class CostTable {
     }
 
     private static String section(Figure figure) {
-        return SECTIONS.getOrDefault(figure, Figures.WRITE_DOWNTIME.contains(figure) ? "downtime" : "figures");
+        return SECTIONS.getOrDefault(figure,
+                Figures.WRITE_DOWNTIME.contains(figure) || Figures.READ_DOWNTIME.contains(figure)
+                        ? "downtime"
+                        : "figures");
     }
 
     private Value head(Figure figure) {
@@ -81,7 +84,7 @@ final class CostTable {
         }
         return RECOVERY.containsKey(figure)
                 ? head.note(RecoveryText.mark(facts.header())).note(sharedFault(figure))
-                : head.note(FigureText.scope(figure, facts.header()));
+                : head.note(Figures.READ_DOWNTIME.contains(figure) ? "" : FigureText.scope(figure, facts.header()));
     }
 
     private String sharedFault(Figure recovery) {
@@ -89,6 +92,16 @@ final class CostTable {
     }
 
     private Value cell(Figure figure, FigureSet row) {
+        if (figure == Figures.LOST_WRITES && !detailed && row.get(figure).measured()) {
+            // The safety checks below the table have the caveat.
+            return Value.of(FigureText.value(figure, row.get(figure))).note(FigureText.basis(figure, row.get(figure)))
+                    .figure(figure.key(), row.result().cell());
+        }
+        if (Figures.READ_DOWNTIME.contains(figure) && row.get(figure).measured()) {
+            // It comes from the same trials as the write downtime beside it, which has the details.
+            return Value.of(FigureText.value(figure, row.get(figure))).bar(figure.estimate(row.get(figure)).value())
+                    .figure(figure.key(), row.result().cell());
+        }
         if (figure == Figures.WRITE_LATENCY && withLatency(row) != row) {
             return FigureText.cell(figure, withLatency(row), detailed)
                     .note("with " + withLatency(row).result().cell().timeouts().text() + " timeouts");

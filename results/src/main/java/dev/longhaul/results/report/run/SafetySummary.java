@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The safety results on the first screen: the main checks, and each violation with the operation that exposed it. */
 final class SafetySummary {
@@ -35,10 +36,18 @@ final class SafetySummary {
                 default -> "";
             };
             if (check.examined() > 0 && (!property.isEmpty() || check.answer() != CheckResult.Answer.OK)) {
-                checks.add(check(check, property).link("safety"));
+                checks.add(check(check, property).link("safety")
+                        .note(check.name().equals(Safety.NOTHING_LOST) ? lossCaveat(facts) : ""));
             }
         }
         return checks;
+    }
+
+    private static String lossCaveat(Facts facts) {
+        return facts.analysis.cells().stream().map(one -> facts.figures(one.cell()))
+                .filter(figures -> !figures.lossCaveat().isEmpty())
+                .map(figures -> figures.lossCoverage().unchecked() > 0 ? "some unchecked" : figures.lossCaveat())
+                .distinct().collect(Collectors.joining(", "));
     }
 
     private static Value check(CheckResult check, String property) {

@@ -12,11 +12,13 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.ObjectiveText;
+import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import java.util.List;
+import java.util.Optional;
 
 /** The first screen of a run that executed schedules of faults: what happened, not which setting to choose. */
 final class ScenarioSummary {
@@ -40,15 +42,30 @@ final class ScenarioSummary {
         String safety = facts.analysis.safety().answer() == CheckResult.Answer.OK
                 ? "no safety violation"
                 : "safety undecided";
-        String downtime = shown.worst().map(region -> "Longest write downtime " + Words.longest(region.downtime())
-                + (shown.regions().size() > 1 ? ", in " + region.name() : "")).orElse("Write downtime not measured");
-        List<String> down = shown.regions().stream().filter(ScenarioFigures.Region::downAtEnd)
+        return downtime(shown) + unresumed(shown, true).or(() -> unresumed(shown, false)).orElse("") + "; " + safety
+                + (trials.size() > 1 ? " in " + trials.size() + " schedules" : "");
+    }
+
+    private static String downtime(ScenarioFigures shown) {
+        if (shown.longestDowntime() == 0) {
+            return shown.worst(true).or(() -> shown.worst(false)).isPresent() ? "No outage" : "Downtime not measured";
+        }
+        boolean writes = shown.downtime(true).longest() > 0;
+        ScenarioFigures.Region worst = shown.worst(writes).orElseThrow();
+        return "Longest " + (writes ? "write" : "read") + " downtime " + Words.longest(shown.downtime(writes))
+                + worst.requests(writes).partial().map(failed -> " (" + ProbeText.partial(failed) + ")").orElse("")
+                + (shown.regions().size() > 1 ? ", in " + worst.name() : "")
+                + (writes && shown.worst(false).isPresent()
+                        ? "; read downtime " + ProbeText.downtime(shown.downtime(false))
+                        : "");
+    }
+
+    private static Optional<String> unresumed(ScenarioFigures shown, boolean writes) {
+        List<String> down = shown.regions().stream().filter(region -> region.requests(writes).downAtEnd())
                 .map(ScenarioFigures.Region::name).toList();
-        String unresumed = down.isEmpty()
-                ? ""
-                : "; writes" + (down.size() < shown.regions().size() ? " in " + Words.list(down) : "")
-                        + " had not resumed by the end";
-        return downtime + unresumed + "; " + safety + (trials.size() > 1 ? " in " + trials.size() + " schedules" : "");
+        return down.stream().findAny().map(any -> (writes ? "; writes" : "; reads")
+                + (down.size() < shown.regions().size() ? " in " + Words.list(down) : "")
+                + " had not resumed by the end");
     }
 
     void addTo(Section top) {
@@ -58,6 +75,8 @@ final class ScenarioSummary {
             top.warning(Prose.of(
                     "Trial " + trial.trial() + (trial.valid() ? ": " + Words.outcome(trial.outcome()) : " is invalid")
                             + (trial.reason().isEmpty() ? "." : " (" + trial.reason() + ").")));
+        } else if (!trial.reason().isEmpty()) {
+            top.warning(Prose.of(Words.sentence(trial.reason()) + "."));
         }
         top.strip(facts.analysis.cells().stream().map(one -> Value.of(facts.status(one).label())
                 .status(facts.status(one)).link("verdicts")
@@ -82,28 +101,33 @@ final class ScenarioSummary {
     }
 
     private static Grid clients(ScenarioFigures trial) {
+        int columns = trial.regions().stream().anyMatch(region -> region.conflicts() > 0) ? 7 : 6;
         Grid grid = new Grid(List.of(Value.of("Client region"), Value.of("Write downtime").note("longest"),
-                Value.of("Write latency").note("median"), Value.of("Failed writes").note("refused or unanswered")))
-                .bars().compact();
+                Value.of("Read downtime").note("longest"), Value.of("Write latency").note("median"),
+                Value.of("Failed writes"), Value.of("Failed reads"), Value.of("Conflicts").note("correctly refused"))
+                .subList(0, columns)).bars().compact();
         for (ScenarioFigures.Region region : trial.regions()) {
             Sample latency = region.latency();
-            grid.row(List.of(Value.of(region.name()),
-                    downtime(region),
+            grid.row(List.of(Value.of(region.name()), downtime(region.writes()), downtime(region.reads()),
                     latency.isEmpty()
-                            ? Value.missing("No write succeeded")
+                            ? Value.missing("Not measured")
                             : Value.of(Words.middle(latency)).bar(latency.median().orElseThrow().value())
                                     .note("n = " + Numbers.count(latency.n())),
-                    Value.of(Numbers.count(region.failed()))));
+                    failed(region.writes()), failed(region.reads()), Value.of(Numbers.count(region.conflicts())))
+                    .subList(0, columns));
         }
         return grid;
     }
 
-    private static Value downtime(ScenarioFigures.Region region) {
-        if (region.downtime().isEmpty()) {
-            return Value.missing("Not measured");
-        }
-        Value longest = Value.of(Words.longest(region.downtime())).bar(region.downtime().longest());
-        return region.downAtEnd() ? longest.note("not resumed by the end") : longest;
+    private static Value failed(ScenarioFigures.Requests requests) {
+        return Value.of(Numbers.count(requests.failed().hits())).note("of " + Numbers.count(requests.failed().n()));
+    }
+
+    private static Value downtime(ScenarioFigures.Requests requests) {
+        return requests.downtime().isEmpty()
+                ? Value.missing("Not measured")
+                : Value.of(ProbeText.downtime(requests.downtime())).bar(requests.downtime().longest())
+                        .note(ProbeText.note(requests));
     }
 
     /** Returns the outcomes of all schedules, one row for each configuration. */

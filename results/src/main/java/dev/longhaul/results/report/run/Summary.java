@@ -131,7 +131,7 @@ final class Summary {
         }
         if (shown.stream().anyMatch(result -> result.twin().filter(Twin::disagrees).isPresent())) {
             legend.text(" ").figure("The simulation disagrees", "simulation")
-                    .text(" with the real trials of some settings. Those settings are judged by real trials only.");
+                    .text(" with some settings’ real trials, which prevail.");
         }
         if (shown.stream().anyMatch(result -> result.quiet().excused())) {
             legend.text(" Elections caused by ").figure("host stalls", "elections").text(" are not counted.");

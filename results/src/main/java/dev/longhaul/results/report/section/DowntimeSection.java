@@ -87,6 +87,8 @@ record DowntimeSection(Configurations run) {
         Interruptions all = run.figures(one).interruptions();
         all.worst(fault, true).filter(any -> one.leaderless()).ifPresent(worst -> value
                 .note("· " + failed(worst.nodes()) + (all.tried(fault) > 1 ? ", worst of " + all.tried(fault) : "")));
+        Sample reads = run.figures(one).readDowntime(fault);
+        value.note(reads.isEmpty() ? "" : "· reads " + Words.middle(reads));
         return measured(one, fault)
                 ? value.figure("write-downtime-" + fault.name().toLowerCase(Locale.ROOT), one.cell())
                 : value;

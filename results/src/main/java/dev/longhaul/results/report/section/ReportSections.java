@@ -2,6 +2,7 @@ package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
+import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.recovery.RecoverySection;
 import dev.longhaul.results.report.size.DataSizeSection;
@@ -21,12 +22,17 @@ public final class ReportSections {
         Configurations run = new Configurations(facts, false);
         new FailoverSection(run).write(page.section("failover", "Failover"));
         new DowntimeSection(run).write(page.section("downtime", "Write downtime"));
+        if (!facts.analysis.run().probes().isEmpty()) {
+            new ProbesSection(all).write(page.section("probes", "Probes"));
+        }
         new RecoverySection(facts).write(page.section("recovery", "Recovery"));
         new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
         new LatencySection(run).write(page.section("latency", "Write latency"));
         new ElectionsSection(run).write(page.section("elections", "Elections"));
         new SplitBrainSection(run).write(page.section("split-brain", "Split-brain"));
-        new SafetySection(all, false).write(page.section("safety", "Safety"));
+        Section safety = page.section("safety", "Safety");
+        new SafetySection(all, false).write(safety);
+        safety.note(facts.analysis.run().probes().isEmpty() ? ProbeText.limits(facts) : "");
         new SimulationSection(run).write(page.section("simulation", "Simulation"));
         Section method = page.section("method", "Method");
         new FigureList(all).write(method.details("figures", "All figures"));

@@ -16,6 +16,7 @@ import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
 import dev.longhaul.results.report.page.Grid;
+import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.ServiceText;
@@ -90,11 +91,16 @@ public final class ServiceSummary {
         }
         return ServiceFaults.worst(trials).map(worst -> Value.of(text).link("faults")
                 .status(worst.stoppedWrites() ? Status.FAIL : worst.conclusive() ? null : Status.UNKNOWN)
-                .note(String.join(", ", notes(worst, trials)))).orElseGet(() -> Value.missing(text));
+                .note(String.join(", ", notes(worst, trials, ServiceText.readDowntime(project, target, kind)))))
+                .orElseGet(() -> Value.missing(text));
     }
 
-    private static List<String> notes(ServiceFault worst, List<ServiceFault> trials) {
+    private static List<String> notes(ServiceFault worst, List<ServiceFault> trials, String reads) {
         List<String> notes = new ArrayList<>();
+        worst.partial().map(ProbeText::partial).ifPresent(notes::add);
+        if (!reads.isEmpty()) {
+            notes.add(reads);
+        }
         if (worst.stoppedSome()) {
             notes.add("clients in " + Words.list(worst.stopped()));
         }
@@ -130,7 +136,7 @@ public final class ServiceSummary {
         Proportion stale = figures.staleReads();
         List<Value> all = new ArrayList<>(List.of(
                 Value.of("Lost writes: " + ServiceText.lostWrites(figures)).link("safety")
-                        .status(status(lost.lost(), lost.checked())),
+                        .status(status(lost.lost(), figures.lossCoverage().unchecked() > 0 ? 0 : lost.checked())),
                 Value.of("Stale reads: " + ServiceText.staleReads(figures)).link("safety")
                         .status(project.localReads() ? null : status(stale.hits(), stale.n()))));
         for (Figure figure : ServiceText.otherFigures(figures)) {

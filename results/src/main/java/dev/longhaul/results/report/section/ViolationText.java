@@ -1,11 +1,13 @@
 package dev.longhaul.results.report.section;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.check.ProbeWrites;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.summary.ViolationGroup;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.report.page.Words;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,6 +24,9 @@ public final class ViolationText {
     /** Returns "‼ 26 acknowledged writes to key stock (v21 to v46) were lost: a read at 17.3 s returned v20." */
     public static String describe(ViolationGroup group, boolean withTime) {
         List<Violation> all = group.violations();
+        if (ProbeWrites.isLost(all.get(0))) {
+            return Status.UNSAFE.symbol() + " " + lostProbes(all);
+        }
         String when = withTime ? " at " + seconds(group.exposedAt()) + " s" : "";
         Optional<Operation> read = group.witness().filter(operation -> !operation.writes());
         if (group.kind() == Violation.Kind.LOST_WRITE && read.isPresent()) {
@@ -33,6 +38,18 @@ public final class ViolationText {
         }
         return Status.UNSAFE.symbol() + " " + name(group.kind()) + when + ": " + all.get(0).detail()
                 + (all.size() == 1 ? "." : " (and " + Numbers.count(all.size() - 1) + " more).");
+    }
+
+    /** Returns "56 acknowledged probe writes were lost. They span 4.1 s, from key ab-probe-0-7 at 12.300 s." */
+    public static String lostProbes(List<Violation> lost) {
+        List<Operation> writes = lost.stream().map(violation -> violation.evidence().get(0))
+                .sorted(Comparator.comparingLong(Operation::end)).toList();
+        String first = "key " + writes.get(0).key() + " at " + seconds(writes.get(0).end()) + " s.";
+        return writes.size() == 1
+                ? "1 acknowledged probe write was lost: " + first
+                : Numbers.count(writes.size()) + " acknowledged probe writes were lost. They span "
+                        + Numbers.duration(writes.get(writes.size() - 1).end() - writes.get(0).end()) + ", from "
+                        + first;
     }
 
     /** Returns a kind of violation in a few words. */

@@ -1,0 +1,146 @@
+package dev.longhaul.chaos.workload;
+
+import dev.longhaul.results.record.Probe;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apiguardian.api.API;
+
+/**
+ * The probes of one cluster: requests at a fixed rate from every client region, which measure downtime and lost writes
+ * whatever the workload does. One thread calls the methods, and the requests run on a thread of their own.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Probes {
+    /** Keeps a long run from filling the system. Further probes overwrite a few keys. */
+    public static final int MAX_KEYS = 50_000;
+    /** The end of a probe that has no answer yet. */
+    public static final long OPEN = Long.MAX_VALUE;
+
+    private final Supplier<LoadSite> sites;
+    private final Supplier<Transport.Maker> transports;
+    private final Executor thread;
+    private final Consumer<Probe> sink;
+    private final ProbeKeys keys;
+    private final List<ProbeClient> clients = new ArrayList<>();
+    private final List<ProbeSeries> series = new CopyOnWriteArrayList<>();
+    private LoadSite site;
+    private Plan plan;
+
+    /**
+     * What each region sends.
+     *
+     * @param rate writes per second, and as many reads
+     * @param timeout in nanoseconds
+     * @param writes false for reads only
+     */
+    public record Plan(double rate, long timeout, boolean writes) {
+        /** Returns the nanoseconds between two writes of a region. */
+        public long interval() {
+            return Math.round(1e9 / rate);
+        }
+
+        /** Returns the concurrency of each region's read-back. Systems with costly requests have a low rate. */
+        int readers() {
+            return (int) Math.min(32, Math.max(4, rate * rate));
+        }
+    }
+
+    /**
+     * Creates idle probes.
+     *
+     * @param transports asked again for each trial, because a system's credentials can change
+     * @param thread the thread on which those transports run
+     */
+    public Probes(Supplier<LoadSite> sites, Supplier<Transport.Maker> transports, Executor thread, String keyPrefix,
+            Consumer<Probe> sink) {
+        this.sites = sites;
+        this.transports = transports;
+        this.thread = thread;
+        this.sink = sink;
+        keys = new ProbeKeys(keyPrefix);
+    }
+
+    /** Starts probing. The regions take turns within each interval. */
+    public void start(Plan wanted) {
+        plan = wanted;
+        connect();
+        thread.execute(() -> clients.forEach(client -> {
+            ProbeSeries next = new ProbeSeries(client, site, wanted, keys, sink);
+            next.start(wanted.interval() * series.size() / clients.size());
+            series.add(next);
+        }));
+    }
+
+    private void connect() {
+        close();
+        site = sites.get();
+        Transport.Maker maker = transports.get();
+        List<ProbeClient> connected = IntStream.range(0, site.clients().size())
+                .mapToObj(number -> new ProbeClient(number, site, maker, plan)).toList();
+        thread.execute(() -> {
+            clients.addAll(connected);
+            clients.forEach(ProbeClient::start);
+        });
+    }
+
+    /** Returns the regions with a successful write that was due since a time, or a read if the probes only read. */
+    public Set<String> servedSince(long time) {
+        return series.stream().filter(region -> region.lastServed() >= time).map(ProbeSeries::region)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the latest probes that were due since a time. One without an answer has failed at {@link #OPEN}. */
+    public List<Probe> since(long time) {
+        return series.stream().flatMap(region -> region.since(time).stream()).toList();
+    }
+
+    /**
+     * Stops probing, reads the new writes and a sample of the older ones back, and disconnects.
+     *
+     * @param patience the nanoseconds without progress after which the read-back gives up
+     */
+    public CompletableFuture<Void> finish(long patience) {
+        return CompletableFuture.supplyAsync(this::drain, thread).thenCompose(Function.identity())
+                .thenComposeAsync(drained -> readBack(keys.newAndSample(), patience), thread);
+    }
+
+    private CompletableFuture<Void> drain() {
+        return CompletableFuture.allOf(series.stream().map(region -> {
+            CompletableFuture<Void> drained = new CompletableFuture<>();
+            region.stop(() -> drained.complete(null));
+            return drained;
+        }).toArray(CompletableFuture[]::new));
+    }
+
+    /** Reads every write back for the last time, with the patience of {@link #finish}. */
+    public CompletableFuture<Void> readAllBack(long patience) {
+        if (plan == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        connect();
+        return CompletableFuture.supplyAsync(() -> readBack(keys.all(), patience).thenRun(keys::forget), thread)
+                .thenCompose(Function.identity());
+    }
+
+    private CompletableFuture<Void> readBack(List<String> wanted, long patience) {
+        return new ReadBack(List.copyOf(clients), site, plan, keys, sink).start(wanted, patience).thenRun(this::close);
+    }
+
+    /** Disconnects. Open requests leave no record. */
+    public void close() {
+        thread.execute(() -> {
+            clients.forEach(ProbeClient::close);
+            clients.clear();
+            series.clear();
+        });
+    }
+}

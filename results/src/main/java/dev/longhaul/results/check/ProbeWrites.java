@@ -1,0 +1,149 @@
+package dev.longhaul.results.check;
+
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Probe.Result;
+import dev.longhaul.results.record.RunLine;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apiguardian.api.API;
+
+/**
+ * What became of each acknowledged probe write. Its key is written only once, so the latest read-back decides. A lost
+ * write counts for the trial that lost it, which can be later than the one that wrote it.
+ */
+@API(status = API.Status.INTERNAL)
+public final class ProbeWrites {
+    private final Map<List<String>, Tally> trials = new HashMap<>();
+    private final List<Write> writes;
+    private final List<FaultRecord> faults;
+
+    /** The probe writes of one trial. */
+    public static final class Tally {
+        private long written;
+        private long unchecked;
+        private long lost;
+        private boolean lagged;
+        private boolean capped;
+        private boolean lostOldest;
+
+        public long written() {
+            return written;
+        }
+
+        public long unchecked() {
+            return unchecked;
+        }
+
+        /** Returns whether probes that can show a loss ran for the whole trial. */
+        public boolean complete() {
+            return written > 0 && !capped;
+        }
+
+        /** Returns whether the trial lost its first write, so that the loss may reach further back than it shows. */
+        public boolean lostOldest() {
+            return lostOldest;
+        }
+
+        long lost() {
+            return lost;
+        }
+
+        /** Returns whether reads were seen to lag behind writes. */
+        boolean lagged() {
+            return lagged;
+        }
+    }
+
+    private static final class Write {
+        private final Probe probe;
+        private Probe lastFound;
+        /** The first read-back that missed the key since it was last found. */
+        private Probe missed;
+
+        Write(Probe probe) {
+            this.probe = probe;
+        }
+    }
+
+    public ProbeWrites(List<Probe> probes, List<FaultRecord> faults) {
+        this.faults = faults;
+        Map<List<String>, Write> byKey = new LinkedHashMap<>();
+        probes.stream().filter(probe -> probe.kind() != Probe.Kind.READ).sorted(Comparator.comparingLong(Probe::end))
+                .forEach(probe -> accept(probe, byKey));
+        writes = List.copyOf(byKey.values());
+        for (Write write : writes) {
+            Tally own = tally(write.probe.cluster(), write.probe.trial());
+            if (write.missed != null) {
+                Tally loser = tally(write.probe.cluster(), losingTrial(write));
+                loser.lost++;
+                loser.lostOldest |= own.written == 0;
+            } else if (write.lastFound == null) {
+                own.unchecked++;
+            }
+            own.written++;
+        }
+    }
+
+    private void accept(Probe probe, Map<List<String>, Write> byKey) {
+        List<String> key = List.of(probe.cluster(), probe.key());
+        Write write = byKey.get(key);
+        if (probe.kind() == Probe.Kind.OVERWRITE) {
+            tally(probe.cluster(), probe.trial()).capped = true;
+        } else if (probe.kind() == Probe.Kind.WRITE && probe.result() == Result.OK) {
+            byKey.put(key, new Write(probe));
+        } else if (write != null && probe.result() == Result.MISSING) {
+            write.missed = write.missed == null ? probe : write.missed;
+        } else if (write != null) {
+            tally(probe.cluster(), write.probe.trial()).lagged |= probe.result() == Result.LAGGED
+                    || write.missed != null;
+            write.lastFound = probe;
+            write.missed = null;
+        }
+    }
+
+    /** If only the cluster's last read-back shows a loss, the earliest fault that can have caused it gets the blame. */
+    private String losingTrial(Write write) {
+        if (write.lastFound != null && !write.missed.trial().isEmpty()) {
+            return write.missed.trial();
+        }
+        Probe present = write.lastFound == null ? write.probe : write.lastFound;
+        return faults.stream().filter(fault -> fault.cluster().equals(present.cluster()))
+                .filter(fault -> fault.inEffect() > present.end() && fault.inEffect() < write.missed.t()
+                        || write.lastFound == null && fault.trial().equals(present.trial()))
+                .min(Comparator.comparingLong(FaultRecord::inEffect)).map(FaultRecord::trial)
+                .orElse(write.probe.trial());
+    }
+
+    private Tally tally(String cluster, String trial) {
+        return trials.computeIfAbsent(List.of(cluster, trial), name -> new Tally());
+    }
+
+    /** Returns the tally of the trial that a line belongs to. */
+    public Tally of(RunLine line) {
+        return tally(line.cluster(), line.trial());
+    }
+
+    /** Returns whether a violation is the loss of a probe write. */
+    public static boolean isLost(Violation violation) {
+        return violation.kind() == Violation.Kind.LOST_WRITE && !violation.evidence().isEmpty()
+                && violation.evidence().get(0).process() == Probe.PROCESS;
+    }
+
+    void addTo(CheckTally check) {
+        for (Write write : writes) {
+            Probe probe = write.probe;
+            if (write.missed == null) {
+                check.examined(probe, 1, write.lastFound == null ? 1 : 0);
+            } else {
+                check.examinedViolation(new Violation(probe.t(), probe.end(), probe.cluster(), losingTrial(write),
+                        Violation.Kind.LOST_WRITE, "the only write of key " + probe.key()
+                                + " was acknowledged, but later reads did not find its value",
+                        List.of(probe.request(), write.missed.request())));
+            }
+        }
+    }
+}

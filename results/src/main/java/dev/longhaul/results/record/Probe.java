@@ -1,0 +1,61 @@
+package dev.longhaul.results.record;
+
+import org.apiguardian.api.API;
+
+/**
+ * One request that Longhaul sends to measure the service, independently of the workload. A probe writes its key as the
+ * value. Times are nanoseconds since the run's origin.
+ *
+ * @param t when the request was due
+ * @param client the client's region
+ * @param newConnection whether the request had to open a connection
+ * @param node the node that was asked last; -1 if the client found none to ask
+ */
+@API(status = API.Status.INTERNAL)
+public record Probe(long t, String cluster, String trial, String client, Kind kind, String key, boolean newConnection,
+        Result result, long end, int node) implements RunLine {
+    /** The process of every {@link #request()}. No client of a workload has it. */
+    public static final int PROCESS = -1;
+
+    /** What the request is for. */
+    public enum Kind {
+        /** The only write of its key. */
+        WRITE,
+        /** A write after the cluster has received its limit of keys. It is not read back. */
+        OVERWRITE,
+        /** Succeeds whether or not the key exists. */
+        READ,
+        /** Verifies an acknowledged {@link #WRITE}. Only conclusive answers are recorded. */
+        READ_BACK
+    }
+
+    /** How it ended. */
+    public enum Result {
+        /** The system answered. A read-back found the value. */
+        OK,
+        /** An error, a timeout, or no node to ask. */
+        FAILED,
+        /** Not sent, because Longhaul's client could not keep up. */
+        SKIPPED,
+        /** A read-back missed the value at first, and found it later. */
+        LAGGED,
+        /** A read-back did not find the value, although reads had converged. */
+        MISSING
+    }
+
+    public boolean writes() {
+        return kind == Kind.WRITE || kind == Kind.OVERWRITE;
+    }
+
+    /** Returns whether this probe shows if the service was available. */
+    public boolean measuresService() {
+        return kind != Kind.READ_BACK && result != Result.SKIPPED;
+    }
+
+    /** Returns this probe in the form that measurements and violations share with the workload's requests. */
+    public Operation request() {
+        return new Operation(t, cluster, trial, client, PROCESS, writes() ? "put" : "get", key, writes() ? key : "",
+                result == Result.FAILED ? Operation.Outcome.UNKNOWN : Operation.Outcome.OK, t, end, node, 0, 0,
+                RunEvent.NO_LEADER);
+    }
+}

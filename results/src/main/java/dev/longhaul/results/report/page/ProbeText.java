@@ -1,0 +1,78 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.PartialOutage;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.TrialCause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** The words for downtime, its resolution and the limits of the lost-write count, for pages and the console. */
+@API(status = API.Status.INTERNAL)
+public final class ProbeText {
+    private ProbeText() {
+    }
+
+    /** Returns the longest downtime, or "none". */
+    public static String downtime(Sample times) {
+        return times.longest() == 0 ? "none" : Words.longest(times);
+    }
+
+    /** Returns "50% failed". */
+    public static String partial(Proportion failed) {
+        return Numbers.percent(failed.share()) + " failed";
+    }
+
+    /** Returns what a scenario's downtime alone does not say, or nothing. */
+    public static String note(ScenarioFigures.Requests requests) {
+        return Stream.concat(requests.partial().map(ProbeText::partial).stream(),
+                Stream.of("not resumed by the end").filter(text -> requests.downAtEnd()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns " (lower bound)", " (12 unchecked)" or nothing. */
+    public static String lossCaveat(FigureSet figures) {
+        return figures.lossCaveat().isEmpty() ? "" : " (" + figures.lossCaveat() + ")";
+    }
+
+    /** Returns sentences about what the run could and could not detect. */
+    public static String limits(Facts facts) {
+        List<FigureSet> all = facts.analysis.cells().stream().map(one -> facts.figures(one.cell())).toList();
+        long interval = all.stream().mapToLong(FigureSet::probeInterval).max().orElse(0);
+        long unchecked = all.stream().mapToLong(figures -> figures.lossCoverage().unchecked()).sum();
+        long skipped = facts.analysis.run().probes().stream().filter(probe -> probe.result() == Probe.Result.SKIPPED)
+                .count();
+        long limited = facts.analysis.run().trials().stream().filter(one -> one.cause() == TrialCause.CLIENT_LIMITED)
+                .count();
+        List<String> sentences = new ArrayList<>();
+        if (interval > 0) {
+            sentences.add("Probes measure downtime with a resolution of " + Numbers.duration(interval)
+                    + ". They detect an outage of a tenth of the keys if it lasts "
+                    + Numbers.duration(PartialOutage.PROBES_TO_DETECT * interval) + ".");
+        }
+        if (skipped > 0) {
+            sentences.add("Longhaul could not keep up, and skipped " + Words.count(skipped, "probe", "probes") + ".");
+        }
+        if (limited > 0) {
+            sentences.add("In " + Words.count(limited, "trial", "trials") + ", Longhaul's client could not keep up with"
+                    + " the workload, so the workload's latencies and failures include its own queue.");
+        }
+        if (unchecked > 0) {
+            sentences.add(Words.count(unchecked, "acknowledged write", "acknowledged writes")
+                    + " could not be read back, and may be lost.");
+        }
+        if (all.stream()
+                .anyMatch(figures -> figures.lossCoverage().lowerBound() && figures.lostWrites().checked() > 0)) {
+            sentences.add("Lost writes are a lower bound: in trials without write-once probes, a later write to the"
+                    + " same key hides a loss.");
+        }
+        return String.join(" ", sentences);
+    }
+}
