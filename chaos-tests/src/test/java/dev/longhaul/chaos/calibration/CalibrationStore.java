@@ -1,0 +1,142 @@
+package dev.longhaul.chaos.calibration;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A key-value store with a planted behavior, which logs what really happened in the format of {@link Truth}. It uses
+ * only the JDK, so that a mistake in Longhaul's measurements cannot also be in the answer.
+ */
+final class CalibrationStore {
+    private static final long OPEN = Long.MAX_VALUE;
+
+    /** One write. Version 0 means that the key is absent. */
+    record Entry(String key, String value, long version, long time) {}
+
+    private record Window(long from, long to) {}
+
+    private final Plant plant;
+    private final LongSupplier clock;
+    private final Consumer<String> log;
+    /** The writes of each key, newest first. */
+    private final Map<String, Deque<Entry>> data = new HashMap<>();
+    private final List<Window> outages = new ArrayList<>();
+    private long version;
+    private long faultAt = Long.MIN_VALUE;
+    private long staleUntil = Long.MIN_VALUE;
+
+    CalibrationStore(Plant plant, LongSupplier clock, Consumer<String> log) {
+        this.plant = plant;
+        this.clock = clock;
+        this.log = log;
+    }
+
+    /** Starts the planted behavior. */
+    synchronized void fault() {
+        long previous = faultAt;
+        faultAt = clock.getAsLong();
+        log.accept("fault " + faultAt);
+        switch (plant.behavior()) {
+            case DOWN, READS_DOWN, NEW_CONNECTIONS_DOWN, SOME_KEYS_DOWN -> outage(faultAt, plant.length());
+            case DOWN_TWICE -> {
+                outage(faultAt, Plant.SECOND);
+                outage(faultAt + Plant.SECOND + plant.pause(), plant.length());
+            }
+            case SHARD_DOWN -> outages.add(new Window(faultAt, OPEN));
+            case DROPS_LAST_WRITES -> drop(write -> write.version > version - plant.writes());
+            case LOSES_OLD_DATA -> drop(write -> latest(write.key).time < previous);
+            case STALE_READS -> staleUntil = faultAt + plant.length();
+            default -> {
+                // The other behaviors do not start with a fault.
+            }
+        }
+    }
+
+    synchronized void heal() {
+        staleUntil = Long.MIN_VALUE;
+        if (outages.removeIf(window -> window.to == OPEN)) {
+            outage(faultAt, clock.getAsLong() - faultAt);
+        }
+    }
+
+    /** A new leader has been elected. Returns for how many nanoseconds the old one still claims to lead. */
+    synchronized long succession() {
+        boolean lingers = plant.behavior() == Behavior.STALE_LEADER || plant.behavior() == Behavior.TWO_LEADERS;
+        long overlap = lingers ? plant.length() : 0;
+        log.accept((plant.behavior() == Behavior.TWO_LEADERS ? "same-term " : "stale-leader ") + overlap);
+        return overlap;
+    }
+
+    private void outage(long from, long length) {
+        outages.add(new Window(from, from + length));
+        log.accept("reads-down " + from + " " + length);
+        if (plant.behavior() != Behavior.READS_DOWN) {
+            log.accept("writes-down " + from + " " + length);
+        }
+    }
+
+    private void drop(Predicate<Entry> lost) {
+        for (Entry write : data.values().stream().flatMap(Deque::stream).filter(lost).toList()) {
+            data.get(write.key).remove(write);
+            log.accept("dropped " + write.version + " " + write.key);
+        }
+    }
+
+    /** Whether such a request fails now. */
+    synchronized boolean fails(String key, boolean write, boolean newConnection) {
+        long now = clock.getAsLong();
+        return outages.stream().anyMatch(window -> window.from <= now && now < window.to) && switch (plant.behavior()) {
+            case READS_DOWN -> !write;
+            case NEW_CONNECTIONS_DOWN -> newConnection;
+            case SOME_KEYS_DOWN -> slot(key) == 0;
+            case SHARD_DOWN -> slot(key) < 5;
+            default -> true;
+        };
+    }
+
+    private static int slot(String key) {
+        return new SplittableRandom(key.hashCode()).nextInt(10);
+    }
+
+    synchronized Entry write(String key, String value) {
+        Entry write = new Entry(key, value, ++version, clock.getAsLong());
+        data.computeIfAbsent(key, first -> new ArrayDeque<>()).push(write);
+        return write;
+    }
+
+    /** The response to this write has been delivered. */
+    synchronized void acknowledged(Entry write) {
+        log.accept("acknowledged " + write.version + " " + write.key);
+    }
+
+    synchronized Entry read(String key) {
+        long now = clock.getAsLong();
+        if (now >= staleUntil) {
+            return latest(key);
+        }
+        writes(key).mapToLong(Entry::time).filter(time -> time > faultAt).min()
+                .ifPresent(missed -> log.accept("stale " + (now - missed) + " " + key));
+        return asOf(key, faultAt);
+    }
+
+    synchronized Entry latest(String key) {
+        return asOf(key, OPEN);
+    }
+
+    private Entry asOf(String key, long time) {
+        return writes(key).filter(write -> write.time <= time).findFirst().orElse(new Entry(key, "", 0, 0));
+    }
+
+    private Stream<Entry> writes(String key) {
+        return data.containsKey(key) ? data.get(key).stream() : Stream.empty();
+    }
+}

@@ -1,0 +1,159 @@
+package dev.longhaul.chaos.calibration;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.Clients;
+import dev.longhaul.chaos.scenario.ProbeWatch;
+import dev.longhaul.chaos.scenario.Traits;
+import dev.longhaul.chaos.scenario.Trial;
+import dev.longhaul.chaos.scenario.TrialResult;
+import dev.longhaul.chaos.scenario.Trials;
+import dev.longhaul.chaos.scenario.WorldRecords;
+import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TrialKind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One calibration case in virtual time.
+ *
+ * @param scheduled whether a schedule injects the fault, instead of a fault trial
+ */
+record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKind fault, boolean scheduled,
+        Workload.Kind workload, double rate) {
+    private static final long SECOND = Plant.SECOND;
+    private static final Timeouts TIMEOUTS = new Timeouts(SECOND, 2 * SECOND, SECOND / 10);
+    /** A Compose project's shortest fault. With this and the timeouts, the time limit of a fault is about 20 s. */
+    private static final long FAILOVER = 7 * SECOND;
+    private static final Map<String, World> WORLDS = new ConcurrentHashMap<>();
+
+    /** How clients choose a node. */
+    enum Style {
+        LEADER,
+        NEAREST,
+        NEAREST_LEADERLESS,
+        ENDPOINTS;
+
+        boolean leaderless() {
+            return this == NEAREST_LEADERLESS || this == ENDPOINTS;
+        }
+    }
+
+    /** Consecutive seeds take the behaviors in turn. */
+    static VirtualCase draw(long seed) {
+        RandomGenerator random = new Streams(seed).named("case").generator();
+        Behavior behavior = Behavior.values()[Math.floorMod(seed, Behavior.values().length)];
+        boolean leaders = behavior == Behavior.STALE_LEADER || behavior == Behavior.TWO_LEADERS;
+        Style style = pick(random, leaders ? List.of(Style.LEADER, Style.NEAREST) : List.of(Style.values()));
+        boolean scheduled = !leaders && random.nextInt(3) == 0;
+        String topology = pick(random, List.of("single-zone", "three-az", "us-eu-ap", "global-5"));
+        List<TrialKind> faults = List.of(TrialKind.CUT_OFF, TrialKind.KILL, TrialKind.REGION_LOSS);
+        TrialKind fault = faults.get(random.nextInt(leaders ? 1 : topology.equals("single-zone") ? 2 : 3));
+        long length = switch (behavior) {
+            case HEALTHY, DROPS_LAST_WRITES, LOSES_OLD_DATA -> 0;
+            case FIXED_LATENCY -> random.nextLong(20, 900);
+            case STALE_LEADER, TWO_LEADERS -> random.nextLong(100, 3000);
+            case SOME_KEYS_DOWN, SHARD_DOWN -> random.nextLong(8000, 13_000);
+            default -> random.nextLong(1000, 7000);
+        };
+        // A second outage must start while the trial still has a reason to watch.
+        long pause = behavior == Behavior.DOWN_TWICE
+                ? random.nextLong(300, scheduled ? 9000 : style == Style.ENDPOINTS ? 5500 : 1000)
+                : 0;
+        Plant plant = new Plant(behavior, pick(random, List.of(Plant.Symptom.values())), length * Plant.MILLISECOND,
+                pause * Plant.MILLISECOND, 1 << random.nextInt(8));
+        // The highest rate exhausts the connection pool of a slow store's client.
+        double rate = pick(random, List.of(0.5, 2.0, 5.0, behavior == Behavior.FIXED_LATENCY ? 120.0 : 20.0));
+        // A read that finds a lock free does not say which release it saw, so its staleness cannot be counted.
+        Workload.Kind workload = pick(random, Stream.of(Workload.Kind.values())
+                .filter(kind -> kind != Workload.Kind.LOCK || behavior != Behavior.STALE_READS).toList());
+        return new VirtualCase(seed, plant, style, topology, fault, scheduled, workload, rate);
+    }
+
+    private static <T> T pick(RandomGenerator random, List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    World world() {
+        return WORLDS.computeIfAbsent(topology, World::load);
+    }
+
+    /** Runs the trials on one cluster, stores them in a new run directory, and compares that run with the truth. */
+    Comparison run(Path directory, double probeRate) throws IOException {
+        TrialKind kind = scheduled ? TrialKind.SCHEDULE : fault;
+        int count = plant.behavior() == Behavior.LOSES_OLD_DATA ? 3 : 1;
+        Cell cell = new Cell(world().name(), "calibration", TIMEOUTS, "all");
+        // Hundreds of concurrent requests on a few keys would keep the linearizability checker busy.
+        Workload load = Workload.of(workload, rate, "").onKeys(rate > 20 ? 300 : rate > 5 ? 30 : 4);
+        Trials trials = new Trials(TIMEOUTS, world(), Clients.WORKING, load,
+                new Traits(false, false, false, false, true, false, style.leaderless(),
+                        style == Style.ENDPOINTS ? FAILOVER : 0))
+                .withProbes(probeRate);
+        List<String> log = new ArrayList<>();
+        try (RunWriter writer = new RunWriter(directory, header(cell, Map.of(kind, count)));
+                Cluster cluster = new VirtualCluster(this, writer::accept, log::add)) {
+            for (int index = 0; index < count; index++) {
+                String name = "t" + (index + 1);
+                Trial trial = scheduled ? trials.schedule(schedule(), name) : trials.fault(fault, name, index);
+                cluster.trial(name);
+                TrialResult result = trial.run(cluster, new Streams(seed).named(name));
+                cluster.trial("");
+                result.faults(cluster, name).forEach(writer::accept);
+                writer.accept(result.record(cluster, name, cell, kind, List.of(), seed, trials.cap(kind)));
+            }
+            ProbeWatch.readAllBack(cluster);
+        }
+        // The slowest request opens a connection to the most distant node.
+        long latency = plant.latency()
+                + 2 * world().clientLinks().stream().mapToLong(world()::roundTrip).max().orElseThrow();
+        return new Comparison(plant.behavior(), new Truth(log),
+                new Reported(Analysis.of(RunReader.read(directory)), kind, latency));
+    }
+
+    private Schedule schedule() {
+        Fault injected = switch (fault) {
+            case KILL -> new Fault.Kill(Target.LEADER);
+            case CUT_OFF -> new Fault.CutOff(Target.LEADER);
+            default -> new Fault.RegionLoss(Target.LEADER);
+        };
+        long lasts = plant.pause() + plant.length() + 2 * SECOND;
+        return new Schedule("planted", "One fault", lasts + 4 * SECOND,
+                List.of(Schedule.Step.at(SECOND, injected, lasts)), Optional.empty());
+    }
+
+    private RunHeader header(Cell cell, Map<TrialKind, Integer> planned) {
+        SystemRecord system = new SystemRecord(cell.system(), "Calibration store", "1", "", "", "", TIMEOUTS, false,
+                FollowerTimer.RESET, Map.of(), style.leaderless());
+        if (style == Style.ENDPOINTS) {
+            system = system.withServices(IntStream.range(0, world().nodes().size()).mapToObj(id -> "s" + id).toList());
+        }
+        return new RunHeader(RunHeader.FORMAT, "case-" + seed, Instant.EPOCH.toString(), "", seed, Backend.PROCESSES,
+                "",
+                Map.of(), List.of(WorldRecords.of(world())), List.of(system),
+                List.of(new RunHeader.PlannedCell(cell, planned, List.of())), Map.of(Goals.RTO, 4 * SECOND), Map.of(),
+                Map.of(), "complete", 0, 0, 0);
+    }
+}

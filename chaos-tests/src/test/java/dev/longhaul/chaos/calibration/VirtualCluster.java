@@ -1,0 +1,263 @@
+package dev.longhaul.chaos.calibration;
+
+import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.Calibration;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.RunSink;
+import dev.longhaul.chaos.cluster.aim.Roles;
+import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.workload.ClientGroup;
+import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.chaos.workload.LoadSite;
+import dev.longhaul.chaos.workload.Probes;
+import dev.longhaul.chaos.workload.Transport;
+import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Role;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialRecord;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * A cluster in virtual time whose nodes all serve one {@link CalibrationStore}. A fault starts the planted behavior,
+ * replaces the leader and isolates the clients of a region that is cut off. The failed node's address keeps serving, as
+ * a load balancer would, so the other clients see no outage that is not in the store's log.
+ */
+final class VirtualCluster implements Cluster {
+    private static final long ELECTION = 10 * Plant.MILLISECOND;
+    private static final long RESTART = 200 * Plant.MILLISECOND;
+
+    private final VirtualClock clock = new VirtualClock();
+    private final VirtualCase spec;
+    private final World world;
+    private final CalibrationStore store;
+    private final RunSink sink;
+    private final Roles roles;
+    private final List<Load> loads = new ArrayList<>();
+    private final Probes probes;
+    private Set<String> isolated = Set.of();
+    private ClusterView view;
+    private ClusterView aimedAt;
+    private String trial = "";
+    private int leader;
+    private long term;
+
+    VirtualCluster(VirtualCase spec, RunSink sink, Consumer<String> truth) {
+        this.spec = spec;
+        this.sink = sink;
+        world = spec.world();
+        probes = new Probes(this::site, () -> this::connect, Runnable::run, "", sink::accept);
+        store = new CalibrationStore(spec.plant(), clock::now, truth);
+        roles = new Roles(world, new Streams(spec.seed()).named("faults").generator());
+        int size = world.nodes().size();
+        view = ClusterView.allDown(size, spec.style().leaderless() ? 0 : size / 2 + 1);
+        aimedAt = view;
+        except(List.of()).forEach(node -> publish(new RunEvent.Up(now(), id(), trial, node)));
+        elect(except(List.of()));
+        advanceTo(now() + RESTART);
+    }
+
+    @Override
+    public Effect apply(Fault fault) {
+        aimedAt = view;
+        List<Integer> hit = roles.aim(fault, view).nodes();
+        store.fault();
+        if (!(fault instanceof Fault.Kill)) {
+            isolated = hit.stream().map(world.nodes()::get).collect(Collectors.toCollection(HashSet::new));
+            except(hit).forEach(node -> isolated.remove(world.nodes().get(node)));
+        }
+        if (!(fault instanceof Fault.CutOff)) {
+            hit.forEach(node -> publish(new RunEvent.Down(now(), id(), trial, node)));
+        }
+        clock.schedule(ELECTION, () -> replaceLeader(except(hit)));
+        return new Effect(fault, hit, now(), now(), now(), 0, 0, "planted");
+    }
+
+    private void replaceLeader(List<Integer> survivors) {
+        int old = leader;
+        long overlap = store.succession();
+        if (overlap > 0) {
+            clock.schedule(overlap, () -> follow(old));
+        } else if (view.leaders().contains(old)) {
+            publish(new RunEvent.RoleChanged(now(), id(), trial, old, Role.Follower, term));
+        }
+        elect(survivors);
+        if (spec.plant().behavior() == Behavior.TWO_LEADERS) {
+            publish(new RunEvent.RoleChanged(now(), id(), trial, old, Role.Leader, term));
+        }
+    }
+
+    private void elect(List<Integer> voters) {
+        leader = voters.get(0);
+        term++;
+        voters.forEach(this::follow);
+    }
+
+    private void follow(int node) {
+        if (!view.isLeaderless()) {
+            Role role = node == leader ? Role.Leader : Role.Follower;
+            publish(new RunEvent.RoleChanged(now(), id(), trial, node, role, term));
+            publish(new RunEvent.LeaderChanged(now(), id(), trial, node, leader, term));
+        }
+    }
+
+    @Override
+    public Effect heal(Effect effect) {
+        if (effect.healed() != 0) {
+            return effect;
+        }
+        long begun = now();
+        store.heal();
+        isolated = Set.of();
+        advanceTo(begun + RESTART);
+        for (int node : effect.nodes()) {
+            if (!view.node(node).up()) {
+                publish(new RunEvent.Up(now(), id(), trial, node));
+            }
+            if (!view.leaders().contains(node)) {
+                follow(node);
+            }
+        }
+        return effect.healed(begun, now(), "healed");
+    }
+
+    @Override
+    public Load start(Workload workload) {
+        String name = id() + "-l" + (loads.size() + 1);
+        Load load = new VirtualLoad(clock, new ClientGroup(name, site(), workload,
+                client -> new Streams(spec.seed()).named(name + "." + client).generator(), this::connect));
+        loads.add(load);
+        return load;
+    }
+
+    @Override
+    public Optional<Probes> probes() {
+        return Optional.of(probes);
+    }
+
+    private LoadSite site() {
+        List<LoadSite.ClientSite> clients = IntStream.range(0, world.clients().size())
+                .mapToObj(client -> LoadSite.ClientSite.of(world, client))
+                .map(site -> spec.style() == VirtualCase.Style.ENDPOINTS ? site.through(site.nearest()) : site)
+                .toList();
+        OptionalLong stay = spec.style() == VirtualCase.Style.LEADER
+                ? OptionalLong.empty()
+                : OptionalLong.of(5 * Plant.SECOND);
+        return new LoadSite(id(), clients, this::now, () -> trial, () -> view.leader(), sink::accept, stay, true, false,
+                view.isLeaderless());
+    }
+
+    private Transport connect(int client, IntConsumer idleLost) {
+        return new VirtualTransport(this, store, spec.plant(), client);
+    }
+
+    /** Trials take shortcuts on the simulated backend, so this one poses as real processes. */
+    @Override
+    public Backend backend() {
+        InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
+            case "name" -> Backend.PROCESSES;
+            case "facts" -> Map.of();
+            default -> InvocationHandler.invokeDefault(proxy, method, arguments);
+        };
+        return (Backend) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{Backend.class}, handler);
+    }
+
+    private List<Integer> except(List<Integer> nodes) {
+        return IntStream.range(0, world.nodes().size()).boxed().filter(node -> !nodes.contains(node)).toList();
+    }
+
+    private void publish(RunEvent event) {
+        sink.accept(event);
+        view = view.after(event);
+    }
+
+    VirtualClock clock() {
+        return clock;
+    }
+
+    boolean isolates(int client) {
+        return isolated.contains(world.clients().get(client));
+    }
+
+    long roundTrip(int client, int node) {
+        return world.roundTrip(LinkId.client(client, node));
+    }
+
+    @Override
+    public long now() {
+        return clock.now();
+    }
+
+    @Override
+    public void advanceTo(long time) {
+        clock.runUntil(time, () -> false);
+    }
+
+    @Override
+    public boolean await(long deadline, Predicate<ClusterView> goal) {
+        return clock.runUntil(deadline, () -> goal.test(view));
+    }
+
+    @Override
+    public ClusterView view() {
+        return view;
+    }
+
+    @Override
+    public ClusterView aimedAt() {
+        return aimedAt;
+    }
+
+    @Override
+    public Calibration calibrate() {
+        return new Calibration(List.of(), true, "");
+    }
+
+    @Override
+    public Set<FaultKind> supports() {
+        return Set.of(FaultKind.KILL, FaultKind.CUT_OFF, FaultKind.REGION_LOSS);
+    }
+
+    @Override
+    public List<TrialRecord.Traffic> traffic() {
+        return List.of();
+    }
+
+    @Override
+    public void trial(String name) {
+        trial = name;
+    }
+
+    @Override
+    public World world() {
+        return world;
+    }
+
+    @Override
+    public String id() {
+        return "c1";
+    }
+
+    @Override
+    public void close() {
+        loads.forEach(Load::close);
+    }
+}

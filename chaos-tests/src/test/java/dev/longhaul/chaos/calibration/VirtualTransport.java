@@ -1,0 +1,158 @@
+package dev.longhaul.chaos.calibration;
+
+import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.workload.Answer;
+import dev.longhaul.chaos.workload.Transport;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** One client's connection pools to a {@link VirtualCluster}. A new connection costs one more round trip. */
+final class VirtualTransport implements Transport {
+    /** As in Longhaul's HTTP client. */
+    private static final int POOL_SIZE = 64;
+    /** How often a stalled request checks whether it can proceed. */
+    private static final long POLL = 20 * Plant.MILLISECOND;
+
+    private final VirtualCluster cluster;
+    private final CalibrationStore store;
+    private final Plant plant;
+    private final int client;
+    private final int[] idle;
+    private final int[] busy;
+    private final Set<Request> open = new LinkedHashSet<>();
+
+    VirtualTransport(VirtualCluster cluster, CalibrationStore store, Plant plant, int client) {
+        this.cluster = cluster;
+        this.store = store;
+        this.plant = plant;
+        this.client = client;
+        idle = new int[cluster.world().nodes().size()];
+        busy = new int[idle.length];
+    }
+
+    @Override
+    public long now() {
+        return cluster.now();
+    }
+
+    @Override
+    public Handle schedule(long delay, Runnable action) {
+        return cluster.clock().schedule(delay, action);
+    }
+
+    @Override
+    public boolean full(int node) {
+        return busy[node] >= POOL_SIZE;
+    }
+
+    @Override
+    public Handle send(int node, Call call, long patience, Exchange exchange) {
+        boolean fresh = idle[node] == 0;
+        idle[node] -= fresh ? 0 : 1;
+        return new Request(node, call, fresh, exchange).start(patience);
+    }
+
+    @Override
+    public Handle sendOnNewConnection(int node, Call call, long patience, Exchange exchange) {
+        Request request = new Request(node, call, true, exchange);
+        request.keepAlive = false;
+        return request.start(patience);
+    }
+
+    @Override
+    public void end() {
+        List.copyOf(open).forEach(Request::cancel);
+    }
+
+    private final class Request implements Handle {
+        private final int node;
+        private final Call call;
+        private final boolean fresh;
+        private final Exchange exchange;
+        private final long oneWay;
+        private boolean keepAlive = true;
+        private Handle timeout;
+        private Handle next;
+
+        Request(int node, Call call, boolean fresh, Exchange exchange) {
+            this.node = node;
+            this.call = call;
+            this.fresh = fresh;
+            this.exchange = exchange;
+            oneWay = cluster.roundTrip(client, node) / 2;
+        }
+
+        Handle start(long patience) {
+            open.add(this);
+            busy[node]++;
+            timeout = schedule(patience, this::cancel);
+            next = schedule((fresh ? 3 : 1) * oneWay + (call instanceof Call.Status ? 0 : plant.latency()),
+                    this::arrive);
+            return this;
+        }
+
+        private void arrive() {
+            if (cluster.isolates(client)) {
+                next = schedule(POLL, this::arrive);
+            } else if (call instanceof Call.Status) {
+                // A status request must not supply the pool with a connection that the store would have failed.
+                keepAlive &= !fresh || plant.behavior() != Behavior.NEW_CONNECTIONS_DOWN
+                        || !store.fails("", false, true);
+                respond(Answer.Kind.DONE, store.latest(""));
+            } else if (call instanceof Call.Get get && !store.fails(get.key(), false, fresh)) {
+                CalibrationStore.Entry found = store.read(get.key());
+                respond(found.version() == 0 ? Answer.Kind.ABSENT : Answer.Kind.DONE, found);
+            } else if (call instanceof Call.Write write && !store.fails(write.key(), true, fresh)) {
+                CalibrationStore.Entry old = store.latest(write.key());
+                boolean conflict = call instanceof Call.PutIf put && put.version() != old.version();
+                respond(conflict ? Answer.Kind.CONFLICT : Answer.Kind.DONE,
+                        conflict ? old : store.write(write.key(), newValue(old.value())));
+            } else if (plant.symptom() == Plant.Symptom.STALL) {
+                next = schedule(POLL, this::arrive);
+            } else if (plant.symptom() != Plant.Symptom.SILENCE) {
+                keepAlive &= !fresh;
+                respond(plant.symptom() == Plant.Symptom.ERROR ? Answer.Kind.UNKNOWN : Answer.Kind.REFUSED,
+                        store.latest(""));
+            }
+        }
+
+        private String newValue(String old) {
+            if (call instanceof Call.Append append) {
+                return old + append.value();
+            }
+            if (call instanceof Call.Add add) {
+                return Long.toString((old.isEmpty() ? 0 : Long.parseLong(old)) + Long.parseLong(add.number()));
+            }
+            return call instanceof Call.PutIf put ? put.value() : ((Call.Put) call).value();
+        }
+
+        private void respond(Answer.Kind kind, CalibrationStore.Entry entry) {
+            ClusterView view = cluster.view();
+            Answer answer = new Answer(kind, view.recognisedTerm(), view.leader(), entry.version(), entry.value());
+            next = schedule(oneWay, () -> {
+                close();
+                idle[node] += keepAlive ? 1 : 0;
+                if (call instanceof Call.Write && kind == Answer.Kind.DONE) {
+                    store.acknowledged(entry);
+                }
+                exchange.answered(answer);
+            });
+        }
+
+        @Override
+        public void cancel() {
+            if (open.contains(this)) {
+                close();
+                exchange.failed(true);
+            }
+        }
+
+        private void close() {
+            open.remove(this);
+            busy[node]--;
+            timeout.cancel();
+            next.cancel();
+        }
+    }
+}
