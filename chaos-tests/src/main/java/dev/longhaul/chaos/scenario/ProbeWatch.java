@@ -29,6 +29,7 @@ public final class ProbeWatch {
     private static final long POLL = 20_000_000;
     /** With a tenth of the keys down, the chance of this many successes in a row is 1%. */
     private static final int CONFIRMING_PROBES = 44;
+    private static final int FAILURES_TO_BE_DOWN = 5;
     /** A read-back gives up after this long without progress. */
     private static final long READ_BACK_PATIENCE = 30 * Trials.SECOND;
     /** Enough to show a loss, where reads are unlikely to work. */
@@ -82,14 +83,22 @@ public final class ProbeWatch {
      * @return whether writes have resumed
      */
     boolean awaitResumed(Effect effect, boolean mayBePartial, long deadline) {
+        if (running.isEmpty()) {
+            return true;
+        }
         List<FaultRecord> fault = List.of(TrialResult.fault(effect, cluster, ""));
         long regions = cluster.world().clients().stream().filter(region -> connected(region, fault)).distinct().count();
         Predicate<Boolean> served = writes -> regions(effect.inEffect(), fault, writes).stream()
                 .filter(probes -> served(probes, fault)).count() == regions;
-        poll(deadline, () -> regions == 0 || kinds().allMatch(writes -> served.test(writes)
-                && (!mayBePartial || confirmed(regions(effect.inEffect(), fault, writes)))));
+        BooleanSupplier resumed = () -> regions == 0 || kinds().allMatch(writes -> served.test(writes)
+                && (!mayBePartial || confirmed(regions(effect.inEffect(), fault, writes))));
+        poll(deadline, resumed);
+        // At a low rate, the time limit can come before the probes have shown either answer.
+        poll(cluster.now() + overtime(),
+                () -> resumed.getAsBoolean() || regions(effect.inEffect(), fault, plan.writes())
+                        .stream().anyMatch(probes -> isDown(probes, fault)));
         awaitCertainty(effect.inEffect(), List.of(effect));
-        return running.isEmpty() || served.test(plan.writes());
+        return served.test(plan.writes());
     }
 
     /** If a partial outage may just have ended, waits until it has either shown itself again or proved to be over. */
@@ -99,7 +108,7 @@ public final class ProbeWatch {
         }
         List<FaultRecord> faults = effects.stream().map(effect -> TrialResult.fault(effect, cluster, "")).toList();
         long now = cluster.now();
-        poll(now + PartialOutage.MAX_GAP * plan.interval() + plan.timeout(),
+        poll(now + overtime(),
                 () -> kinds().allMatch(writes -> regions(since, faults, writes).stream()
                         .flatMap(probes -> openOutages(answered(probes), faults)).mapToLong(PartialOutage::to).max()
                         .orElse(now) >= now));
@@ -108,6 +117,16 @@ public final class ProbeWatch {
     private static Stream<PartialOutage> openOutages(List<Operation> probes, List<FaultRecord> faults) {
         return PartialOutage.find(probes, ServiceLog.changes(faults), Probes.OPEN).stream()
                 .filter(outage -> !outage.over());
+    }
+
+    private long overtime() {
+        return PartialOutage.MAX_GAP * plan.interval() + plan.timeout();
+    }
+
+    private static boolean isDown(List<Operation> probes, List<FaultRecord> faults) {
+        List<Operation> known = answered(probes);
+        return known.stream().skip(Math.max(0, known.size() - FAILURES_TO_BE_DOWN)).allMatch(Operation::failed)
+                || openOutages(known, faults).findAny().isPresent();
     }
 
     private Stream<Boolean> kinds() {
@@ -162,7 +181,7 @@ public final class ProbeWatch {
     }
 
     private void poll(long deadline, BooleanSupplier goal) {
-        while (running.isPresent() && cluster.now() < deadline && !goal.getAsBoolean()) {
+        while (cluster.now() < deadline && !goal.getAsBoolean()) {
             cluster.advanceTo(Math.min(deadline, cluster.now() + plan.interval() / 2));
         }
     }

@@ -17,6 +17,8 @@ enum Behavior {
     SOME_KEYS_DOWN,
     /** Half of the keys fail until the heal. */
     SHARD_DOWN,
+    /** A tenth of the keys fail until the heal. */
+    SMALL_SHARD_DOWN,
     /** Rolls back the latest writes. */
     DROPS_LAST_WRITES,
     /** Loses the keys that nobody has written since the previous fault. */

@@ -51,7 +51,7 @@ final class CalibrationStore {
                 outage(faultAt, Plant.SECOND);
                 outage(faultAt + Plant.SECOND + plant.pause(), plant.length());
             }
-            case SHARD_DOWN -> outages.add(new Window(faultAt, OPEN));
+            case SHARD_DOWN, SMALL_SHARD_DOWN -> outages.add(new Window(faultAt, OPEN));
             case DROPS_LAST_WRITES -> drop(write -> write.version > version - plant.writes());
             case LOSES_OLD_DATA -> drop(write -> latest(write.key).time < previous);
             case STALE_READS -> staleUntil = faultAt + plant.length();
@@ -97,7 +97,7 @@ final class CalibrationStore {
         return outages.stream().anyMatch(window -> window.from <= now && now < window.to) && switch (plant.behavior()) {
             case READS_DOWN -> !write;
             case NEW_CONNECTIONS_DOWN -> newConnection;
-            case SOME_KEYS_DOWN -> slot(key) == 0;
+            case SOME_KEYS_DOWN, SMALL_SHARD_DOWN -> slot(key) == 0;
             case SHARD_DOWN -> slot(key) < 5;
             default -> true;
         };

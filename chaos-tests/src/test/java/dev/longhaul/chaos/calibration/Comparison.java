@@ -40,7 +40,10 @@ final class Comparison {
         downtime(Quantity.WRITE_DOWNTIME, behavior, truth, reported);
         downtime(Quantity.READ_DOWNTIME, behavior, truth, reported);
         require(reported.lostWrites().measured(), "no write was checked");
-        figure(Quantity.LOST_WRITES, reported.lostWrites().count(), truth.lostWrites(), 0);
+        long lost = reported.lostWrites().count();
+        // A loss between two probes is reported as far as the workload's history proves it.
+        figure(Quantity.LOST_WRITES, lost,
+                truth.lostWrites() > 0 ? truth.lostWrites() : Math.min(lost, truth.dropped()), 0);
         if (behavior == Behavior.STALE_READS || truth.consistent()) {
             // A read that overlaps the write that it missed is legal, and the store cannot see whether it does.
             long count = reported.staleReads();
@@ -54,7 +57,8 @@ final class Comparison {
 
     /** Whether the outage lasts until the heal, so that the trial must hold the fault to its time limit. */
     private static boolean endless(Behavior behavior, Reported reported) {
-        return behavior == Behavior.SHARD_DOWN && reported.trials().get(0).kind() != TrialKind.SCHEDULE;
+        return (behavior == Behavior.SHARD_DOWN || behavior == Behavior.SMALL_SHARD_DOWN)
+                && reported.trials().get(0).kind() != TrialKind.SCHEDULE;
     }
 
     private void downtime(Quantity quantity, Behavior behavior, Truth truth, Reported reported) {
@@ -65,7 +69,7 @@ final class Comparison {
             return;
         }
         long separate = truth.downtime(writes, 0);
-        long merged = truth.downtime(writes, Reported.MERGE);
+        long merged = truth.downtime(writes, reported.merge());
         long nearest = times.longest() < (separate + merged) / 2 ? separate : merged;
         figure(quantity, millis(times.longest()), millis(nearest), millis(reported.resolution(behavior)));
         boolean resumed = times.censoredCount() == 0;
@@ -78,7 +82,7 @@ final class Comparison {
         Set<Criterion> allowed = EnumSet.noneOf(Criterion.class);
         long resolution = reported.resolution(behavior);
         // Every planted outage affects reads.
-        if (truth.downtime(false, Reported.MERGE) + resolution > reported.rto()) {
+        if (truth.downtime(false, reported.merge()) + resolution > reported.rto()) {
             (truth.downtime(false, 0) - resolution > reported.rto() ? required : allowed).add(Criterion.RTO);
         }
         if (endless(behavior, reported)) {

@@ -23,9 +23,6 @@ import java.util.List;
 
 /** What Longhaul reports about a run with one configuration. The calibration reads figures only through this class. */
 final class Reported {
-    /** Outages that are less than this far apart may be reported as one. */
-    static final long MERGE = Plant.SECOND;
-
     private final Analysis analysis;
     private final TrialKind kind;
     private final long latency;
@@ -48,11 +45,16 @@ final class Reported {
     long resolution(Behavior behavior) {
         long interval = figures.probeInterval();
         return latency + switch (behavior) {
-            case SOME_KEYS_DOWN -> PartialOutage.PROBES_TO_DETECT * interval;
+            case SOME_KEYS_DOWN, SMALL_SHARD_DOWN -> PartialOutage.PROBES_TO_DETECT * interval;
             // Half of the probes fail, and those that hang for less than 2 s are only slow.
             case SHARD_DOWN, NEW_CONNECTIONS_DOWN -> 2 * Plant.SECOND + 6 * interval;
             default -> 2 * interval;
         };
+    }
+
+    /** Outages that are less than this far apart may be reported as one. */
+    long merge() {
+        return 3 * figures.probeInterval() + latency;
     }
 
     long latency() {

@@ -17,6 +17,10 @@ record Truth(List<String> lines) {
                 .map(words -> new Line(Long.parseLong(words[1]), words[words.length - 1]));
     }
 
+    long dropped() {
+        return events("dropped").count();
+    }
+
     long faults() {
         return events("fault").count();
     }
@@ -49,7 +53,7 @@ record Truth(List<String> lines) {
 
     /** Whether the store never dropped a write and never served a stale read. */
     boolean consistent() {
-        return events("dropped").count() + events("stale").count() == 0;
+        return dropped() + events("stale").count() == 0;
     }
 
     long sameTermLeaders() {

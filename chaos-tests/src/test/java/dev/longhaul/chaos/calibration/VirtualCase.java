@@ -76,7 +76,7 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
             case HEALTHY, DROPS_LAST_WRITES, LOSES_OLD_DATA -> 0;
             case FIXED_LATENCY -> random.nextLong(20, 900);
             case STALE_LEADER, TWO_LEADERS -> random.nextLong(100, 3000);
-            case SOME_KEYS_DOWN, SHARD_DOWN -> random.nextLong(8000, 13_000);
+            case SOME_KEYS_DOWN, SHARD_DOWN, SMALL_SHARD_DOWN -> random.nextLong(8000, 13_000);
             default -> random.nextLong(1000, 7000);
         };
         // A second outage must start while the trial still has a reason to watch.

@@ -49,6 +49,11 @@ final class VirtualLoad implements Load {
     }
 
     @Override
+    public long unsent() {
+        return clients.unsent();
+    }
+
+    @Override
     public LoadReport report() {
         return clients.report();
     }

@@ -4,6 +4,7 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialRecord;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -137,14 +138,34 @@ public final class Downtime {
 
     /** Neither normal latency nor the time between two probes is downtime. */
     private boolean undisturbed(List<Operation> all, List<Operation> due, LongBinaryOperator own) {
-        if (due.stream().anyMatch(Operation::failed)) {
-            return false;
+        return due.stream().noneMatch(Operation::failed) && partial(due).isEmpty()
+                && Wait.longest(due, due.get(0).t(), Long.MAX_VALUE, own).least() <= normalWait(all);
+    }
+
+    /** Probes that waited for a failover can be the majority, so the lowest decile stands for normal latency. */
+    private long normalWait(List<Operation> probes) {
+        long[] latencies = probes.stream().filter(Downtime::succeeded).mapToLong(probe -> probe.end() - probe.t())
+                .sorted().toArray();
+        return log.interval() + (latencies.length == 0 ? 0 : 2 * latencies[latencies.length / 10]);
+    }
+
+    /** Returns the periods, which may overlap, in which one region's probes failed or got no answer at all. */
+    public List<Span> outages(List<Operation> probes) {
+        List<Span> spans = new ArrayList<>();
+        partial(probes).forEach(outage -> spans.add(new Span(outage.from(), outage.to())));
+        long normal = normalWait(probes);
+        long served = window.to();
+        for (int at = probes.size() - 1; at >= 0; at--) {
+            Operation probe = probes.get(at);
+            served = probe.failed() ? served : Math.min(served, probe.end());
+            long since = at == 0 || probes.get(at - 1).failed()
+                    ? probe.t()
+                    : Math.max(probe.t(), probes.get(at - 1).end());
+            if (covers(probe) && (probe.failed() || served - since > normal)) {
+                spans.add(new Span(probe.t(), served));
+            }
         }
-        // Probes that waited for a failover can be the majority, so the lowest decile stands for normal latency.
-        long[] latencies = all.stream().filter(Downtime::succeeded).mapToLong(probe -> probe.end() - probe.t()).sorted()
-                .toArray();
-        return Wait.longest(due, due.get(0).t(), Long.MAX_VALUE, own).least() <= 2 * latencies[latencies.length / 10]
-                + log.interval();
+        return spans;
     }
 
     /** Returns the share of failed probes if one region's downtime is a partial outage. */

@@ -7,7 +7,11 @@ import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
@@ -113,5 +117,39 @@ class RunEvaluationTest {
         assertJudged(drill, Status.UNKNOWN, 2);
         Analysis mixed = Analysis.of(drill.system("other", "Other").run());
         assertEquals(Status.PROVISIONAL, new RunEvaluation(mixed).assessments().get(0).status());
+    }
+
+    /** Ten probe writes precede a kill. In the pattern, "." is found later, "x" is missing and "?" is never read. */
+    private static CriterionResult.Outcome rpo(long millis, String pattern) {
+        Run run = client(enforced(Goals.RPO, millis).trial(TrialKind.SCHEDULE).fault("kill", 0, 2000, 6000), "eu",
+                t -> false).run();
+        TrialRecord trial = run.trials().get(0);
+        List<Probe> probes = new ArrayList<>();
+        for (int at = 0; at < pattern.length(); at++) {
+            long due = trial.phases().from() + 100 * at * Drill.MS;
+            long end = trial.phases().end();
+            probes.add(new Probe(due, trial.cluster(), trial.trial(), "eu", Probe.Kind.WRITE, "p" + at, false,
+                    Probe.Result.OK, due, 0));
+            if (pattern.charAt(at) != '?') {
+                probes.add(new Probe(end, trial.cluster(), trial.trial(), "eu", Probe.Kind.READ_BACK, "p" + at, false,
+                        pattern.charAt(at) == 'x' ? Probe.Result.MISSING : Probe.Result.OK, end, 0));
+            }
+        }
+        return new RunEvaluation(Analysis.of(run.withProbes(probes))).of(trial.cell()).result(Criterion.RPO)
+                .orElseThrow().outcome();
+    }
+
+    @Test
+    void anUncheckedWriteNeverMeetsTheRpo() {
+        assertEquals(CriterionResult.Outcome.MET, rpo(0, ".........."));
+        assertEquals(CriterionResult.Outcome.UNDECIDED, rpo(0, ".........?"));
+        assertEquals(CriterionResult.Outcome.MISSED, rpo(0, "........x?"));
+    }
+
+    @Test
+    void aLossMeetsTheRpoOnlyIfOlderWritesSurvived() {
+        assertEquals(CriterionResult.Outcome.MET, rpo(300, ".......xxx"));
+        assertEquals(CriterionResult.Outcome.MISSED, rpo(299, ".......xxx"));
+        assertEquals(CriterionResult.Outcome.UNDECIDED, rpo(60_000, "xxxxxxxxxx"));
     }
 }

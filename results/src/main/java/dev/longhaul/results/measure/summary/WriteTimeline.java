@@ -1,8 +1,10 @@
 package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.measure.Availability;
+import dev.longhaul.results.measure.Downtime;
 import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.ServedWindows;
+import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.WriteOutage;
@@ -10,10 +12,12 @@ import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongToIntFunction;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -21,9 +25,10 @@ import org.apiguardian.api.API;
  * The writes of one trial around its fault. Times are nanoseconds since the start of the run.
  *
  * @param from the start of the first availability window; a later window starts exactly at the fault
+ * @param probed whether the writes are probes; the gap of each client is then its write downtime
  */
 @API(status = API.Status.INTERNAL)
-public record WriteTimeline(long from, long to, List<Client> clients) {
+public record WriteTimeline(long from, long to, List<Client> clients, boolean probed) {
     private static final long BEFORE_FAULT = 2_000_000_000L;
     private static final long LONGEST = 100_000 * Availability.WINDOW;
 
@@ -46,7 +51,8 @@ public record WriteTimeline(long from, long to, List<Client> clients) {
         List<Operation> cluster = run.operations().stream()
                 .filter(op -> op.cluster().equals(trial.trial().cluster()) && op.writes())
                 .sorted(Comparator.comparingLong(Operation::t)).toList();
-        List<Operation> writes = cluster.stream().filter(op -> op.trial().equals(trial.trial().trial())).toList();
+        ServiceLog log = ServiceLog.of(run).apply(trial.trial());
+        List<Operation> writes = ServiceLog.select(log.requests(), true);
         boolean schedule = trial.trial().kind() == TrialKind.SCHEDULE;
         if (writes.isEmpty() || (schedule ? trial.trial().phases().from() == 0 : trial.fault().isEmpty())) {
             return Optional.empty();
@@ -60,6 +66,10 @@ public record WriteTimeline(long from, long to, List<Client> clients) {
         writes.stream().filter(op -> op.t() >= from && op.t() < to)
                 .collect(Collectors.groupingBy(Operation::client, TreeMap::new, Collectors.toList()))
                 .forEach((region, shown) -> {
+                    if (log.probed()) {
+                        clients.add(probed(run, trial, log, shown, span(from, to)));
+                        return;
+                    }
                     // The region's writes in all trials of the cluster tell how long a write usually takes.
                     List<Operation> all = cluster.stream().filter(op -> op.client().equals(region)).toList();
                     List<Operation> begun = all.stream().filter(op -> op.t() < to).toList();
@@ -68,7 +78,24 @@ public record WriteTimeline(long from, long to, List<Client> clients) {
                             ServedWindows.of(begun, span(from, to), usual, lateness).served(),
                             ServedWindows.of(begun, span(fault, to), usual, lateness).longest()));
                 });
-        return clients.isEmpty() ? Optional.empty() : Optional.of(new WriteTimeline(from, to, clients));
+        return clients.isEmpty() ? Optional.empty() : Optional.of(new WriteTimeline(from, to, clients, log.probed()));
+    }
+
+    private static Client probed(Run run, TrialResult trial, ServiceLog log, List<Operation> shown, Span span) {
+        String region = shown.get(0).client();
+        List<Operation> all = log.requests().stream().filter(one -> one.writes() && one.client().equals(region))
+                .toList();
+        Downtime downtime = trial.trial().kind() == TrialKind.SCHEDULE
+                ? Downtime.ofSchedule(trial.trial(), log)
+                : Downtime.ofFailover(run.header(), trial.trial(), trial.fault().orElseThrow(), log);
+        boolean[] available = new boolean[(int) (span.length() / Availability.WINDOW)];
+        Arrays.fill(available, true);
+        LongToIntFunction window = time -> (int) Math.min(available.length, (time - span.from()) / Availability.WINDOW);
+        downtime.outages(all).forEach(outage -> Arrays.fill(available, window.applyAsInt(outage.from()),
+                window.applyAsInt(outage.to()), false));
+        return new Client(region, trial.cutOffClients().contains(region), shown, available, downtime.of(all)
+                .filter(wait -> wait.least() > 0 && !wait.untold())
+                .map(wait -> new WriteOutage(0, wait.most(), wait.late(), wait.over())));
     }
 
     private static Span span(long from, long to) {

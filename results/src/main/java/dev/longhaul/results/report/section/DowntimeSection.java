@@ -54,7 +54,11 @@ record DowntimeSection(Configurations run) {
                 + "over 100 ms longer than the client’s median write. A window is unavailable if it has a stuck write "
                 + "and no successful write. Availability is the percentage of windows that were available. A write "
                 + "gap runs from the last acknowledged write before an outage to the first one after "
-                + "it.", availability());
+                + "it."
+                + (run.facts().analysis.run().probes().isEmpty()
+                        ? ""
+                        : " This table describes the workload, not the probes."),
+                availability());
         Tables.collapsed(section, "healing-table",
                 RecoveryText.marked("First write after the heal", run.facts().header()),
                 "After the heal, each trial ended as soon as a client in any region completed a write. The table "

@@ -85,7 +85,7 @@ final class TimelineChart {
                 faults.size() <= MOST_LABELS ? FaultText.name(fault) : "")).toList();
         String id = "timeline-schedule";
         String title = "Writes during the schedule";
-        String description = legend(trial) + " Shading marks each fault.";
+        String description = legend(trial, timeline) + " Shading marks each fault.";
         return new Picture(id, title, description, Timeline.draw(id, title, description, clients(timeline),
                 timeline.from(), timeline.to(), timeline.from(), Availability.WINDOW, stretches,
                 "seconds into the schedule"), true, data(timeline));
@@ -95,13 +95,16 @@ final class TimelineChart {
         Cell cell = trial.trial().cell();
         FaultRecord fault = trial.fault().orElseThrow();
         String title = "One " + kind + " (" + run.name(cell) + "): " + timeline.worst()
-                .map(client -> "the longest gap between acknowledged writes was "
+                .map(client -> (timeline.probed()
+                        ? "write downtime was "
+                        : "the longest gap between acknowledged writes was ")
                         + length(client.gap().orElseThrow()) + ", in " + client.region())
-                .orElse("no write gap filled a 100 ms window"
+                .orElse((timeline.probed() ? "no write downtime" : "no write gap filled a 100 ms window")
                         + (trial.cutOffClients().isEmpty() ? "" : " outside the isolated region"));
-        String description = legend(trial.trial().trial()) + " A gap between acknowledged writes usually begins just "
-                + "before the fault, so it is slightly longer than the write downtime, which is measured from the "
-                + "fault.";
+        String description = legend(trial.trial().trial(), timeline) + (timeline.probed()
+                ? ""
+                : " A gap between acknowledged writes usually begins just before the fault, so it is slightly longer "
+                        + "than the write downtime, which is measured from the fault.");
         long healed = fault.healBegun() > 0 ? Math.min(timeline.to(), fault.healBegun()) : timeline.to();
         return new Picture(id, title, description,
                 Timeline.draw(id, title, description, clients(timeline), timeline.from(), timeline.to(),
@@ -110,9 +113,10 @@ final class TimelineChart {
                 true, data(timeline), trial.trial().trial());
     }
 
-    private static String legend(String trial) {
-        return "The chart shows the clients’ writes during trial " + trial + ". A dot is an acknowledged write and a "
-                + "cross is a write that failed or timed out. The strips show when each client region could write.";
+    private static String legend(String trial, WriteTimeline timeline) {
+        return "The chart shows the " + (timeline.probed() ? "probe" : "clients’") + " writes during trial " + trial
+                + ". A dot is an acknowledged write and a cross is a write that failed or timed out. The strips show "
+                + "when each client region could write.";
     }
 
     private static List<Timeline.Client> clients(WriteTimeline timeline) {
@@ -122,7 +126,8 @@ final class TimelineChart {
     }
 
     private static Table data(WriteTimeline timeline) {
-        Table data = new Table("Client region", "Writes", "Acknowledged", "Longest write gap");
+        Table data = new Table("Client region", "Writes", "Acknowledged",
+                timeline.probed() ? "Write downtime" : "Longest write gap");
         for (WriteTimeline.Client client : timeline.clients()) {
             data.row(name(client), Tables.count(client.writes().size()), Tables.count(client.acknowledged()),
                     client.gap().map(gap -> Table.Cell.of(length(gap), gap.length())).orElse(Tables.NONE));
