@@ -69,6 +69,9 @@ public final class Loads {
         Load load = cluster.start(workload);
         if (!cluster.await(asked + nodes.cap(), view -> load.everyClientAcknowledgedSince(asked))) {
             load.close();
+            if (running.isEmpty()) {
+                probes.finish(false);
+            }
             throw new AssertionError("at least one client had no write acknowledged within "
                     + Numbers.duration(nodes.cap()));
         }

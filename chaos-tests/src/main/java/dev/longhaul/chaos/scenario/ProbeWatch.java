@@ -33,7 +33,7 @@ public final class ProbeWatch {
     /** A read-back gives up after this long without progress. */
     private static final long READ_BACK_PATIENCE = 30 * Trials.SECOND;
     /** Enough to show a loss, where reads are unlikely to work. */
-    private static final long BRIEF_PATIENCE = 2 * Trials.SECOND;
+    private static final long BRIEF_PATIENCE = 5 * Trials.SECOND;
 
     private final Cluster cluster;
     private Optional<Probes> running = Optional.empty();
@@ -61,9 +61,9 @@ public final class ProbeWatch {
         task.join();
     }
 
-    /** Starts the probes, unless they are running or their rate is 0. */
+    /** Starts the probes, unless their rate is 0. Running probes are replaced only to make them write. */
     public void start(Probes.Plan wanted) {
-        if (running.isEmpty() && wanted.rate() > 0) {
+        if (wanted.rate() > 0 && (running.isEmpty() || wanted.writes() && !plan.writes())) {
             plan = wanted;
             finished = null;
             running = cluster.probes();

@@ -55,7 +55,7 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
                 if (steps.heal()) {
                     steps.attend(ManualStep.Purpose.RETURN);
                     steps.live();
-                    rest(cluster, steps);
+                    steps.rest();
                 }
             } else {
                 steps.abandonCluster("no fault was injected, so the trial is repeated on a new cluster");
@@ -86,15 +86,5 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
                 && IntStream.range(0, world.nodes().size()).filter(node -> world.nodes().get(node).equals(region))
                         .allMatch(effect.nodes()::contains))
                 .collect(Collectors.toSet());
-    }
-
-    /**
-     * Clients cannot show that a returned service has rejoined. Without this pause, the next fault could hit a cluster
-     * that has no redundancy yet, and the final reads could reach a primary that is about to step down.
-     */
-    private void rest(Cluster cluster, TrialSteps steps) {
-        if (steps.awaitRecovery()) {
-            cluster.advanceTo(cluster.now() + trials.rest());
-        }
     }
 }

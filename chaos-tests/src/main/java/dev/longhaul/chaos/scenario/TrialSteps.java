@@ -53,6 +53,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private long live;
     /** Whether {@link #live} timed out. */
     private boolean lifeless;
+    private boolean rested;
 
     /** Creates the steps of a trial that began at {@code begun}, without probing the links first. */
     TrialSteps(Cluster cluster, Trials trials, long begun) {
@@ -77,6 +78,9 @@ final class TrialSteps implements SchedulePlayer.Hands {
         if (cluster.dropsPackets() || probes.isRunning() && !trials.isBuiltIn()) {
             // A connection in backoff would not answer the latency probe. An old primary still has the lost writes.
             awaitRecovery();
+        }
+        if (probes.isRunning() && healed > 0) {
+            rest();
         }
         clients.ifPresent(Load::finish);
         boolean serves = reusable && live > 0;
@@ -107,6 +111,17 @@ final class TrialSteps implements SchedulePlayer.Hands {
                     : ", so no further trial runs"));
         }
         return reusable;
+    }
+
+    /**
+     * Clients cannot show that a returned Compose service has rejoined. Without this pause, the next fault could hit a
+     * cluster that has no redundancy yet, and the final reads could reach a primary that is about to step down.
+     */
+    void rest() {
+        if (!rested && trials.rest() > 0 && awaitRecovery()) {
+            cluster.advanceTo(cluster.now() + trials.rest());
+        }
+        rested = true;
     }
 
     /** Discards this trial, and has the next one run on a new cluster. */

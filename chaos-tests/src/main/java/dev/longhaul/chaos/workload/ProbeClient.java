@@ -18,6 +18,8 @@ final class ProbeClient {
     private static final int HANDSHAKE_ROUND_TRIPS = 6;
     /** A probe waits this many intervals for a node to ask, which bounds the burst that a new leader receives. */
     private static final int WAIT_INTERVALS = 10;
+    /** Enough for a redirect across the world. */
+    private static final long MIN_WAIT = 1_000_000_000;
 
     private final LoadSite site;
     private final LoadSite.ClientSite mine;
@@ -79,7 +81,8 @@ final class ProbeClient {
         private final String key;
         private final boolean newConnection;
         private final ObjIntConsumer<Answer> then;
-        private final long lastChance = now() + Math.min(plan.timeout(), WAIT_INTERVALS * plan.interval());
+        private final long lastChance = now()
+                + Math.max(MIN_WAIT, Math.min(plan.timeout(), WAIT_INTERVALS * plan.interval()));
         private final List<Handle> timers = new ArrayList<>();
         private int node = Belief.NOBODY;
         private long sent;

@@ -45,6 +45,11 @@ final class ProbeKeys {
         unverified.add(key);
     }
 
+    /** Returns whether a key was acknowledged, and has had no read-back yet. */
+    boolean isNew(String key) {
+        return unverified.contains(key);
+    }
+
     void verified(String key, boolean present) {
         unverified.remove(key);
         (present ? missing : found).remove(key);

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 final class ProbeSeries {
     /** A probe that is later than this is skipped. */
     private static final long MAX_DELAY = 100_000_000;
-    private static final int MAX_OPEN = 128;
     private static final int MAX_RECENT = 4000;
     private static final int OVERWRITTEN_KEYS = 100;
     /** A read asks for the key that was written this many intervals earlier. */
@@ -83,17 +82,16 @@ final class ProbeSeries {
     }
 
     private void send(Kind kind, String key, long number) {
-        // Half of the probes open a connection, independently of the last digit of their key.
         Probe probe = new Probe(due, site.cluster(), site.trial().get(), client.region(), kind, key,
-                (number + number / 10) % 2 == 1, Result.FAILED, Probes.OPEN, Belief.NOBODY);
-        if (open >= MAX_OPEN || client.now() - due > MAX_DELAY) {
+                number % 2 == 1, Result.FAILED, Probes.OPEN, Belief.NOBODY);
+        if (client.now() - due > MAX_DELAY) {
             sink.accept(ended(probe, Result.SKIPPED, Belief.NOBODY));
             return;
         }
         open++;
         remember(probe);
         client.send(kind, key, probe.newConnection(), (answer, node) -> {
-            boolean served = probe.writes() ? answer.done() : answer.ofTheKey();
+            boolean served = probe.writes() ? answer.done() : answer.ofTheKey() && !isErrorText(key, answer);
             if (served && kind == Kind.WRITE) {
                 keys.acknowledged(key);
             }
@@ -107,6 +105,11 @@ final class ProbeSeries {
                 whenDrained.run();
             }
         });
+    }
+
+    /** Some clients print an error and exit with 0, so that the text looks like a value. */
+    private boolean isErrorText(String key, Answer answer) {
+        return answer.done() && !answer.body().isEmpty() && !answer.body().contains(key) && keys.isNew(key);
     }
 
     private Probe ended(Probe probe, Result result, int node) {

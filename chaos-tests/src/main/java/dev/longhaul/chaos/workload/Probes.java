@@ -43,6 +43,13 @@ public final class Probes {
      * @param writes false for reads only
      */
     public record Plan(double rate, long timeout, boolean writes) {
+        /** Bounds the open requests of a region. */
+        private static final int MAX_TIMEOUT_INTERVALS = 100;
+
+        public Plan {
+            timeout = Math.min(timeout, Math.round(MAX_TIMEOUT_INTERVALS * 1e9 / rate));
+        }
+
         /** Returns the nanoseconds between two writes of a region. */
         public long interval() {
             return Math.round(1e9 / rate);

@@ -4,10 +4,12 @@ import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Probe.Kind;
 import dev.longhaul.results.record.Probe.Result;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,41 +19,46 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Reads acknowledged probe writes back, in rounds. Replication lag is not loss, so a key is missing only if several
- * rounds miss it after newer marker keys have become readable. Keys without such evidence get no record, and stay
- * unchecked. Runs on the probes' thread.
+ * Reads acknowledged probe writes back, in rounds. Replication lag is not loss, so a key is missing only if a region
+ * misses it several times after newer marker keys have become readable there. Runs on the probes' thread.
  */
 final class ReadBack {
     private static final long PAUSE = 500_000_000;
-    /** Several markers reach several shards or replicas. */
-    private static final int MARKERS = 8;
+    private static final long MAX_DURATION = 600_000_000_000L;
+    /** So many markers reach a given tenth of the shards or replicas in 99% of cases. */
+    private static final int MARKERS = 48;
+    private static final int MARKER_WRITERS = 8;
+    /** Markers can be refused or lost too, so new ones follow after this many rounds. */
+    private static final int ROUNDS_PER_MARKERS = 20;
+    /** A round that waits for markers stays short. */
+    private static final int REREADS_WHILE_WAITING = 32;
     private static final int MISSES = 3;
     /** Reads that have shown lag may miss a key by chance. */
     private static final int MISSES_AFTER_LAG = 20;
 
-    private final List<ProbeClient> clients;
+    private final List<Region> regions;
     private final LoadSite site;
     private final Probes.Plan plan;
     private final ProbeKeys keys;
     private final Consumer<Probe> sink;
     private final Set<String> included = new HashSet<>();
-    private final Deque<String> undecided = new ArrayDeque<>();
-    /** For each key that a read has missed: its misses since the reads converged. */
-    private final Map<String, Integer> misses = new HashMap<>();
-    private final Set<String> unseenMarkers = new HashSet<>();
+    /** The keys without an answer. Whichever region is free reads the next one. */
+    private final Deque<String> unread = new ArrayDeque<>();
+    /** The acknowledged markers of each attempt. */
+    private final List<Set<String>> markers = new ArrayList<>();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
-    private boolean marked;
-    private boolean converged;
     private boolean lagged;
     private boolean readsAll;
     private long patience;
+    private long deadline;
     private long lastProgress;
     private int rounds;
-    private int leftInRound;
+    private int waitingRounds;
+    private int unreadInRound;
     private int running;
 
     ReadBack(List<ProbeClient> clients, LoadSite site, Probes.Plan plan, ProbeKeys keys, Consumer<Probe> sink) {
-        this.clients = clients;
+        regions = clients.stream().map(Region::new).toList();
         this.site = site;
         this.plan = plan;
         this.keys = keys;
@@ -62,104 +69,156 @@ final class ReadBack {
     CompletableFuture<Void> start(Collection<String> wanted, long limit) {
         patience = limit;
         lastProgress = now();
+        deadline = now() + MAX_DURATION;
         include(wanted);
         round();
         return done;
     }
 
     private void include(Collection<String> wanted) {
-        wanted.stream().filter(included::add).forEach(undecided::add);
+        wanted.stream().filter(included::add).forEach(unread::add);
     }
 
     private long now() {
-        return clients.get(0).now();
+        return site.now().getAsLong();
     }
 
     private void round() {
-        converged = marked && unseenMarkers.isEmpty();
-        leftInRound = undecided.size();
+        unreadInRound = unread.size();
         running = 1;
         rounds++;
-        if (!marked && !misses.isEmpty()) {
-            String series = keys.nextSeries("marker");
-            IntStream.range(0, MARKERS).forEach(number -> mark(client(number), keys.key(series, number)));
+        regions.forEach(Region::beginRound);
+        if (regions.stream().anyMatch(Region::waitsForMarkers) && waitingRounds++ % ROUNDS_PER_MARKERS == 0) {
+            writeMarkers();
         }
-        for (int reader = 0; reader < plan.readers() * clients.size(); reader++) {
-            readNext(client(reader));
+        for (int reader = 0; reader < plan.readers() * regions.size(); reader++) {
+            region(reader).readNext();
         }
         requestEnded();
     }
 
     /** Each round starts in another region, in case one of them cannot read. */
-    private ProbeClient client(int number) {
-        return clients.get((rounds + number) % clients.size());
+    private Region region(int number) {
+        return regions.get((rounds + number) % regions.size());
     }
 
-    private void mark(ProbeClient client, String marker) {
+    private void writeMarkers() {
+        String series = keys.nextSeries("marker");
+        markers.add(new LinkedHashSet<>());
+        IntStream.range(0, MARKER_WRITERS).forEach(first -> writeMarker(series, first));
+    }
+
+    private void writeMarker(String series, int number) {
+        String marker = keys.key(series, number);
         running++;
-        client.send(Kind.WRITE, marker, false, (answer, node) -> {
+        region(number % MARKER_WRITERS).client.send(Kind.WRITE, marker, false, (answer, node) -> {
             if (answer.done()) {
-                marked = true;
-                unseenMarkers.add(marker);
-                undecided.add(marker);
+                markers.get(markers.size() - 1).add(marker);
+                if (number + MARKER_WRITERS < MARKERS) {
+                    writeMarker(series, number + MARKER_WRITERS);
+                }
             }
             requestEnded();
         });
-    }
-
-    /** A reader that gets an error rests until the next round, and leaves the keys to the others. */
-    private void readNext(ProbeClient client) {
-        if (leftInRound == 0) {
-            return;
-        }
-        leftInRound--;
-        running++;
-        String key = undecided.remove();
-        long begun = now();
-        client.send(Kind.READ_BACK, key, false, (answer, node) -> {
-            if (answer.ofTheKey()) {
-                decide(key, answer.done() && answer.body().equals(key)).ifPresent(result -> {
-                    keys.verified(key, result != Result.MISSING);
-                    sink.accept(new Probe(begun, site.cluster(), site.trial().get(), client.region(), Kind.READ_BACK,
-                            key, false, result, now(), node));
-                });
-                readNext(client);
-            } else {
-                undecided.add(key);
-            }
-            requestEnded();
-        });
-    }
-
-    private Optional<Result> decide(String key, boolean present) {
-        if (present || converged || !misses.containsKey(key)) {
-            lastProgress = now();
-        }
-        if (present) {
-            boolean late = misses.remove(key) != null;
-            lagged |= late;
-            return unseenMarkers.remove(key) ? Optional.empty() : Optional.of(late ? Result.LAGGED : Result.OK);
-        }
-        if (!readsAll && keys.found().contains(key)) {
-            // Old data is gone. Reading all of it now ties the loss to this trial's fault.
-            readsAll = true;
-            include(keys.found());
-        }
-        if (misses.merge(key, converged ? 1 : 0, Integer::sum) >= (lagged ? MISSES_AFTER_LAG : MISSES)) {
-            return Optional.of(Result.MISSING);
-        }
-        undecided.add(key);
-        return Optional.empty();
     }
 
     private void requestEnded() {
         if (--running > 0) {
             return;
         }
-        if (undecided.size() == unseenMarkers.size() || now() - lastProgress > patience) {
-            done.complete(null);
-        } else {
-            clients.get(0).schedule(PAUSE, this::round);
+        boolean open = !unread.isEmpty() || regions.stream().anyMatch(region -> !region.misses.isEmpty());
+        // However slow the system is, the first markers get written, read and used.
+        boolean stuck = now() - lastProgress > patience
+                && (waitingRounds > 2 || regions.stream().noneMatch(Region::waitsForMarkers));
+        if (open && !stuck && now() < deadline) {
+            region(0).client.schedule(PAUSE, this::round);
+            return;
+        }
+        unread.forEach(key -> region(0).record(key, Result.FAILED, now(), Belief.NOBODY));
+        regions.forEach(region -> region.misses.keySet()
+                .forEach(key -> region.record(key, Result.FAILED, now(), Belief.NOBODY)));
+        done.complete(null);
+    }
+
+    /** A region rereads the keys that it missed itself. Another region might find them at a stale primary. */
+    private final class Region {
+        private final ProbeClient client;
+        /** For each missed key: its misses since the reads converged. */
+        private final Map<String, Integer> misses = new LinkedHashMap<>();
+        private final Set<String> seenMarkers = new HashSet<>();
+        private final Deque<String> due = new ArrayDeque<>();
+        private boolean converged;
+
+        Region(ProbeClient client) {
+            this.client = client;
+        }
+
+        boolean waitsForMarkers() {
+            return !converged && !misses.isEmpty();
+        }
+
+        void beginRound() {
+            converged = markers.stream().anyMatch(set -> !set.isEmpty() && seenMarkers.containsAll(set));
+            due.clear();
+            if (waitsForMarkers()) {
+                markers.stream().flatMap(Set::stream).filter(key -> !seenMarkers.contains(key)).forEach(due::add);
+            }
+            misses.keySet().stream().limit(converged ? misses.size() : REREADS_WHILE_WAITING).forEach(due::add);
+        }
+
+        /** A reader that gets an error rests until the next round, and leaves the keys to the others. */
+        void readNext() {
+            boolean first = due.isEmpty();
+            if (first && unreadInRound-- <= 0 || now() >= deadline) {
+                return;
+            }
+            running++;
+            String key = first ? unread.remove() : due.remove();
+            long begun = now();
+            client.send(Kind.READ_BACK, key, false, (answer, node) -> {
+                boolean present = answer.done() && answer.body().equals(key);
+                // Any other text may be an error message that the client took for a value.
+                if (present || answer.kind() == Answer.Kind.ABSENT || answer.done() && answer.body().isEmpty()) {
+                    if (included.contains(key)) {
+                        decide(key, present).ifPresent(result -> record(key, result, begun, node));
+                    } else if (present) {
+                        seenMarkers.add(key);
+                    }
+                    readNext();
+                } else if (first) {
+                    unread.add(key);
+                }
+                requestEnded();
+            });
+        }
+
+        private Optional<Result> decide(String key, boolean present) {
+            if (present || converged || !misses.containsKey(key)) {
+                lastProgress = now();
+            }
+            if (present) {
+                boolean late = misses.remove(key) != null;
+                lagged |= late;
+                return Optional.of(late ? Result.LAGGED : Result.OK);
+            }
+            if (!readsAll && keys.found().contains(key)) {
+                // Old data is gone. Reading all of it now ties the loss to this trial's fault.
+                readsAll = true;
+                include(keys.found());
+            }
+            if (misses.merge(key, converged ? 1 : 0, Integer::sum) < (lagged ? MISSES_AFTER_LAG : MISSES)) {
+                return Optional.empty();
+            }
+            misses.remove(key);
+            return Optional.of(Result.MISSING);
+        }
+
+        void record(String key, Result result, long begun, int node) {
+            if (result != Result.FAILED) {
+                keys.verified(key, result != Result.MISSING);
+            }
+            sink.accept(new Probe(begun, site.cluster(), site.trial().get(), client.region(), Kind.READ_BACK, key,
+                    false, result, now(), node));
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.ProbeWrites;
 import dev.longhaul.results.check.Safety;
+import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Probe.Result;
 import dev.longhaul.results.record.Run;
@@ -28,12 +29,14 @@ class ReadBackTest {
     private final PriorityQueue<Event> events = new PriorityQueue<>(
             Comparator.comparingLong(Event::time).thenComparingLong(Event::order));
     private final Map<String, Long> writtenAt = new HashMap<>();
+    private final List<FaultRecord> faults = new ArrayList<>();
     private final List<Probe> recorded = new ArrayList<>();
     private final Probes probes = new Probes(this::site, () -> (client, lost) -> new Store(), Runnable::run,
             "longhaul-", recorded::add);
     private long now = SECOND;
     private long scheduled;
     private long lag;
+    private long latency = 1000;
     private boolean readsFail;
     private String trial = "t1";
 
@@ -57,7 +60,7 @@ class ReadBackTest {
 
         @Override
         public Handle send(int node, Call call, long patience, Exchange exchange) {
-            return schedule(1000, () -> exchange.answered(answer(call)));
+            return schedule(latency, () -> exchange.answered(answer(call)));
         }
 
         private Answer answer(Call call) {
@@ -95,7 +98,7 @@ class ReadBackTest {
 
     private CheckResult check(CompletableFuture<Void> readBack) {
         runWhile(() -> !readBack.isDone());
-        return Safety.quick(Run.of(Path.of("run"), null).withProbes(recorded)).checks().stream()
+        return Safety.quick(Run.of(Path.of("run"), null).withFaults(faults).withProbes(recorded)).checks().stream()
                 .filter(check -> check.name().equals(Safety.NOTHING_LOST)).findFirst().orElseThrow();
     }
 
@@ -173,5 +176,22 @@ class ReadBackTest {
         now += 5 * SECOND;
         runWhile(() -> now < 8 * SECOND);
         assertThat(recorded).extracting(Probe::result).containsOnly(Result.OK, Result.SKIPPED);
+    }
+
+    @Test
+    void aLossIsCountedEvenIfOneRoundOutlastsThePatience() {
+        probe(100, true);
+        latency = SECOND / 2;
+        writtenAt.clear();
+        assertThat(check(probes.finish(SECOND)).violations()).hasSize(1000);
+    }
+
+    @Test
+    void keysThatALaterFaultMakesUnreadableAreUnchecked() {
+        probe(3, true);
+        finish();
+        faults.add(new FaultRecord(now, "c1", "t2", "kill", "leader", List.of(0), now, now + 1, 0, 0, ""));
+        readsFail = true;
+        assertThat(check(probes.readAllBack(SECOND)).undecided()).isEqualTo(30);
     }
 }

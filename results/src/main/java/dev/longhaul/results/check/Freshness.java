@@ -226,11 +226,11 @@ final class Freshness {
         return writes.stream().filter(write -> !probes.of(write).complete());
     }
 
-    /** The probes' count is exact, and stands alone. A loss that fell between two probes is still reported. */
+    /** The probes' count is exact, and stands alone. A loss that they missed is still reported. */
     private void reportLoss(Operation write, Violation loss) {
         if (!probes.of(write).complete()) {
             lost.violation(loss);
-        } else if (probes.of(write).lost() == 0) {
+        } else if (!probes.of(write).covers(write)) {
             lost.examinedViolation(loss);
         }
     }

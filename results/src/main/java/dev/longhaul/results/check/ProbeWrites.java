@@ -1,6 +1,7 @@
 package dev.longhaul.results.check;
 
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Probe.Result;
 import dev.longhaul.results.record.RunLine;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -17,6 +19,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class ProbeWrites {
+    private static final long LONGEST_INTERVAL = 2_000_000_000;
+
     private final Map<List<String>, Tally> trials = new HashMap<>();
     private final List<Write> writes;
     private final List<FaultRecord> faults;
@@ -25,7 +29,8 @@ public final class ProbeWrites {
     public static final class Tally {
         private long written;
         private long unchecked;
-        private long lost;
+        private long firstLost = Long.MAX_VALUE;
+        private long lastLost = Long.MIN_VALUE;
         private boolean lagged;
         private boolean capped;
         private boolean lostOldest;
@@ -48,8 +53,10 @@ public final class ProbeWrites {
             return lostOldest;
         }
 
-        long lost() {
-            return lost;
+        /** Returns whether lost probes already show the loss of this write. A counter cannot tell which add it lost. */
+        boolean covers(Operation lost) {
+            return firstLost <= lastLost && (lost.op().equals("add")
+                    || firstLost <= lost.end() + LONGEST_INTERVAL && lastLost >= lost.end() - LONGEST_INTERVAL);
         }
 
         /** Returns whether reads were seen to lag behind writes. */
@@ -63,6 +70,8 @@ public final class ProbeWrites {
         private Probe lastFound;
         /** The first read-back that missed the key since it was last found. */
         private Probe missed;
+        /** The latest inconclusive read-back since the key was last found. */
+        private Probe failed;
 
         Write(Probe probe) {
             this.probe = probe;
@@ -79,10 +88,11 @@ public final class ProbeWrites {
             Tally own = tally(write.probe.cluster(), write.probe.trial());
             if (write.missed != null) {
                 Tally loser = tally(write.probe.cluster(), losingTrial(write));
-                loser.lost++;
                 loser.lostOldest |= own.written == 0;
-            } else if (write.lastFound == null) {
-                own.unchecked++;
+                loser.firstLost = Math.min(loser.firstLost, write.probe.end());
+                loser.lastLost = Math.max(loser.lastLost, write.probe.end());
+            } else {
+                uncheckedIn(write).ifPresent(line -> of(line).unchecked++);
             }
             own.written++;
         }
@@ -97,11 +107,14 @@ public final class ProbeWrites {
             byKey.put(key, new Write(probe));
         } else if (write != null && probe.result() == Result.MISSING) {
             write.missed = write.missed == null ? probe : write.missed;
+        } else if (write != null && probe.result() == Result.FAILED) {
+            write.failed = probe;
         } else if (write != null) {
             tally(probe.cluster(), write.probe.trial()).lagged |= probe.result() == Result.LAGGED
                     || write.missed != null;
             write.lastFound = probe;
             write.missed = null;
+            write.failed = null;
         }
     }
 
@@ -116,6 +129,18 @@ public final class ProbeWrites {
                         || write.lastFound == null && fault.trial().equals(present.trial()))
                 .min(Comparator.comparingLong(FaultRecord::inEffect)).map(FaultRecord::trial)
                 .orElse(write.probe.trial());
+    }
+
+    /** Returns a line of the trial whose effect on a write is unknown: its own, or that of a later fault. */
+    private Optional<RunLine> uncheckedIn(Write write) {
+        if (write.lastFound == null) {
+            return Optional.of(write.probe);
+        }
+        return Optional.ofNullable(write.failed)
+                .map(failed -> faults.stream()
+                        .filter(fault -> fault.cluster().equals(failed.cluster()) && fault.inEffect() < failed.t())
+                        .max(Comparator.comparingLong(FaultRecord::inEffect)).map(RunLine.class::cast)
+                        .orElse(write.probe));
     }
 
     private Tally tally(String cluster, String trial) {
@@ -137,7 +162,8 @@ public final class ProbeWrites {
         for (Write write : writes) {
             Probe probe = write.probe;
             if (write.missed == null) {
-                check.examined(probe, 1, write.lastFound == null ? 1 : 0);
+                Optional<RunLine> unchecked = uncheckedIn(write);
+                check.examined(unchecked.orElse(probe), 1, unchecked.isPresent() ? 1 : 0);
             } else {
                 check.examinedViolation(new Violation(probe.t(), probe.end(), probe.cluster(), losingTrial(write),
                         Violation.Kind.LOST_WRITE, "the only write of key " + probe.key()

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongBinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -142,11 +144,18 @@ public final class Downtime {
                 && Wait.longest(due, due.get(0).t(), Long.MAX_VALUE, own).least() <= normalWait(all);
     }
 
-    /** Probes that waited for a failover can be the majority, so the lowest decile stands for normal latency. */
+    /** Of two neighboring probes, one opens a connection, which can take several round trips. */
     private long normalWait(List<Operation> probes) {
         long[] latencies = probes.stream().filter(Downtime::succeeded).mapToLong(probe -> probe.end() - probe.t())
-                .sorted().toArray();
-        return log.interval() + (latencies.length == 0 ? 0 : 2 * latencies[latencies.length / 10]);
+                .toArray();
+        return log.interval() + Math.max(2 * normal(LongStream.of(latencies)), normal(
+                IntStream.range(1, latencies.length).mapToLong(at -> Math.max(latencies[at - 1], latencies[at]))));
+    }
+
+    /** Probes that waited for a failover can be the majority, so the lowest decile stands for normal latency. */
+    private static long normal(LongStream latencies) {
+        long[] sorted = latencies.sorted().toArray();
+        return sorted.length == 0 ? 0 : sorted[sorted.length / 10];
     }
 
     /** Returns the periods, which may overlap, in which one region's probes failed or got no answer at all. */

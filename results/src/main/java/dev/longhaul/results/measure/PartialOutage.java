@@ -24,11 +24,13 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
     /** This many successes in a row always end an outage. With a tenth of the keys down, their chance is 0.003%. */
     public static final int MAX_GAP = 100;
     /** An outage of a tenth of the keys is found in 95% of the cases if it lasts for this many probes. */
-    public static final int PROBES_TO_DETECT = 70;
+    public static final int PROBES_TO_DETECT = 80;
     /** Fewer successes never end an outage. */
     private static final int MIN_GAP = 3;
     /** Rarer failures are separate events. */
     private static final int MAX_MEAN_GAP = 33;
+    /** The rarer the failures, the more of them it takes. */
+    private static final int MEAN_GAP_PER_BURST = 6;
     /** A gap this many times the mean of the others is no chance. */
     private static final int OUTLIER = 12;
     /** Longer than TCP needs to repeat a lost SYN. */
@@ -114,7 +116,7 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
     private static boolean isOneOutage(List<Burst> chain, int widestGap) {
         long gaps = chain.size() - 1;
         return widestGap < MIN_GAP || chain.stream().skip(1).filter(burst -> !burst.explained).count() >= 2
-                && successes(chain) <= MAX_MEAN_GAP * gaps
+                && successes(chain) <= Math.min(MAX_MEAN_GAP, MEAN_GAP_PER_BURST * chain.size()) * gaps
                 && widestGap * (gaps - 1) < OUTLIER * (successes(chain) - widestGap);
     }
 

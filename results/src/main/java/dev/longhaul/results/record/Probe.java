@@ -25,7 +25,7 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
         OVERWRITE,
         /** Succeeds whether or not the key exists. */
         READ,
-        /** Verifies an acknowledged {@link #WRITE}. Only conclusive answers are recorded. */
+        /** Verifies an acknowledged {@link #WRITE}. Only the conclusion is recorded, not each attempt. */
         READ_BACK
     }
 
@@ -33,7 +33,7 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
     public enum Result {
         /** The system answered. A read-back found the value. */
         OK,
-        /** An error, a timeout, or no node to ask. */
+        /** An error, a timeout, or no node to ask. A read-back was inconclusive. */
         FAILED,
         /** Not sent, because Longhaul's client could not keep up. */
         SKIPPED,

@@ -48,6 +48,7 @@ class PartialOutageTest {
     void separateOutagesAndStragglersAreNotJoined() {
         assertEquals(List.of(), find(("x".repeat(20) + ".".repeat(10)).repeat(4)));
         assertEquals(List.of(), find("x".repeat(20) + ".".repeat(20) + "x" + HEALTHY));
+        assertEquals(List.of(), find(("x" + ".".repeat(29)).repeat(3) + HEALTHY));
         assertEquals(19, find("x.".repeat(10) + ".".repeat(50) + "x" + HEALTHY).get(0).failed().n());
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class CommandShell implements AutoCloseable {
     /** Bounds the processes, and the pairs of files that hold their output. */
-    private static final int SLOTS = 256;
+    private static final int SLOTS = 320;
     private static final int MAX_OUTPUT = 1 << 20;
     /** Each line of the reply is "SLOT TYPE TEXT". With setsid, a timeout also kills the command's children. */
     private static final String PRELUDE = """
