@@ -101,7 +101,7 @@ final class CellMeasures {
     private static TrialResult kept(TrialResult r) {
         return new TrialResult(r.trial().withoutLinks(), r.fault(), r.takeover(), r.firstWrite(), r.lateClients(),
                 r.cutOffClients(), r.dualLeaders(),
-                List.of(), List.of(), r.rounds(), r.failedRounds(), r.seen(), r.stalled());
+                List.of(), List.of(), r.rounds(), r.failedRounds(), r.seen(), r.stalled(), r.decisiveStall());
     }
 
     /** Of the valid trials of a kind so far. */

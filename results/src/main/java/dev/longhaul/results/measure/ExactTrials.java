@@ -16,14 +16,14 @@ public final class ExactTrials {
     public static List<TrialResult> ofLeader(List<TrialResult> trials) {
         List<TrialResult> timed = trials.stream().filter(r -> r.takeover().isPresent()).toList();
         return exact(timed, timed.stream().mapToLong(r -> r.takeover().orElseThrow().total()),
-                r -> r.error().ofElection());
+                r -> r.decisiveError().ofElection());
     }
 
     /** Of these the ones that have a time to a first write, and tell it well enough. */
     public static List<TrialResult> ofFirstWrite(List<TrialResult> trials) {
         List<TrialResult> timed = trials.stream().filter(r -> !r.firstWrite().isEmpty()).toList();
         return exact(timed, timed.stream().flatMap(r -> r.firstWrite().values().stream()).mapToLong(Sample::sum),
-                r -> r.error().ofFirstWrite());
+                r -> r.decisiveError().ofFirstWrite());
     }
 
     private static List<TrialResult> exact(List<TrialResult> timed, LongStream times,

@@ -23,6 +23,7 @@ final class Stalls {
     /** In order of time, none overlapping another; so are the others. */
     private final List<Span> stalls;
     private final List<Span> explained;
+    private final long election;
 
     Stalls(ClusterRun run) {
         List<Stall> all = new ArrayList<>();
@@ -35,13 +36,15 @@ final class Stalls {
         if (all.isEmpty()) {
             stalls = List.of();
             explained = List.of();
+            election = 0;
             return;
         }
         Timeouts timeouts = run.cell.timeouts();
+        election = replacement(run.world, timeouts);
         stalls = apart(all, 0);
         explained = apart(
                 all.stream().filter(stall -> stall.length() >= MachineNoise.least(timeouts, run.timer)).toList(),
-                replacement(run.world, timeouts));
+                election);
     }
 
     private static List<Span> apart(List<Stall> stalls, long after) {
@@ -75,6 +78,19 @@ final class Stalls {
     /** For how much of the span a process stood still. */
     long stalled(Span span) {
         return within(span, stalls);
+    }
+
+    /**
+     * Returns the stalled time that may explain the length of a failover. A long failover meets more stalls than a
+     * short one, so judging their sum would cut off the tail of the distribution. Only the stalls that reach into the
+     * last {@link #replacement} count, even if that begins before the fault. If the host was stalled for most of the
+     * failover, all its stalls count.
+     */
+    long decisive(Span failover) {
+        long all = stalled(failover);
+        long last = stalls.stream().filter(stall -> stall.to() > failover.to() - election)
+                .mapToLong(stall -> Math.max(0, Math.min(stall.to(), failover.to()) - stall.from())).sum();
+        return 2 * all > failover.length() ? Math.max(all, last) : last;
     }
 
     private static long within(Span span, List<Span> parts) {

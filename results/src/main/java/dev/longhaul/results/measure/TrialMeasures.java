@@ -30,9 +30,12 @@ final class TrialMeasures {
                 : afterFault(trial, fault).map(span -> FirstWrites.of(run, fault.get(), span)).orElse(FirstWrites.NONE);
         Optional<Takeover> takeover = Takeovers.of(run, trial);
         Rounds rounds = takeover.isPresent() ? Rounds.of(run, takeover.get()) : Rounds.NONE;
+        Optional<Span> awaited = run.stalled.isEmpty() ? Optional.empty() : awaited(trial, fault, takeover);
+        long stalled = awaited.map(span -> run.stalls().stalled(span)).orElse(0L);
         return new TrialResult(trial, fault, takeover, writes.timed(), writes.late(), writes.cutOff(), duals,
                 run.found.leaderless(whole), begun(run.found.elections, Election::from, whole), rounds.all(),
-                rounds.failed(), new SplitViews(run, violations).of(duals), stalled(run, trial, fault, takeover));
+                rounds.failed(), new SplitViews(run, violations).of(duals), stalled,
+                takeover.flatMap(any -> awaited).map(span -> run.stalls().decisive(span)).orElse(stalled));
     }
 
     /** By client region, as {@link TrialResult} has them. */
@@ -72,16 +75,12 @@ final class TrialMeasures {
     }
 
     /** Nodes that start have much to do: that is in the time of a cold start. */
-    private static long stalled(ClusterRun run, TrialRecord trial, Optional<FaultRecord> fault,
-            Optional<Takeover> takeover) {
-        if (run.stalled.isEmpty()) {
-            return 0;
-        }
+    private static Optional<Span> awaited(TrialRecord trial, Optional<FaultRecord> fault, Optional<Takeover> takeover) {
         if (trial.outcome() == Outcome.FAILED_TO_START) {
-            return QuietTime.of(trial, fault).map(run.stalls()::stalled).orElse(0L);
+            return QuietTime.of(trial, fault);
         }
         return takeover.filter(t -> t.censored() || trial.kind() != TrialKind.COLD_START)
-                .map(t -> run.stalls().stalled(new Span(t.inEffect(), t.inEffect() + t.total()))).orElse(0L);
+                .map(t -> new Span(t.inEffect(), t.inEffect() + t.total()));
     }
 
     private static <T> List<T> begun(List<T> all, ToLongFunction<T> from, Span whole) {

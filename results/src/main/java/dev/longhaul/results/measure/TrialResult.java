@@ -1,13 +1,13 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.TrialRecord;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-
-import dev.longhaul.results.record.FaultRecord;
-import dev.longhaul.results.record.TrialRecord;
+import org.apiguardian.api.API;
 
 /**
  * One trial, measured. Invalid ones too: they are shown, and counted nowhere. Of a valid one each figure counts that its {@link #error()}
@@ -27,11 +27,21 @@ import dev.longhaul.results.record.TrialRecord;
  * @param failedRounds of those, terms that elected nobody: a split vote or a time-out
  * @param seen by clients inside its dual-leader intervals
  * @param stalled for how long a process of the machine stood still while a leader was waited for, ns
+ * @param decisiveStall the nanoseconds of stalls that decide whether its times are used; see {@link Stalls#decisive}
  */
 public record TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Optional<Takeover> takeover,
         SortedMap<String, Sample> firstWrite, SortedMap<String, Sample> lateClients, SortedSet<String> cutOffClients,
         List<DualLeader> dualLeaders, List<Span> leaderless, List<Election> elections, int rounds, int failedRounds,
-        ClientView seen, long stalled) {
+        ClientView seen, long stalled, long decisiveStall) {
+    /** A trial whose stalls are all decisive. */
+    public TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Optional<Takeover> takeover,
+            SortedMap<String, Sample> firstWrite, SortedMap<String, Sample> lateClients,
+            SortedSet<String> cutOffClients, List<DualLeader> dualLeaders, List<Span> leaderless,
+            List<Election> elections, int rounds, int failedRounds, ClientView seen, long stalled) {
+        this(trial, fault, takeover, firstWrite, lateClients, cutOffClients, dualLeaders, leaderless, elections, rounds,
+                failedRounds, seen, stalled, stalled);
+    }
+
     /** One whose clients kept their schedule, on a machine that never stood still. */
     public TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Optional<Takeover> takeover,
             SortedMap<String, Sample> firstWrite, SortedSet<String> cutOffClients, List<DualLeader> dualLeaders,
@@ -42,7 +52,7 @@ public record TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Option
 
     /** Whether it counts, and was exact enough for a time to a leader by itself; {@link ExactTrials} looks at all of them together. */
     public boolean exact() {
-        return trial.valid() && (hasNoLeaders() || error().leavesTimeToLeader(trial.cell().timeouts(),
+        return trial.valid() && (hasNoLeaders() || decisiveError().leavesTimeToLeader(trial.cell().timeouts(),
                 takeover.map(Takeover::total).orElse(0L)));
     }
 
@@ -59,6 +69,12 @@ public record TrialResult(TrialRecord trial, Optional<FaultRecord> fault, Option
     /** Whether a fault struck in it that leaves no time to a leader, for its error is too large; all else of it counts. */
     public boolean late() {
         return fault.isPresent() && trial.valid() && !exact();
+    }
+
+    /** Returns the error that decides whether its times are used. It does not grow with the length of a failover. */
+    @API(status = API.Status.INTERNAL)
+    public TrialError decisiveError() {
+        return TrialError.of(trial, fault, decisiveStall);
     }
 
     /** What its figures may be off by. */

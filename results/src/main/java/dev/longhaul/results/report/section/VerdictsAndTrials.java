@@ -117,7 +117,8 @@ record VerdictsAndTrials(Configurations run) {
         Table table = new Table("Trial", "Configuration", "Kind of trial", "Outcome", "Excluded from", "Reason");
         run.facts().analysis.trials().stream().map(TrialResult::trial).filter(trial -> !trial.valid()).forEach(
                 trial -> row(table, trial, "all figures", trial.reason().isEmpty() ? "not recorded" : trial.reason()));
-        totals.impreciseTrials().forEach(trial -> row(table, trial.trial(), "time to leader", cause(trial.error())));
+        totals.impreciseTrials()
+                .forEach(trial -> row(table, trial.trial(), "time to leader", cause(trial.decisiveError())));
         Section section = method.details("invalid", "Excluded trials (" + Numbers.count(table.rows().size()) + ")");
         if (!table.rows().isEmpty()) {
             section.text("A trial’s measurement error has three sources: the time taken to inject the fault, freezes "
