@@ -57,6 +57,14 @@ class BackendDescriptionTest {
         files.forEach((name, text) -> assertFalse(text.replace("\\<", "").contains("<i>"), name));
     }
 
+    @Test
+    void writeLatencyIsShownWithTheMeasuredOverheadOfTheLinks() throws IOException {
+        Analysis analysis = Analysis.of(RunReader.read(PRODUCT.resolveSibling("timeouts")));
+
+        DecisionPageTest.assertHas(new ReportParts(Report.files(analysis).get(Report.PAGE)).text(),
+                "Link overhead: " + analysis.run().header().backendFacts().get("overhead_of_links"));
+    }
+
     @ParameterizedTest
     @CsvSource({"processes, on local processes", "containers, in containers", "simulated, in simulation",
             "installation, on an existing cluster"})

@@ -31,7 +31,7 @@ record LatencySection(Configurations run) {
                             ? " Some configurations were not measured with the leader in every region, so compare "
                                     + "latencies only for the same client region and leader region."
                             : ""))
-                    .grid(grid(featured)).note(clientPrograms(run.facts()));
+                    .grid(grid(featured)).note(overheads(run.facts()));
         }
         Section more = section.details("latency-charts", "More charts of write latency");
         for (int i = 2; i < charts.size(); i += 2) {
@@ -48,7 +48,20 @@ record LatencySection(Configurations run) {
                 .filter(topology -> !WorldWrites.leadersMissing(topology, one.writes()).isEmpty()).isPresent();
     }
 
-    static String clientPrograms(Facts facts) {
+    /** States what Longhaul itself adds to a latency, if the run has measured that. */
+    static String overheads(Facts facts) {
+        return (links(facts) + " " + clientPrograms(facts)).strip();
+    }
+
+    private static String links(Facts facts) {
+        String overhead = facts.header().backendFacts().getOrDefault("overhead_of_links", "");
+        return overhead.isEmpty()
+                ? ""
+                : "Link overhead: " + overhead + ". Longhaul subtracts it from the delays that it adds, but cannot "
+                        + "emulate an RTT that is shorter than the overhead.";
+    }
+
+    private static String clientPrograms(Facts facts) {
         String added = facts.header().backendFacts().getOrDefault("added_by_client_programs", "");
         return added.isEmpty() ? "" : "Latency also includes the overhead of your client program: " + added + ".";
     }

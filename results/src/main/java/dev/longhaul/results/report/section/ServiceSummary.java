@@ -55,7 +55,7 @@ public final class ServiceSummary {
         section.grid(targets()).grid(latency()).strip(safety()).note(ServiceText.DOWNTIME
                 + (project.leaderSeen() ? "" : " Longhaul did not see which service was leader.")
                 + untested() + " "
-                + LatencySection.clientPrograms(facts));
+                + LatencySection.overheads(facts));
     }
 
     private String untested() {
