@@ -122,6 +122,11 @@ public interface Cluster extends AutoCloseable {
         return true;
     }
 
+    /** Suspends the warm-up of the run's pre-started processes until the next calibration, or for {@code nanos}. */
+    @API(status = API.Status.INTERNAL)
+    default void suspendSpares(long nanos) {
+    }
+
     /** Asks whoever leads to hand its leadership to a node; whether anybody was asked. Await what comes of it. */
     default boolean handOver(int node) {
         return false;

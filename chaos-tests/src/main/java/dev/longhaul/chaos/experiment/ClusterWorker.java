@@ -18,11 +18,11 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunWriter;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 
 /** Opens a cluster for a slot, runs trials on it, closes it, and decides who is to blame if it fails. */
 record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunHeader header, TrialLog log,
-        Supplier<CpuStarvation.Totals> cpu)
+        LongFunction<CpuStarvation.Totals> cpu)
         implements
             Consumer<Slot> {
     @Override

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -66,7 +68,9 @@ final class CpuStarvation implements AutoCloseable {
     private CpuTicks ticks = CpuTicks.ZERO;
     /** The processes at the previous sample; empty unless the host was saturated then. */
     private Map<Long, Task> tasks = Map.of();
-    private volatile Totals totals = new Totals(0, 0, 0);
+    /** The totals after each saturated sample, by its time. */
+    private final NavigableMap<Long, Totals> history = new ConcurrentSkipListMap<>(
+            Map.of(Long.MIN_VALUE, new Totals(0, 0, 0)));
     private volatile boolean closed;
 
     CpuStarvation(Path proc) {
@@ -85,8 +89,9 @@ final class CpuStarvation implements AutoCloseable {
         thread.start();
     }
 
-    Totals totals() {
-        return totals;
+    /** Returns the totals as they were at an instant of {@link System#nanoTime()}. */
+    Totals totals(long instant) {
+        return history.floorEntry(instant).getValue();
     }
 
     /** Judges the time since the previous sample. Reading every process takes CPU time, so it waits for saturation. */
@@ -98,9 +103,10 @@ final class CpuStarvation implements AutoCloseable {
             Map<Long, Task> running = spent.idle() < IDLE * spent.total() ? readTasks() : Map.of();
             if (!running.isEmpty() && !ticks.equals(CpuTicks.ZERO)) {
                 boolean starved = !tasks.isEmpty() && othersCompete(spent, running);
-                totals = new Totals(totals.saturated() + (spent.busy() > 1 - IDLE ? now - sampled : 0),
+                Totals totals = totals(now);
+                history.put(now, new Totals(totals.saturated() + (spent.busy() > 1 - IDLE ? now - sampled : 0),
                         totals.starved() + (starved ? now - sampled : 0),
-                        totals.backlogged() + (fullSamples > BURST ? now - sampled : 0));
+                        totals.backlogged() + (fullSamples > BURST ? now - sampled : 0)));
             }
             ticks = current;
             tasks = running;

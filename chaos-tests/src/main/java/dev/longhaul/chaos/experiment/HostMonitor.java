@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 
 /** Watches the load of the host from before the first trial to after the last one, and derives the cluster limit. */
 final class HostMonitor implements AutoCloseable {
@@ -124,11 +124,11 @@ final class HostMonitor implements AutoCloseable {
     }
 
     /** Starts to watch the CPUs if the plan has products, whose trials do not probe their links. */
-    Supplier<CpuStarvation.Totals> watchStarvation(Plan plan) {
+    LongFunction<CpuStarvation.Totals> watchStarvation(Plan plan) {
         if (active && !plan.cells().stream().allMatch(cell -> cell.cell().yardstick())) {
             starvation.start();
         }
-        return starvation::totals;
+        return ago -> starvation.totals(System.nanoTime() - ago);
     }
 
     /** Returns the rest of a budget. Preparing the nodes costs at most half of it, and sampling the load is free. */

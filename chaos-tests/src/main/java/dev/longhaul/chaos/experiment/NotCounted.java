@@ -28,12 +28,12 @@ final class NotCounted {
                 : "link latency was up to " + Console.time(-error) + " below target");
     }
 
-    /** Returns the reason for a trial of {@code length} ns whose nodes lacked CPU time for {@code nanos}. */
+    /** Returns the reason for a trial whose nodes lacked CPU time for {@code nanos} out of {@code length}. */
     static String starved(TrialCause cause, long nanos, long length) {
         String start = cause == TrialCause.CROWDED
                 ? "other clusters were running, and the CPUs were saturated for "
                 : TrialRecord.STARVED;
-        return start + Console.time(Math.min(nanos, length)) + " of the trial's " + Console.time(length);
+        return start + Console.time(Math.min(nanos, length)) + " out of " + Console.time(length);
     }
 
     /** Returns whether the host's load delayed the trial's links or starved its nodes. */

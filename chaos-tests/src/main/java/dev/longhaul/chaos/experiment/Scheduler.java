@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.experiment.HostTurns.Turn;
 import dev.longhaul.chaos.experiment.TimeBudget.Claim;
 import dev.longhaul.chaos.experiment.TimeBudget.Demand;
 import dev.longhaul.chaos.scenario.Plan;
@@ -27,8 +28,6 @@ import java.util.function.LongSupplier;
 final class Scheduler {
     /** A product gets a new cluster after this many faults, so that no single cluster shapes its figures. */
     static final int FAULTS_PER_CLUSTER = 15;
-    /** Paused clusters resume this far apart. Simultaneous failovers would overload the host. */
-    static final long RESUME_GAP = 5_000_000_000L;
 
     private final List<Configuration> configurations;
     private final TimeBudget budget;
@@ -39,8 +38,7 @@ final class Scheduler {
     private final List<Slot> open = new CopyOnWriteArrayList<>();
     /** Wakes the scheduler after each trial and after each cluster. */
     private final Semaphore changes = new Semaphore(0);
-    /** Guarded by {@link #open}. */
-    private long nextResume = Long.MIN_VALUE;
+    private final HostTurns host;
 
     /** The scheduling state of one queue. */
     private static final class Configuration {
@@ -81,6 +79,7 @@ final class Scheduler {
         this.limit = limit;
         this.clock = clock;
         this.log = log;
+        this.host = new HostTurns(limit, clock, changes::release);
     }
 
     /**
@@ -116,26 +115,23 @@ final class Scheduler {
         try {
             while (true) {
                 boolean idle = open.isEmpty();
-                Optional<Configuration> next = open.size() < limit.get() && !hostIsReserved() && log.isWritable()
+                Optional<Configuration> next = open.size() < limit.get() && log.isWritable()
                         ? nextUnstarted().or(this::nextUnfinished)
                         : Optional.empty();
-                if (next.isPresent()) {
-                    new Slot(next.get(), worker).start();
+                Optional<Turn> turn = next.flatMap(each -> host.enter(each.queue, each.opening));
+                if (turn.isPresent()) {
+                    new Slot(next.get(), turn.get(), worker).start();
                 } else if (idle) {
                     break;
                 } else {
                     changes.tryAcquire(1, TimeUnit.SECONDS);
-                    limit.update((int) open.stream().filter(slot -> !slot.paused).count());
+                    limit.update(host.working());
                 }
             }
         } finally {
             open.forEach(slot -> slot.thread.interrupt());
         }
         configurations.forEach(configuration -> log.skip(configuration.queue, Skip.NO_TIME));
-    }
-
-    private boolean hostIsReserved() {
-        return open.stream().anyMatch(slot -> slot.reservesHost);
     }
 
     private Optional<Configuration> nextUnstarted() {
@@ -220,12 +216,12 @@ final class Scheduler {
         private final Thread thread;
         private volatile Claim claim;
         private volatile boolean leaving;
-        private volatile boolean paused;
-        private volatile boolean reservesHost;
+        private final Turn turn;
         private boolean ranTrial;
         private boolean renewal;
 
-        private Slot(Configuration configuration, Consumer<Slot> worker) {
+        private Slot(Configuration configuration, Turn turn, Consumer<Slot> worker) {
+            this.turn = turn;
             this.configuration = configuration;
             this.number = configuration.queue.nextCluster();
             this.forLongTrials = configuration.isCheapProduct() && openClusters(configuration) > 0
@@ -254,6 +250,7 @@ final class Scheduler {
             } catch (RuntimeException | Error crash) {
                 log.crashed(queue(), crash);
             } finally {
+                turn.leave();
                 open.remove(this);
                 changes.release();
             }
@@ -281,21 +278,8 @@ final class Scheduler {
             return forLongTrials;
         }
 
-        /** Returns whether the run has another open cluster that is not paused. */
-        boolean sharesHost() {
-            return open.stream().anyMatch(slot -> slot != this && !slot.paused);
-        }
-
-        /**
-         * Makes the other clusters pause after their current trials, until this one calls {@link #mustPause} or closes.
-         * Returns false, and counts as paused, while another cluster holds the reservation.
-         */
-        boolean reserveHost() {
-            synchronized (open) {
-                paused = !reservesHost && hostIsReserved();
-                reservesHost = !paused;
-                return reservesHost;
-            }
+        Turn turn() {
+            return turn;
         }
 
         /** Returns whether a cluster should be replaced after this many faults. If so, {@link #renew} is true next. */
@@ -324,7 +308,7 @@ final class Scheduler {
                 return false;
             }
             renewal = false;
-            reservesHost = false;
+            turn.expect(configuration.opening);
             number = queue().nextCluster();
             granted = clock.getAsLong();
             return true;
@@ -357,25 +341,9 @@ final class Scheduler {
             return slots.indexOf(this) < slots.size() - limit.withPaused() ? time.requiredOnly() : time;
         }
 
-        /**
-         * Returns whether the cluster must stay idle for now, because the host has no room for its next trial. The
-         * configuration with the fewest trials resumes first.
-         */
+        /** See {@link Turn#mustPause}. */
         boolean mustPause() {
-            synchronized (open) {
-                reservesHost = false;
-                int finished = queue().finished();
-                long ahead = open.stream()
-                        .filter(slot -> slot != this && (!slot.paused || slot.queue().finished() < finished)).count();
-                boolean surplus = limit.withPaused() > limit.get() && ahead >= limit.get();
-                boolean early = paused && sharesHost() && clock.getAsLong() < nextResume;
-                boolean waits = hostIsReserved() || (surplus || early) && queue().hasTrial(allowance());
-                if (paused && !waits) {
-                    nextResume = clock.getAsLong() + RESUME_GAP;
-                }
-                paused = waits;
-                return paused;
-            }
+            return turn.mustPause(allowance(), forLongTrials);
         }
 
         /** Records a trial, and returns whether the host was overloaded although no other cluster is open. */

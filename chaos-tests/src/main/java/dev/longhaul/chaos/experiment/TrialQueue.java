@@ -23,7 +23,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,59 +37,16 @@ final class TrialQueue {
     /** How many faults, and how many operations of each type, run even without time. */
     private static final int REQUIRED = 2;
     /** A median needs this many samples for its confidence interval. */
-    private static final int SAMPLES_FOR_INTERVAL = 6;
+    static final int SAMPLES_FOR_INTERVAL = 6;
 
     /**
      * A trial that a cluster has taken.
      *
      * @param index see {@link TrialType.Request}
      * @param leader the leader whose region counts this failover
+     * @param duration the expected nanoseconds
      */
-    record Entry(TrialType type, int index, Optional<Schedule> schedule, OptionalInt leader) {}
-
-    /** The counters of one trial type. */
-    private static final class Lane {
-        private final TrialType type;
-        private final Trials trials;
-        private int planned;
-        /** How many trials are likely to run. If no election can succeed, the first one shows it. */
-        private final int likely;
-        private int pending;
-        private int taken;
-        private int running;
-        private int valid;
-        private int precise;
-        private int repeats;
-        /** Whether trials were skipped, so that no further ones can run either. */
-        private boolean abandoned;
-        /** The expected nanoseconds of the next trial. */
-        private long duration;
-
-        Lane(TrialType type, int planned, Trials trials) {
-            this.type = type;
-            this.planned = planned;
-            this.pending = planned;
-            // Endless schedules claim a large and equal amount of time in every configuration.
-            this.likely = trials.likely(type.kind(), Short.MAX_VALUE);
-            this.duration = is(Stage.STEADY_STATE) ? Trials.LEAST_QUIET : type.estimate(trials);
-            this.trials = trials;
-        }
-
-        /** Returns the expected nanoseconds of the next {@code count} trials. */
-        long next(int count) {
-            return is(Stage.RECOVERY)
-                    ? IntStream.range(taken, taken + count).mapToLong(trials::estimateRecovery).sum()
-                    : count * duration;
-        }
-
-        boolean is(Stage stage) {
-            return type.stage() == stage;
-        }
-
-        boolean isFault() {
-            return is(Stage.FAILOVER) || is(Stage.ASYMMETRIC);
-        }
-    }
+    record Entry(TrialType type, int index, Optional<Schedule> schedule, OptionalInt leader, long duration) {}
 
     private final CellPlan plan;
     private final World topology;
@@ -140,7 +96,7 @@ final class TrialQueue {
         boolean urgent = next.filter(lane -> lane.is(Stage.START) || lane.isFault())
                 .filter(lane -> priority(lane) == Priority.REQUIRED).isPresent();
         if (!urgent && newLeader.isPresent() && !measuredLeaders.contains(newLeader.getAsInt())) {
-            // Between nearby nodes, the load of a starting run distorts write latency, so the faults go first.
+            // Between nearby nodes, any leader will do, so the faults go first.
             boolean faultsWait = next.filter(Lane::isFault).isPresent();
             Optional<Lane> writes = pending(Stage.WRITE_LATENCY).findFirst().filter(lane -> fits(lane, time))
                     .filter(lane -> !faultsWait || !isExtra(lane) || time.fits(Priority.EXTRA, lane.duration));
@@ -149,6 +105,28 @@ final class TrialQueue {
             }
         }
         return next.map(lane -> take(lane, index(lane), leader));
+    }
+
+    /** Takes the write latency trial of the current leader ahead of its turn. */
+    synchronized Optional<Entry> pollWrites(Allowance time, OptionalInt leader) {
+        return pending(Stage.WRITE_LATENCY)
+                .filter(lane -> leader.isPresent() && !measuredLeaders.contains(leader.getAsInt()) && fits(lane, time))
+                .findFirst().map(lane -> take(lane, leader.getAsInt(), leader));
+    }
+
+    /** Takes a steady-state trial ahead of its turn. */
+    synchronized Optional<Entry> pollSteadyState(Allowance time) {
+        return pending(Stage.STEADY_STATE).filter(lane -> fits(lane, time)).findFirst()
+                .map(lane -> take(lane, index(lane), OptionalInt.empty()));
+    }
+
+    /** Returns the expected nanoseconds of the next trial, or 0 if none fits. */
+    synchronized long nextDuration(Allowance time, boolean onlyLong) {
+        return (onlyLong ? nextLong(time) : next(time, OptionalInt.empty())).map(this::duration).orElse(0L);
+    }
+
+    synchronized boolean awaitsColdStart() {
+        return pending(Stage.START).findAny().isPresent();
     }
 
     /** Takes the next operation or long partition that fits the allowance. */
@@ -203,9 +181,13 @@ final class TrialQueue {
                 .or(() -> pending(Stage.ASYMMETRIC).findFirst()).or(() -> failover);
     }
 
+    private long duration(Lane lane) {
+        return schedule(lane).map(trials::estimate).orElse(lane.next(1));
+    }
+
     private boolean fits(Lane lane, Allowance time) {
         Priority priority = priority(lane);
-        long duration = schedule(lane).map(trials::estimate).orElse(lane.next(1));
+        long duration = duration(lane);
         return time.fits(priority, priority == Priority.REQUIRED ? duration : duration + demand().required());
     }
 
@@ -259,7 +241,7 @@ final class TrialQueue {
 
     private Entry take(Lane lane, int index, OptionalInt leader) {
         Entry entry = new Entry(lane.type, index, schedule(lane),
-                lane.is(Stage.FAILOVER) ? leader : OptionalInt.empty());
+                lane.is(Stage.FAILOVER) ? leader : OptionalInt.empty(), duration(lane));
         count(entry, 1);
         lane.pending--;
         lane.taken++;

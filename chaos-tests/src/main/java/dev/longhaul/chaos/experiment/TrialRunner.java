@@ -4,8 +4,8 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
-import dev.longhaul.chaos.experiment.Allowance.Priority;
 import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
+import dev.longhaul.chaos.experiment.HostTurns.Turn;
 import dev.longhaul.chaos.experiment.Scheduler.Slot;
 import dev.longhaul.chaos.experiment.TrialQueue.Entry;
 import dev.longhaul.chaos.random.Streams;
@@ -15,7 +15,6 @@ import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.Trials;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.util.EnumSet;
@@ -24,22 +23,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /** Runs trials from a queue on one open cluster, and gives up when further trials could not change the result. */
 final class TrialRunner {
     /** The runner gives up after this many consecutive trials without a leader, or on an overloaded host. */
     private static final int MAX_STREAK = 2;
-    /** A product's trial is discarded if other programs starved the nodes for more than this share of it. */
-    private static final double MAX_STARVED = 0.1;
-    /** That share refers to at most this length, because an overload can itself prolong a failover or a recovery. */
-    private static final long MAX_JUDGED_LENGTH = 60_000_000_000L;
-    /** The other clusters pause after the first attempt, but their current trials can take another minute. */
-    private static final int MAX_WRITE_ATTEMPTS = 8;
     private static final int MAX_MOVES = 2;
-    private static final long PAUSE = 500_000_000;
+    private static final long PAUSE = 100_000_000;
     private static final String NO_LEADER = MAX_STREAK + " consecutive trials ended without a leader";
     private static final Set<Stage> ELECTIONS = EnumSet.of(Stage.START, Stage.FAILOVER, Stage.ASYMMETRIC);
 
@@ -52,7 +44,7 @@ final class TrialRunner {
     private final ClusterRecorder recorder;
     private final TrialLog log;
     private final long revocation;
-    private final Supplier<Totals> cpu;
+    private final StarvedTrials starved;
     private int overloadStreak;
     private int started;
     private int faults;
@@ -64,9 +56,10 @@ final class TrialRunner {
      * Creates a runner.
      *
      * @param revocation the revocation objective in nanoseconds
+     * @param cpu the totals as they were a number of nanoseconds ago
      */
     TrialRunner(Cluster cluster, Slot slot, Streams random, ClusterRecorder recorder, TrialLog log, long revocation,
-            Supplier<Totals> cpu) {
+            LongFunction<Totals> cpu) {
         this.cluster = cluster;
         this.slot = slot;
         this.queue = slot.queue();
@@ -76,7 +69,8 @@ final class TrialRunner {
         this.recorder = recorder;
         this.log = log;
         this.revocation = revocation;
-        this.cpu = cpu;
+        this.starved = new StarvedTrials(instant -> cpu.apply(cluster.now() - instant), cell.timeouts(),
+                cluster.now());
     }
 
     /** Returns when no trial of the queue fits the slot's allowance, or when the cluster has not recovered. */
@@ -88,13 +82,17 @@ final class TrialRunner {
             return;
         }
         boolean afterElection = true;
-        while (prepareTrial()) {
+        while (true) {
+            Optional<Entry> meanwhile = pause();
+            if (meanwhile.isEmpty() && !prepareTrial()) {
+                return;
+            }
             Allowance time = slot.allowance();
             boolean canMoveLeader = cluster.faultsAreCheap() && !cluster.view().isLeaderless();
             OptionalInt leader = afterElection || !canMoveLeader ? servingLeader() : OptionalInt.empty();
-            Optional<Entry> next = slot.isForLongTrials()
+            Optional<Entry> next = meanwhile.or(() -> slot.isForLongTrials()
                     ? queue.pollLong(time)
-                    : queue.poll(time, leader, trials.rotatesLeader() ? servingLeader() : OptionalInt.empty());
+                    : queue.poll(time, leader, trials.rotatesLeader() ? servingLeader() : OptionalInt.empty()));
             if (next.isEmpty()) {
                 return;
             }
@@ -102,7 +100,7 @@ final class TrialRunner {
             if (entry.type().stage() == Stage.WRITE_LATENCY && !canMoveLeader && leader.isEmpty()) {
                 queue.putBack(entry);
                 log.skip(queue, entry.type()::equals, Skip.because("the cluster did not serve clients"));
-            } else if (!run(entry, time, 1)) {
+            } else if (!run(entry, time)) {
                 // The remaining trials get a new cluster. An existing cluster has no substitute.
                 if (cluster.faultsAreCheap()) {
                     slot.abandonCluster();
@@ -116,16 +114,22 @@ final class TrialRunner {
         }
     }
 
-    /** Waits until the host has room for another trial, and returns whether this cluster should run it. */
-    private boolean prepareTrial() {
-        pauseWhile(slot::mustPause);
-        return !(cluster.faultsAreCheap() && slot.wearsOut(faults)) && spreadLeader();
-    }
-
-    private void pauseWhile(BooleanSupplier condition) {
-        while (condition.getAsBoolean()) {
+    /** Waits until the host has room for another trial, or returns a trial that can run in the meantime. */
+    private Optional<Entry> pause() {
+        // The first election is already under way, so its trial cannot wait.
+        while (!(started == 0 && queue.awaitsColdStart()) && slot.mustPause()) {
+            Optional<Entry> meanwhile = slot.turn().pollMeanwhile(slot.allowance(), servingLeader());
+            if (meanwhile.isPresent()) {
+                return meanwhile;
+            }
             cluster.advanceTo(cluster.now() + PAUSE);
         }
+        return Optional.empty();
+    }
+
+    /** Returns whether this cluster should run another trial. */
+    private boolean prepareTrial() {
+        return !(cluster.faultsAreCheap() && slot.wearsOut(faults)) && spreadLeader();
     }
 
     /** Moves the leader if its region has had its share of failovers. Returns whether the cluster is still usable. */
@@ -158,7 +162,7 @@ final class TrialRunner {
     }
 
     /** Runs one trial, and returns whether the cluster is fit for another. */
-    private boolean run(Entry entry, Allowance time, int attempt) {
+    private boolean run(Entry entry, Allowance time) {
         TrialType type = entry.type();
         String name = log.nextName();
         Streams streams = random.named(type.kind() + "-" + started++);
@@ -167,20 +171,18 @@ final class TrialRunner {
             case RECOVERY -> time.hardEnd();
             default -> Math.max(time.shareEnd(), time.spareEnd());
         };
-        Totals before;
-        boolean shared;
+        Turn turn = slot.turn();
+        turn.expect(entry.duration());
+        boolean shared = turn.sharesHost();
         TrialResult result;
         try {
-            pauseWhile(() -> attempt > 1 && !slot.reserveHost());
-            before = cpu.get();
-            shared = slot.sharesHost();
             entry.schedule().ifPresent(log::playing);
             cluster.trial(name);
             if (steadiesAfter(type)) {
                 cluster.deferSteady();
             }
             result = type.create(new TrialType.Request(trials, name, entry.index(), cluster.now(), deadline,
-                    slot.granted(), recorder.lastUp(), revocation, entry.schedule())).run(cluster, streams);
+                    slot.granted(), recorder.lastUp(), revocation, entry.schedule(), turn)).run(cluster, streams);
             confirmLeaderDetection(type, result);
         } catch (RuntimeException | Error failure) {
             queue.putBack(entry);
@@ -188,18 +190,10 @@ final class TrialRunner {
         } finally {
             cluster.trial("");
         }
-        Totals during = cpu.get().since(before);
-        result = discardIfStarved(type, result, during.starved(), TrialCause.HOST_BUSY);
-        if (result.valid() && (shared || slot.sharesHost())) {
-            // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
-            boolean latency = type.stage() == Stage.WRITE_LATENCY;
-            result = discardIfStarved(type, result, latency ? during.saturated() : during.backlogged(),
-                    TrialCause.CROWDED);
-            if (latency && !result.valid() && result.reusable() && attempt < MAX_WRITE_ATTEMPTS
-                    && slot.allowance().fits(Priority.REGULAR, result.phases().end() - result.begun())) {
-                log.print(log.write(cluster, queue.plan(), type.kind(), name, streams.seed(), recorder, result));
-                return run(entry, time, attempt + 1);
-            }
+        // Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host.
+        if (!cell.yardstick() && cluster.faultsAreCheap()) {
+            result = starved.judge(type.stage(), result, !turn.wasAlone() && (shared || turn.sharesHost()),
+                    queue.plan().count(type.kind()) >= TrialQueue.SAMPLES_FOR_INTERVAL);
         }
         return conclude(entry, name, streams.seed(), result);
     }
@@ -234,24 +228,6 @@ final class TrialRunner {
                 && !trials.traits().isCompose() && queue.plan().fill().isEmpty();
     }
 
-    /**
-     * Discards a trial that lacked CPU time for too many nanoseconds. Built-in nodes report their own stalls, and the
-     * nodes of an existing cluster do not run on this host.
-     */
-    private TrialResult discardIfStarved(TrialType type, TrialResult result, long nanos, TrialCause cause) {
-        long length = result.phases().end() - result.begun();
-        boolean openEnded = ELECTIONS.contains(type.stage()) || type.stage() == Stage.RECOVERY;
-        long judged = openEnded ? Math.min(length, MAX_JUDGED_LENGTH) : length;
-        if (cell.yardstick() || !cluster.faultsAreCheap() || nanos <= MAX_STARVED * judged) {
-            return result;
-        }
-        String reason = NotCounted.starved(cause, nanos, length)
-                + (result.reason().isEmpty() ? "" : "; " + result.reason());
-        return new TrialResult(result.begun(), result.phases(), result.outcome(), false, reason, result.leader(),
-                result.before(), result.after(), result.traffic(), result.effects(), result.recovery(),
-                result.reusable() && result.outcome() != Outcome.NOT_HEALED, result.transfer(), cause);
-    }
-
     /** A product's events count only after its first failover has shown that Longhaul detects the right leader. */
     private void confirmLeaderDetection(TrialType type, TrialResult result) {
         if (!sawFailover && type.stage() == Stage.FAILOVER) {
@@ -271,7 +247,7 @@ final class TrialRunner {
         boolean punctual = result.valid() && !result.late(cell.timeouts());
         TrialLog.Line line = log.write(cluster, queue.plan(), type.kind(), name, seed, recorder, result);
         boolean precise = punctual && !line.imprecise();
-        queue.finish(entry, nanos + steadyWait, result.valid(), precise);
+        queue.finish(entry, nanos + steadyWait - slot.turn().waited(), result.valid(), precise);
         steadyWait = 0;
         boolean overloaded = slot.trialEnded(nanos) && !punctual;
         if (type.stage() != Stage.START) {

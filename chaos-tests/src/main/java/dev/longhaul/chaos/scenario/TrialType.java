@@ -129,7 +129,13 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
      * @param schedule the schedule to play, in {@link Stage#SCHEDULE} only
      */
     public record Request(Trials trials, String name, int index, long now, long deadline, long opened, long lastUp,
-            long revocation, Optional<Schedule> schedule) {}
+            long revocation, Optional<Schedule> schedule, HostReservation host) {
+        /** A request for a cluster that has no neighbors. */
+        public Request(Trials trials, String name, int index, long now, long deadline, long opened, long lastUp,
+                long revocation, Optional<Schedule> schedule) {
+            this(trials, name, index, now, deadline, opened, lastUp, revocation, schedule, HostReservation.NONE);
+        }
+    }
 
     /** Returns the nanoseconds that one trial takes if all goes well. The value is for planning, never a result. */
     public long estimate(Trials trials) {

@@ -21,23 +21,33 @@ import java.util.Set;
  * @param leader the node that should lead; where it cannot be placed nothing is measured. {@link RunEvent#NO_LEADER} where nobody ever leads
  * @param until when attempts to place it end, ns since the run's origin
  */
-record WritesTrial(Trials trials, String name, int leader, long until) implements Trial {
+record WritesTrial(Trials trials, String name, int leader, long until, HostReservation host) implements Trial {
     /** The measured time of all windows together. Each voter leads for an equal share. */
     private static final long ALL_WINDOWS = 10 * Trials.SECOND;
     /** A product's window lasts until each client has sent this many writes, up to {@link #MAX_WINDOW}. */
     private static final int MIN_WRITES = 12;
     private static final long MAX_WINDOW = 30 * Trials.SECOND;
+    /** A window pauses every cluster, so a run with a budget keeps it brief. Slower clients get more time. */
+    private static final long BRIEF_WINDOW = 2 * Trials.SECOND;
+    private static final double BRIEF_RATE = 20;
     /** How long writes run before they count: a process just started is slow for reasons that are not distance. */
     private static final long WARM_UP = Trials.SECOND;
     /** Operations a second of all clients together while warming up. */
     private static final double WARM_UP_RATE = 300;
     /** So few that most of them have been written when the warm-up ends. */
     private static final int KEYS_OF_A_REGION = 10;
+    /** Only a long partition or schedule keeps another cluster working for longer. */
+    private static final long MAX_HOST_WAIT = 300 * Trials.SECOND;
+    private static final long POLL = 50_000_000;
 
     static final TrialType TYPE = new TrialType(TrialKind.WRITES, Stage.WRITE_LATENCY, Set.of(Suite.WRITE_LATENCY),
             Optional.empty(), Set.of(Need.CLIENTS), WritesTrial::count, WritesTrial::estimate,
             request -> new WritesTrial(request.trials(), request.name(), request.index(),
-                    request.deadline() - estimate(request.trials())));
+                    request.deadline() - estimate(request.trials()), request.host()));
+
+    WritesTrial(Trials trials, String name, int leader, long until) {
+        this(trials, name, leader, until, HostReservation.NONE);
+    }
 
     /** Each voter gets a window, unless Longhaul cannot move the leader or the system has none. */
     private static int count(Configuration configuration) {
@@ -59,6 +69,9 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
 
     private static long window(Trials trials) {
         long share = ALL_WINDOWS / (trials.traits().isCompose() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
+        if (trials.isBuiltIn() && trials.hasBudget() && !trials.settings().isIn(Mode.SIMULATED)) {
+            return Math.min(share, (long) (BRIEF_WINDOW * Math.max(1, BRIEF_RATE / trials.workload().rate())));
+        }
         // Deployments are tested with slow clients, which would send only three writes in that time.
         long enough = (long) Math.min(MAX_WINDOW, MIN_WRITES * Trials.SECOND / trials.workload().rate());
         return trials.traits().isSetUp() ? Math.max(share, enough) : share;
@@ -71,12 +84,20 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
             return course.result();
         }
         if (new LeaderPlacement(cluster, trials, course, List.of(leader), until).place()) {
-            write(cluster, course);
+            // The other clusters finish their trials during the warm-up.
+            host.request();
+            try {
+                warmUp(cluster);
+                awaitIdleHost(cluster, course);
+                write(cluster, course);
+            } finally {
+                host.release();
+            }
         }
         return course.finish();
     }
 
-    private void write(Cluster cluster, TrialSteps course) {
+    private void warmUp(Cluster cluster) {
         Workload chosen = trials.workload();
         // A product is warm after its setup, and could need minutes to recover from the high warm-up rate.
         double rate = trials.traits().isSetUp() || trials.traits().isCompose()
@@ -85,6 +106,23 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
         Load warming = cluster.start(writes(rate, name + (chosen.distribution().isOwn() ? "-" : "-warm-")));
         cluster.advanceTo(cluster.now() + WARM_UP);
         warming.stop();
+    }
+
+    private void awaitIdleHost(Cluster cluster, TrialSteps course) {
+        long deadline = cluster.now() + MAX_HOST_WAIT;
+        while (!host.tryAcquire()) {
+            if (cluster.now() >= deadline) {
+                host.release();
+                course.reason("other clusters were still working after a wait of " + TrialSteps.seconds(MAX_HOST_WAIT));
+                break;
+            }
+            cluster.advanceTo(cluster.now() + POLL);
+        }
+        cluster.suspendSpares(estimate(trials));
+    }
+
+    private void write(Cluster cluster, TrialSteps course) {
+        Workload chosen = trials.workload();
         // The fault trials of a Compose project have no calm period in which to measure reads.
         Workload measured = trials.traits().isCompose()
                 ? chosen.withKeyPrefix(name + "-")
@@ -95,6 +133,7 @@ record WritesTrial(Trials trials, String name, int leader, long until) implement
                 course.begin();
                 cluster.advanceTo(cluster.now() + window(trials));
                 course.end();
+                host.release();
                 if (!leads(cluster)) {
                     course.invalid(TrialCause.LEADER_CHANGED,
                             "node " + leader + " lost leadership during the measurement");

@@ -58,7 +58,7 @@ class CpuStarvationTest {
             starvation.sample(second);
         }
 
-        assertThat(starvation.totals()).isEqualTo(new Totals(idle == 0 ? 2 : 0, starved, 0));
+        assertThat(starvation.totals(Long.MAX_VALUE)).isEqualTo(new Totals(idle == 0 ? 2 : 0, starved, 0));
     }
 
     @Test
@@ -74,7 +74,8 @@ class CpuStarvationTest {
             starvation.sample(second);
         }
 
-        assertThat(starvation.totals()).isEqualTo(new Totals(11, 0, 3));
+        assertThat(starvation.totals(Long.MAX_VALUE)).isEqualTo(new Totals(11, 0, 3));
+        assertThat(starvation.totals(10)).isEqualTo(new Totals(9, 0, 1));
     }
 
     @Test
@@ -87,6 +88,6 @@ class CpuStarvationTest {
         write("stat", "cpu unknown\n");
         starvation.sample(3);
 
-        assertThat(starvation.totals()).isEqualTo(new Totals(0, 0, 0));
+        assertThat(starvation.totals(Long.MAX_VALUE)).isEqualTo(new Totals(0, 0, 0));
     }
 }

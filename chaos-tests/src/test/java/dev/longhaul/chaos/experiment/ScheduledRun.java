@@ -138,8 +138,7 @@ final class ScheduledRun {
                     new RunProgress(queues, limit, Long.MAX_VALUE, true));
             new Scheduler(queues, budget, limit, backend::now, log)
                     .run(inTurn(new ClusterWorker(backend, new RunSystems(config, backend), writer, header.running(),
-                            log, () -> new Totals(Math.min(backend.now(), saturatedUntil),
-                                    Math.min(backend.now(), starvedUntil), Math.min(backend.now(), backloggedUntil)))));
+                            log, ago -> cpuAt(backend.now() - ago))));
             if (interruption.isPresent()) {
                 interruption.get().forEach(writer::accept);
                 Experiment.interrupt(backend, writer, header, 0, log);
@@ -150,6 +149,11 @@ final class ScheduledRun {
             }
         }
         return RunReader.read(directory);
+    }
+
+    private Totals cpuAt(long instant) {
+        return new Totals(Math.min(instant, saturatedUntil), Math.min(instant, starvedUntil),
+                Math.min(instant, backloggedUntil));
     }
 
     /** A simulation runs one cluster at a time, so the workers take turns once all of them hold a slot. */

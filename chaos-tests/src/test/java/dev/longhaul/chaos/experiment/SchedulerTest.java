@@ -183,51 +183,6 @@ class SchedulerTest {
     }
 
     @Test
-    void otherClustersPauseWhileOneReservesTheHost() throws Exception {
-        List<Slot> slots = new CopyOnWriteArrayList<>();
-        TrialLog log = run(kills("150-300,800-1200"), 2, slot -> {
-            slots.add(slot);
-            await().until(() -> slots.size() >= 2);
-            if (slot == slots.get(0)) {
-                assertThat(slot.sharesHost()).isTrue();
-                assertThat(slot.reserveHost()).isTrue();
-                await().until(() -> !slot.sharesHost());
-                assertThat(slots.get(1).reserveHost()).as("a second reservation").isFalse();
-                runOne(slot);
-                assertThat(slot.mustPause()).isFalse();
-            } else if (slot == slots.get(1)) {
-                await().until(slot::mustPause);
-                await().until(() -> !slot.mustPause());
-                assertThat(finished).isNotEmpty();
-            }
-            drain(slot);
-        });
-
-        assertThat(log.failures()).isEmpty();
-        assertThat(finished).hasSize(60);
-    }
-
-    @Test
-    void pausedClustersResumeOneAtATime() throws Exception {
-        List<Slot> slots = new CopyOnWriteArrayList<>();
-        List<Boolean> paused = new CopyOnWriteArrayList<>();
-        run(kills("150-300,300-600,800-1200"), 3, slot -> {
-            slots.add(slot);
-            await().until(() -> slots.size() >= 3);
-            if (slot == slots.get(0)) {
-                slot.reserveHost();
-                List.of(1, 2, 0, 1, 2).forEach(index -> paused.add(slots.get(index).mustPause()));
-                clock.addAndGet(Scheduler.RESUME_GAP);
-                paused.add(slots.get(2).mustPause());
-            }
-            await().until(() -> paused.size() == 6);
-            drain(slot);
-        });
-
-        assertThat(paused).containsExactly(true, true, false, false, true, false);
-    }
-
-    @Test
     void withoutADeadlineAClusterThatRanNothingCostsNoTrial() throws Exception {
         run(kills("150-300"), 1, slot -> {
             if (slot.number() > 1) {

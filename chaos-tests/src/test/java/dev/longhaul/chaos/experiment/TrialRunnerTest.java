@@ -301,10 +301,10 @@ class TrialRunnerTest {
     }
 
     @Test
-    void writeLatencyIsMeasuredAgainIfSeveralClustersSaturatedTheCpus() throws Exception {
+    void writeLatencyIsMeasuredAgainIfAClusterThatNeverPausesSaturatesTheCpus() throws Exception {
         Map<String, String> writes = Map.of("suites", "WriteLatency", "timeouts", "150-300,800-1200");
         long firstEnd = ofProduct(new ScheduledRun(writes)).run(runs).trials().get(0).phases().end();
-        ScheduledRun crowded = ofProduct(new ScheduledRun(writes)).saturatedBy(2, firstEnd);
+        ScheduledRun crowded = ofProduct(new ScheduledRun(writes)).saturatedBy(2, firstEnd + 300 * SECOND);
 
         assertThat(crowded.run(runs).trials()).extracting(TrialRecord::cause).startsWith(TrialCause.CROWDED)
                 .filteredOn(TrialCause::valid).hasSize(6);
@@ -326,15 +326,6 @@ class TrialRunnerTest {
         assertThat(lasting.trials()).extracting(TrialRecord::valid).startsWith(false).filteredOn(valid -> valid)
                 .hasSize(4);
         assertThat(alone.trials()).hasSize(4).allMatch(TrialRecord::valid);
-    }
-
-    @Test
-    void writeLatencyIsNotMeasuredAgainAtOnceWhenTheBudgetHasEnded() throws Exception {
-        Map<String, String> writes = Map.of("suites", "WriteLatency", "timeouts", "150-300,800-1200");
-        Run run = ofProduct(new ScheduledRun(writes)).saturatedBy(2, Long.MAX_VALUE).until(1).run(runs);
-
-        // Two configurations have three leaders each, and each leader's trial gets one replacement.
-        assertThat(run.trials()).filteredOn(trial -> !trial.valid()).hasSizeBetween(1, 12);
     }
 
     @Test

@@ -55,6 +55,10 @@ final class ElectionQuiet {
         }
     }
 
+    void withoutSpares(long length) {
+        begin(() -> gate.election(cluster, length));
+    }
+
     private void begin(long length) {
         begin(() -> gate.quiet(cluster, length));
     }

@@ -269,6 +269,11 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
+    public void suspendSpares(long nanos) {
+        quiet.withoutSpares(nanos);
+    }
+
+    @Override
     public void deferSteady() {
         healer.deferSteady();
     }

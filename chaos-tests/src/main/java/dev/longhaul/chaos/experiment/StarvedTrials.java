@@ -1,0 +1,93 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
+import dev.longhaul.chaos.scenario.TrialResult;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TrialCause;
+import dev.longhaul.results.record.TrialRecord.Outcome;
+import dev.longhaul.results.record.TrialRecord.Phases;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
+
+/**
+ * Discards the trials of a product that lacked CPU time.
+ *
+ * <p>A long outage meets more overloads than a short one, so judging all of it would cut off the tail of the
+ * distribution. Each outage is instead judged by a window of fixed length before its end. An overload that prolongs an
+ * outage falls into that window, because the outage then ends soon after the overload does.
+ *
+ * @param cpu the totals at an instant, in nanoseconds since the run's origin
+ * @param opened when the cluster was ready, so that the load of its start counts against no trial
+ */
+record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
+    private static final double MAX_SHARE = 0.1;
+    /** A long partition or a slow restart must not dilute an overload. */
+    private static final long MAX_OVERLOAD = 6_000_000_000L;
+    private static final long MIN_WINDOW = 10_000_000_000L;
+    /** One election, and the two timeouts for which a trial lets the cluster settle. */
+    private static final int WINDOW_TIMEOUTS = 3;
+
+    /**
+     * Returns the result, made invalid if the host may have distorted it.
+     *
+     * @param shared whether other clusters of the run were working
+     * @param largeSample whether the window may begin before the trial, which gives short outages the same risk as long
+     *            ones. In a small sample, one overload could then discard a trial and all its replacements.
+     */
+    TrialResult judge(Stage stage, TrialResult result, boolean shared, boolean largeSample) {
+        List<Limit> limits = limits(stage, result, largeSample ? Math.min(opened, result.begun()) : result.begun());
+        TrialResult judged = apply(limits, result, Totals::starved, TrialCause.HOST_BUSY);
+        // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
+        ToLongFunction<Totals> crowded = stage == Stage.WRITE_LATENCY ? Totals::saturated : Totals::backlogged;
+        return shared && judged.valid() ? apply(limits, result, crowded, TrialCause.CROWDED) : judged;
+    }
+
+    /** The most nanoseconds of overload that a period may contain. */
+    private record Limit(Span period, double nanos) {
+        static Limit share(long from, long to, double share) {
+            return new Limit(new Span(from, to), share * (to - from));
+        }
+
+        static Limit capped(long from, long to) {
+            return new Limit(new Span(from, to), Math.min(MAX_OVERLOAD, MAX_SHARE * (to - from)));
+        }
+    }
+
+    private List<Limit> limits(Stage stage, TrialResult result, long earliest) {
+        Phases phases = result.phases();
+        long begun = result.begun();
+        if (phases.to() == 0) {
+            return List.of(Limit.capped(begun, phases.end()));
+        }
+        long window = Math.max(MIN_WINDOW, WINDOW_TIMEOUTS * timeouts.max());
+        Limit mostly = Limit.share(begun, phases.end(), 0.5);
+        return switch (stage) {
+            case START, FAILOVER, ASYMMETRIC -> List.of(
+                    Limit.capped(Math.max(earliest, phases.to() - window), phases.end()), mostly);
+            case RECOVERY -> List.of(Limit.capped(begun, phases.to()),
+                    Limit.capped(Math.max(earliest, phases.end() - window), phases.end()), mostly);
+            case WRITE_LATENCY -> List.of(Limit.share(phases.from(), phases.to(), MAX_SHARE));
+            default -> List.of(Limit.share(begun, phases.end(), MAX_SHARE));
+        };
+    }
+
+    private TrialResult apply(List<Limit> limits, TrialResult result, ToLongFunction<Totals> kind, TrialCause cause) {
+        for (Limit limit : limits) {
+            long nanos = kind.applyAsLong(cpu.apply(limit.period().to()).since(cpu.apply(limit.period().from())));
+            if (nanos > limit.nanos()) {
+                return discard(result, cause, NotCounted.starved(cause, nanos, limit.period().length()));
+            }
+        }
+        return result;
+    }
+
+    private static TrialResult discard(TrialResult result, TrialCause cause, String why) {
+        String reason = why + (result.reason().isEmpty() ? "" : "; " + result.reason());
+        return new TrialResult(result.begun(), result.phases(), result.outcome(), false, reason, result.leader(),
+                result.before(), result.after(), result.traffic(), result.effects(), result.recovery(),
+                result.reusable() && result.outcome() != Outcome.NOT_HEALED, result.transfer(), cause);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.longhaul.chaos.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
+import dev.longhaul.chaos.scenario.TrialResult;
+import dev.longhaul.chaos.scenario.TrialType.Stage;
+import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.record.TrialCause;
+import dev.longhaul.results.record.TrialRecord.Outcome;
+import dev.longhaul.results.record.TrialRecord.Phases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StarvedTrialsTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long LONG = 30 * SECOND;
+
+    private final List<Span> overloads = new ArrayList<>();
+
+    private TrialCause judge(Stage stage, TrialResult trial, TrialCause cause) {
+        return new StarvedTrials(instant -> {
+            long nanos = overloads.stream().mapToLong(new Span(0, instant)::overlap).sum();
+            return new Totals(nanos, cause == TrialCause.HOST_BUSY ? nanos : 0, nanos);
+        }, new Timeouts(SECOND, 2 * SECOND, SECOND / 10), 0).judge(stage, trial, true, true).cause();
+    }
+
+    /** The outage of a recovery trial follows a partition of 30 s. That of a failover precedes a restart of 3 s. */
+    private static TrialResult trial(Stage stage, long begun, long outage) {
+        long to = begun + (stage == Stage.RECOVERY ? 30 * SECOND : outage);
+        long end = to + (stage == Stage.RECOVERY ? outage : 3 * SECOND);
+        return new TrialResult(begun, new Phases(begun, begun, begun, to, to, end, end), Outcome.OK, true, "", 0,
+                List.of(), List.of(), List.of(), List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILOVER, HOST_BUSY", "FAILOVER, CROWDED", "RECOVERY, HOST_BUSY"})
+    void independentOverloadsLeaveTheTailOfAParetoDistribution(Stage stage, TrialCause cause) {
+        Random random = new Random(1);
+        List<Long> planted = new ArrayList<>();
+        List<Long> kept = new ArrayList<>();
+        for (int i = 0; i < 20_000; i++) {
+            long outage = (long) (Math.min(200, 2 / random.nextDouble()) * SECOND);
+            overloads.clear();
+            for (long t = random.nextLong(8 * SECOND); t < 300 * SECOND; t += 8 * SECOND) {
+                if (random.nextInt(25) == 0) {
+                    overloads.add(new Span(t, t + 8 * SECOND));
+                }
+            }
+            planted.add(outage);
+            if (judge(stage, trial(stage, 50 * SECOND, outage), cause).valid()) {
+                kept.add(outage);
+            }
+        }
+
+        double keptOfAll = (double) kept.size() / planted.size();
+        double keptOfLong = (double) kept.stream().filter(outage -> outage > LONG).count()
+                / planted.stream().filter(outage -> outage > LONG).count();
+        assertThat(keptOfAll).isBetween(0.7, 0.95);
+        assertThat(keptOfLong).isCloseTo(keptOfAll, within(0.03));
+        assertThat(p95(kept)).isCloseTo(p95(planted), withinPercentage(5));
+    }
+
+    private static long p95(List<Long> values) {
+        return values.stream().sorted().toList().get(values.size() * 95 / 100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"85, 95, CROWDED", "0, 60, CROWDED", "100, 103, CROWDED", "10, 20, NONE"})
+    void anOverloadDiscardsAnOutageThatItMayHaveProlonged(long from, long to, TrialCause expected) {
+        overloads.add(new Span(from * SECOND, to * SECOND));
+
+        assertThat(judge(Stage.FAILOVER, trial(Stage.FAILOVER, 0, 100 * SECOND), TrialCause.CROWDED))
+                .isEqualTo(expected);
+    }
+}
