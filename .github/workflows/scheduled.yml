@@ -21,7 +21,7 @@ jobs:
       max-parallel: 4
       matrix:
         # The other parts need root on Debian (user, decision, podman4, podman5), need dedicated cores
-        # (processes, lease, advice, sysctls, router), or overlap with verify.yml (macos, jdk).
+        # (processes, lease, advice, sysctls, router, latency), or overlap with verify.yml (macos, jdk).
         part:
           - long
           - toxiproxy
