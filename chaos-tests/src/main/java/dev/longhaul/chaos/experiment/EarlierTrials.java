@@ -191,23 +191,24 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         if (header.settings().isEmpty()) {
             TrialSettings assumed = TrialSettings.of(header);
             warnings.add("Warning: run " + header.id() + " recorded no settings. From its command line and the defaults"
-                    + " of older releases, Longhaul assumes " + flags(assumed, assumed.values().keySet()) + ".");
+                    + " of older releases, Longhaul assumes " + flags(assumed, assumed, assumed.names()) + ".");
         }
         TrialSettings now = TrialSettings.of(later);
         for (SystemRecord system : variants(later).values()) {
             TrialSettings before = new TrialSettings(system.trialSettings());
             List<String> names = before.differences(now);
             if (!names.isEmpty()) {
-                warnings.add("Warning: earlier trials used " + flags(before, names) + ", but this run uses "
-                        + flags(now, names) + ". This changes the figures, so those trials are reported separately."
+                warnings.add("Warning: earlier trials used " + flags(before, before, names) + ", but this run uses "
+                        + flags(now, before, names)
+                        + ". This changes the figures, so those trials are reported separately."
                         + " To pool trials, use the same settings.");
             }
         }
         return warnings.stream().distinct().toList();
     }
 
-    private static String flags(TrialSettings settings, Collection<String> names) {
-        return names.stream().map(name -> "-D" + settings.assignment(name)).collect(Collectors.joining(" "));
+    private static String flags(TrialSettings settings, TrialSettings earlier, Collection<String> names) {
+        return names.stream().map(name -> settings.flag(name, earlier)).collect(Collectors.joining(" "));
     }
 
     /** Keeps both values where the kernel has changed between the runs. */
@@ -215,7 +216,9 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         Map<String, String> kernel = new TreeMap<>(before.kernel());
         now.kernel().forEach((key, value) -> kernel.merge(key, value,
                 (known, added) -> List.of(known.split(", ")).contains(added) ? known : known + ", " + added));
-        return before.withKernel(kernel).withCategory(now.category());
+        Map<String, String> settings = new TreeMap<>(now.trialSettings());
+        settings.putAll(before.trialSettings());
+        return before.withKernel(kernel).withCategory(now.category()).withTrialSettings(before.name(), settings);
     }
 
     private static PlannedCell both(PlannedCell before, PlannedCell now) {

@@ -40,7 +40,7 @@ final class TransferTrial implements Trial {
     /** Clients work for so long before the operation, to have something to compare with. */
     private static final long BASELINE = 3 * Trials.SECOND;
     /** Faster clients would overrun a log that was shortened for these trials. */
-    private static final double CLIENT_RATE = 5;
+    static final double CLIENT_RATE = 5;
     private static final long LOG_DELAY = 3 * Trials.SECOND;
     private static final long POLL = 50_000_000;
     /** Above this bandwidth, TCP windows and disks limit a transfer, so its time limit shrinks no further. */

@@ -1,7 +1,10 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.TrialKind;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +18,13 @@ import org.apiguardian.api.API;
 /**
  * The values of the settings in which trials must agree to be pooled.
  *
- * @param values the text of each {@link Pooling#SEPARATE} setting that had a value, by name
+ * @param values the text of each {@link Pooling#SEPARATE} setting that had a value, by name. If some of the
+ *            trials behave differently when the user gives a setting, NAME.given says whether the user did.
+ * @param explicit the settings that the user gave
  */
 @API(status = API.Status.INTERNAL)
-public record TrialSettings(Map<String, String> values) {
+public record TrialSettings(Map<String, String> values, Set<String> explicit) {
+    private static final String GIVEN = ".given";
     private static final String NONE = "none";
     /** Stands for several values whose trials an older release pooled. */
     private static final String VARIOUS = "various";
@@ -31,9 +37,36 @@ public record TrialSettings(Map<String, String> values) {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
     }
 
+    /** Reads the values that a merged run has recorded. */
+    public TrialSettings(Map<String, String> values) {
+        this(values, values.keySet().stream().filter(name -> Boolean.parseBoolean(values.get(name + GIVEN)))
+                .collect(Collectors.toSet()));
+    }
+
     /** Returns the settings of a run's own trials. If it recorded none, they are inferred from its command. */
     public static TrialSettings of(RunHeader run) {
-        return run.settings().isEmpty() ? inferred(run, run.command()) : select(run.settings());
+        TrialSettings plain = run.settings().isEmpty() ? inferred(run, run.command()) : select(run.settings());
+        Set<String> explicit = given(run.command()).keySet();
+        Map<String, String> values = new TreeMap<>(plain.values);
+        plain.overriddenDefaults(run).forEach(name -> values.put(name + GIVEN, "" + explicit.contains(name)));
+        return new TrialSettings(values, explicit);
+    }
+
+    /** Unless the user gives them, transfer trials lower the client rate, and random schedules draw the workload. */
+    private List<String> overriddenDefaults(RunHeader run) {
+        List<TrialKind> kinds = run.cells().stream().flatMap(cell -> cell.trials().keySet().stream()).toList();
+        String faults = (run.settings().isEmpty() ? given(run.command()) : run.settings()).getOrDefault(
+                Settings.FAULTS.name(), run.command().contains(" -Pchaos") ? ScheduleChoice.RANDOM : "");
+        List<String> names = new ArrayList<>();
+        if (kinds.stream().anyMatch(TrialKind::movesData) && parsed(Settings.CLIENT_RATE) instanceof Double rate
+                && rate > TransferTrial.CLIENT_RATE) {
+            names.add(Settings.CLIENT_RATE.name());
+        }
+        if (kinds.contains(TrialKind.SCHEDULE)
+                && Stream.of(faults.split("[,\\s]+")).anyMatch(ScheduleChoice.RANDOM::equalsIgnoreCase)) {
+            names.add(Settings.WORKLOAD.name());
+        }
+        return names;
     }
 
     /** Returns the settings of one system's trials, which may come from earlier runs. */
@@ -80,15 +113,31 @@ public record TrialSettings(Map<String, String> values) {
         return Settings.all().stream().filter(setting -> Settings.pooling(setting) == Pooling.SEPARATE);
     }
 
-    /** Returns the sorted names of the settings that differ. Spellings such as 2s and 2000ms are equal. */
-    public List<String> differences(TrialSettings other) {
-        return separating().filter(setting -> !parsed(setting).equals(other.parsed(setting))).map(Setting::name)
-                .sorted().toList();
+    /** Returns the sorted names of the settings in which a later run differs. 2s and 2000ms are equal. */
+    public List<String> differences(TrialSettings later) {
+        return separating().filter(setting -> !parsed(setting).equals(later.parsed(setting))
+                || values.containsKey(setting.name() + GIVEN)
+                        && explicit.contains(setting.name()) != later.explicit.contains(setting.name()))
+                .map(Setting::name).sorted().toList();
     }
 
-    /** Returns "client.rate=20" for "client.rate". */
+    /** Returns the sorted names of the settings that have a value. */
+    public List<String> names() {
+        return values.keySet().stream().filter(name -> !name.endsWith(GIVEN)).toList();
+    }
+
+    /** Returns "client.rate=20" for "client.rate", or "client.rate=unset" if some trials chose their own. */
     public String assignment(String name) {
-        return name + "=" + text(Settings.named(name).orElseThrow());
+        return name + "=" + (isUnset(name, this) ? "unset" : text(Settings.named(name).orElseThrow()));
+    }
+
+    /** Returns "-Dclient.rate=20", or "no -Dclient.rate" if that matters to these trials or the earlier ones. */
+    public String flag(String name, TrialSettings earlier) {
+        return isUnset(name, this) || isUnset(name, earlier) ? "no -D" + name : "-D" + assignment(name);
+    }
+
+    private boolean isUnset(String name, TrialSettings affected) {
+        return affected.values.containsKey(name + GIVEN) && !explicit.contains(name);
     }
 
     /** A run that ignored a setting, or is older than it, behaved as with its default. */

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.TrialSettings;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
@@ -276,5 +277,37 @@ class EarlierTrialsTest {
         Path both = run("add", first.toString());
         assertEquals("100", RunReader.header(both).settings().get("client.keys"));
         assertEquals(Map.of("longhaul", 4), pools(both));
+    }
+
+    @Test
+    void randomSchedulesThatDrewTheirWorkloadAreNotPooledWithTheExplicitDefault() throws IOException {
+        Path drawn = run("suites", "Safety", "faults", "random", "trials", "1", "seed", "5");
+        Path both = run("suites", "Safety", "faults", "random", "trials", "1", "workload", "mixed", "add",
+                drawn.toString());
+        assertThat(systems(both)).containsOnly("longhaul", "longhaul+earlier+workload=unset");
+        assertThat(printed()).contains("earlier trials used no -Dworkload, but this run uses -Dworkload=mixed");
+        assertThat(systems(run("add", both.toString(), "seed", "3")))
+                .containsOnly("longhaul", "longhaul+earlier+workload=mixed");
+        assertThat(printed()).contains("earlier trials used -Dworkload=mixed, but this run uses no -Dworkload");
+        assertThat(systems(run("add", first.toString(), "workload", "mixed"))).containsOnly("longhaul");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"catch_up, 20, 1", "catch_up, 5, 0", "kill, 20, 0"})
+    void anExplicitDefaultRateDiffersOnlyWhereTransfersWouldLowerIt(String kind, String rate, int differences)
+            throws IOException {
+        header(run -> {
+            ((ObjectNode) run.at("/cells/0/trials")).put(kind, 1);
+            ((ObjectNode) run.path("settings")).put("client.rate", rate);
+        });
+        TrialSettings implicit = TrialSettings.of(RunReader.header(first));
+        header(run -> run.put("command", run.path("command").asText() + " -Dclient.rate=" + rate));
+        TrialSettings explicit = TrialSettings.of(RunReader.header(first));
+        assertThat(implicit.differences(explicit)).hasSize(differences).isEqualTo(explicit.differences(implicit));
+        assertThat(implicit.differences(implicit)).isEmpty();
+    }
+
+    private static List<String> systems(Path directory) throws IOException {
+        return RunReader.trials(directory).stream().map(trial -> trial.cell().system()).toList();
     }
 }
