@@ -66,7 +66,7 @@ class OutputsAgreeTest {
     @ParameterizedTest
     @CsvSource({"timeouts, 30 00 22 30 30 20 30", "products, 30 00 22 30 30 20 20",
             "lost-writes, 11 11 11 11 11 11 11", "leaderless, 30 00 22 22 30 22 20",
-            "compose, 32 00 22 22 32 22 22", "scenario, 30 00 22 22 22 22 22",
+            "compose, 32 22 22 22 32 22 22", "scenario, 30 00 22 22 22 22 22",
             "existing-cluster, 30 00 22 30 30 20 22", "data-size, 30 00 22 30 30 22 22"})
     void storedRuns(String name, String exitCodes) throws IOException {
         assertThat(exitCodes(RunReader.read(STORED.resolve(name)))).isEqualTo(exitCodes);
@@ -104,6 +104,16 @@ class OutputsAgreeTest {
         assertThat(console).containsSubsequence("cannot measure -Dobjective.writeFactor", "trials run",
                 "Misses an objective", "missed in 6 of 6 trials").doesNotContain("measure -Dobjective.rto");
         assertStatusesAgree(run.directory(), console);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000000, AS_WANTED, 319 ms", "1, UNKNOWN, 3.69"})
+    void writeTrialsCanMeetALooseLimitOfSpuriousElections(String limit, ExitCode exit, String needed)
+            throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        assertThat(simulate(out, "suites", "WriteLatency", "objective.spuriousPerDay", limit).exit()).isEqualTo(exit);
+        assertThat(out.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
+                .doesNotContain("will not count as met").contains("spuriousPerDay needs at least " + needed);
     }
 
     private Finished simulate(ByteArrayOutputStream out, String... more) throws IOException {
@@ -153,6 +163,9 @@ class OutputsAgreeTest {
         String junit = Files.readString(folder.resolve("junit.xml")).toLowerCase(Locale.ROOT);
         assertThat(exit).as(console).isEqualTo(junit.contains("safety violation") ? 1 : missed ? 3 : open ? 2 : 0);
         assertThat(junit.contains("<failure")).as(junit).isEqualTo(exit == 1 || exit == 3);
+        if (exit == 0 || exit == 2) {
+            assertThat(junit.contains("<error")).as(junit).isEqualTo(exit == 2);
+        }
         for (String outcome : List.of("missed", "undecided", "not measured")) {
             boolean expected = outcomes.contains(outcome);
             Pattern named = Pattern.compile(objective.name + " (≤ |<= )?[\\d.,]+( \\S+){0,2}? " + outcome);

@@ -8,6 +8,9 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.TrialType;
+import dev.longhaul.chaos.scenario.TrialTypes;
+import dev.longhaul.results.evaluation.UnmeasuredTopologies;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Run;
@@ -16,6 +19,8 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.PairProbe;
 import dev.longhaul.results.record.TrialRecord.Phases;
+import dev.longhaul.results.report.export.JunitXml;
+import dev.longhaul.results.report.page.Facts;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,5 +81,19 @@ class UnmeasuredTest {
         String told = Unmeasured.told(analysis()).orElseThrow();
         assertTrue(told.startsWith("Not measured: single-zone, us-eu-ap. The host was too busy for real trials.")
                 && told.contains("Close other programs"), told);
+    }
+
+    @Test
+    void junitXmlHasAnErrorForEachTopologyThatWasNotMeasured() {
+        trial(0, TrialKind.KILL, COUNTS, Outcome.FAILED_TO_START);
+        assertEquals(ExitCode.UNKNOWN, ExitCode.of(analysis(), false));
+        String xml = JunitXml.of(new Facts(analysis()));
+        assertTrue(xml.contains("<error message=\"Not measured: us-eu-ap.") && !xml.contains("measured: single"), xml);
+    }
+
+    @Test
+    void theEvaluationRequiresExactlyTheTrialsOfTheFailoverStage() {
+        TrialTypes.all().forEach(type -> assertEquals(type.stage() == TrialType.Stage.FAILOVER,
+                UnmeasuredTopologies.isRequired(type.kind()), type.kind().label()));
     }
 }

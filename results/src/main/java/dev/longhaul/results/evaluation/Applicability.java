@@ -53,8 +53,8 @@ public final class Applicability {
             case RPO -> needs(cell, kind -> kind.takesTheLeader() || ScheduleOutages.measures(kind),
                     "a failover or a schedule");
             case REVOCATION -> needs(cell, TrialKind.WITHDRAWAL::equals, "the Revocation suite");
-            case SPURIOUS_ELECTIONS -> needs(cell, TrialKind.QUIET::equals, "the ElectionFrequency suite")
-                    .filter(any -> !cell.own() || !isOn("twin").orElse(false));
+            case SPURIOUS_ELECTIONS -> needs(cell, kind -> kind != TrialKind.COLD_START && !kind.movesData(),
+                    "the ElectionFrequency suite").filter(any -> !isSimulatedToo(cell));
             case TIME_TO_LEADER -> failovers(cell);
             case TIME_TO_FIRST_WRITE -> failovers(cell).or(this::idle);
             case WRITE_FACTOR -> run.compose(cell) || run.backendDescription().existingCluster()
@@ -64,6 +64,16 @@ public final class Applicability {
                                     && other.system().equals(cell.system()) && plans(other, TrialKind.WRITES)));
             default -> Optional.empty();
         };
+    }
+
+    /** Returns whether only the brief fault-free periods of other suites can show spurious elections. */
+    public boolean hasLittleSteadyState(Cell cell) {
+        return obstacle(Criterion.SPURIOUS_ELECTIONS, cell).isEmpty() && !plans(cell, TrialKind.QUIET)
+                && !isSimulatedToo(cell);
+    }
+
+    private boolean isSimulatedToo(Cell cell) {
+        return cell.own() && isOn("twin").orElse(false);
     }
 
     private Optional<String> failovers(Cell cell) {

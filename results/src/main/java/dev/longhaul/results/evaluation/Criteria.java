@@ -9,7 +9,9 @@ import dev.longhaul.results.evaluation.Criterion.Role;
 import dev.longhaul.results.evaluation.CriterionResult.Limit;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
@@ -66,7 +68,16 @@ final class Criteria {
                 tuning(measured, objective, choice).ifPresent(results::add);
             }
         }
+        choice.cell().project().filter(any -> !scenario).map(ServiceFaults::coverage)
+                .ifPresent(tested -> results.replaceAll(result -> covered(result, tested)));
         return new Evaluation(choice.cell(), results, !tuning || measured.thorough());
+    }
+
+    /** The objectives of a Compose project hold for every target, and an untested one may be the worst. */
+    private static CriterionResult covered(CriterionResult result, Proportion tested) {
+        return result.criterion().isObjective() && result.met() && tested.hits() < tested.n()
+                ? result.with(Outcome.UNDECIDED, "only " + tested.hits() + " of " + tested.n() + " faults were tested")
+                : result;
     }
 
     /** A few trials within the limit meet the p99 time to first write, but do not confirm it. */

@@ -11,7 +11,7 @@ import org.apiguardian.api.API;
  *
  * @param finding the evidence, if the criterion has a {@link Criterion#metric() metric}
  * @param claims the evidence for a service objective
- * @param obstacle why the run could not measure an objective; otherwise empty
+ * @param obstacle why the run could not measure or decide an objective; otherwise empty
  */
 @API(status = API.Status.INTERNAL)
 public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit, Optional<Finding> finding,

@@ -134,6 +134,10 @@ public final class ComposeRun {
     }
 
     public Run run() {
+        return run(Map.of(), 0);
+    }
+
+    public Run run(Map<String, Long> objectives, int exitCode) {
         SystemRecord system = new SystemRecord("shop", "shop", "", "", "", "", CELL.timeouts(), false,
                 FollowerTimer.RESET, Map.of(), true).withServices(SERVICES);
         PlannedCell plan = new PlannedCell(CELL,
@@ -141,7 +145,7 @@ public final class ComposeRun {
         RunHeader header = new RunHeader(RunHeader.FORMAT, "compose", "2026-01-01T00:00:00Z", "longhaul run", 1,
                 "containers", "", Map.of(),
                 List.of(new WorldRecord(CELL.world(), "", NODES, CLIENTS, List.of(), List.of(), Map.of())),
-                List.of(system), List.of(plan), Map.of(), Map.of(), Map.of(), "complete", 0, 1, 1);
+                List.of(system), List.of(plan), objectives, Map.of(), Map.of(), "complete", exitCode, 1, 1);
         return Run.of(Path.of("compose"), header).withTrials(trials).withEvents(events).withFaults(faults)
                 .withOperations(operations);
     }

@@ -2,12 +2,15 @@ package dev.longhaul.results.report.export;
 
 import dev.longhaul.results.chart.Svg;
 import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.check.Safety;
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.evaluation.UnmeasuredTopologies;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
@@ -17,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +34,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class JunitXml {
     private static final String OBJECTIVES = "Objectives";
+    private static final String RUN = "Run";
 
     private record Case(String suite, String name, double seconds, String tag, String message, String output) {
         Case(String suite, String name, double seconds, String tag, String message) {
@@ -57,8 +62,12 @@ public final class JunitXml {
                             .add(one.with(facts.status(cell))));
         }
         List<Case> checks = new ArrayList<>();
-        facts.analysis.safety().checks().forEach(check -> checks.add(check(check)));
+        facts.analysis.safety().checks().forEach(check -> checks.add(check(check, facts.analysis.safety())));
         suites.computeIfAbsent("Safety", s -> new ArrayList<>()).addAll(checks);
+        List<Case> errors = runErrors(facts, suites.values().stream().flatMap(List::stream).toList());
+        if (!errors.isEmpty()) {
+            suites.put(RUN, errors);
+        }
         StringBuilder out = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
         List<Case> all = suites.values().stream().flatMap(List::stream).toList();
         out.append("<testsuites").append(attribute("name", "longhaul")).append(totals(all)).append(">\n");
@@ -152,10 +161,28 @@ public final class JunitXml {
                 && trial.phases().from() == 0;
     }
 
-    private static Case check(CheckResult check) {
+    /** A product or the harness can fail between trials, which only the recorded exit code shows. */
+    private static List<Case> runErrors(Facts facts, List<Case> others) {
+        List<Case> errors = UnmeasuredTopologies.of(facts.analysis).stream().map(name -> new Case(RUN, name, 0, "error",
+                "Not measured: " + name + ". Required trials were skipped or discarded.")).toList();
+        int exit = facts.header().exitCode();
+        Optional<String> harness = HarnessFailure.summary(facts.header());
+        boolean shown = !errors.isEmpty() || others.stream().anyMatch(one -> one.tag.equals("error"));
+        if (exit != 2 && exit != 4 || shown && harness.isEmpty()) {
+            return errors;
+        }
+        Case end = new Case(RUN, "exit code", 0, "error", "The run ended with exit code " + exit + ". "
+                + harness.orElse("The report lists the skipped trials with their reasons."));
+        return Stream.concat(Stream.of(end), errors.stream()).toList();
+    }
+
+    private static Case check(CheckResult check, Safety all) {
+        // A check with nothing to examine matters only if no other check explains the open answer.
+        boolean leavesRunOpen = all.answer() == CheckResult.Answer.UNKNOWN && (check.examined() > 0 || all.checks()
+                .stream().noneMatch(other -> other.answer() == CheckResult.Answer.UNKNOWN && other.examined() > 0));
         return switch (check.answer()) {
             case OK -> new Case("Safety", check.name(), 0, "", "");
-            case UNKNOWN -> new Case("Safety", check.name(), 0, "skipped",
+            case UNKNOWN -> new Case("Safety", check.name(), 0, leavesRunOpen ? "error" : "skipped",
                     "The check is inconclusive" + (check.remark().isEmpty() ? "" : ": " + check.remark()));
             case ILLEGAL -> new Case("Safety", check.name(), 0, "failure",
                     violations(check.violations()));

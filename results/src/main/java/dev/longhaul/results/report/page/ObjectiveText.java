@@ -9,6 +9,7 @@ import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
@@ -69,6 +70,9 @@ public final class ObjectiveText {
     public static String evidence(RunHeader run, Cell cell, CriterionResult result) {
         if (result.outcome() == Outcome.NOT_MEASURED || result.outcome() == Outcome.NOT_APPLICABLE) {
             return result.obstacle().isEmpty() ? "no valid trial measured it" : result.obstacle();
+        }
+        if (result.outcome() == Outcome.UNDECIDED && run.compose(cell) && !result.obstacle().isEmpty()) {
+            return result.obstacle();
         }
         if (result.finding().isPresent()) {
             return VerdictWords.finding(result.finding().get()) + (result.open() ? ", too little evidence" : "");
@@ -198,6 +202,14 @@ public final class ObjectiveText {
             affected.forEach((why, names) -> warnings.add("Warning: this run cannot measure -Dobjective."
                     + objective.key() + (names.size() == cells.size() ? "" : " in " + Words.list(names)) + ": " + why
                     + ". The objective will not count as met."));
+        }
+        long perDay = run.objectives().getOrDefault(Criterion.SPURIOUS_ELECTIONS.key(), 0L);
+        if (perDay > 0 && cells.stream().anyMatch(plan::hasLittleSteadyState)) {
+            // Without an election, the rate's upper bound is inversely proportional to the observed time.
+            warnings.add("Warning: -Dobjective.spuriousPerDay needs at least "
+                    + Numbers.duration(Rate.of(0, 1).dailyInterval().high() / perDay) + " of steady state. Without the"
+                    + " ElectionFrequency suite, only the fault-free periods of other trials count, so the objective"
+                    + " may stay undecided.");
         }
         return warnings;
     }
