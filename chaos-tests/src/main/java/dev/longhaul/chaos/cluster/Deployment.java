@@ -47,6 +47,12 @@ public interface Deployment {
         return Optional.empty();
     }
 
+    /** The line that best explains the exit of a process, without secrets. Empty if no log is kept. */
+    @API(status = API.Status.INTERNAL)
+    default String lastError(int process) {
+        return "";
+    }
+
     /** Whether {@link #begin} and {@link #clients} start processes. */
     default boolean asksByPrograms() {
         return false;

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.compose;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /** What the container engine knows about the services of a cluster that Compose has started. */
@@ -19,6 +20,9 @@ public interface RunningProject {
     }
 
     State state(int node);
+
+    /** Sets who gets the exit status whenever a node has crashed, before its restart policy starts it again. */
+    void onCrash(int node, Consumer<String> listener);
 
     /** Possible reasons why the cluster does not work, such as failed jobs. They may contain secrets. */
     List<String> hints();

@@ -46,7 +46,8 @@ public final class Summary {
         return Stream.of(main, figures.downtime(), figures.recovery(), figures.dataSize(),
                 ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
                 schedules(analysis.run().header(), Schedules.of(analysis)),
-                table(ScenarioTables.faults(analysis.run(), scenarios)), table(ServedTable.of(analysis.run())),
+                table(ScenarioTables.faults(analysis.run(), scenarios)), ServedTable.restarts(analysis.run()),
+                table(ServedTable.of(analysis.run())),
                 table(ScenarioTables.clientRegions(analysis.run(), scenarios)), limits(facts), objectives(facts))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE));

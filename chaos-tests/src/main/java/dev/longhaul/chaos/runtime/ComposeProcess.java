@@ -25,6 +25,7 @@ final class ComposeProcess implements NodeProcess {
     private final Supplier<Optional<NodeContainer>> firstStart;
     private final UnaryOperator<NodeContainer> restarter;
     private final Function<NodeContainer, NodeProcess> signals;
+    private final Consumer<String> crashed;
     private volatile Optional<NodeContainer> container = Optional.empty();
     private volatile Optional<NodeProcess> current = Optional.empty();
     private volatile boolean killed;
@@ -32,11 +33,13 @@ final class ComposeProcess implements NodeProcess {
 
     /** @param firstStart returns the container once Compose has started it */
     ComposeProcess(ComposeService service, Supplier<Optional<NodeContainer>> firstStart,
-            UnaryOperator<NodeContainer> restarter, Function<NodeContainer, NodeProcess> signals) {
+            UnaryOperator<NodeContainer> restarter, Function<NodeContainer, NodeProcess> signals,
+            Consumer<String> crashed) {
         this.service = service;
         this.firstStart = firstStart;
         this.restarter = restarter;
         this.signals = signals;
+        this.crashed = crashed;
     }
 
     /** The service's container; empty until Compose has started it. */
@@ -71,6 +74,7 @@ final class ComposeProcess implements NodeProcess {
                         restarts)) {
                     return;
                 }
+                crashed.accept(end());
                 Thread.sleep(Math.min(LONGEST_DELAY.toMillis(), POLL.toMillis() << Math.min(restarts, MAX_DOUBLINGS)));
                 restart(container.orElseThrow());
             }

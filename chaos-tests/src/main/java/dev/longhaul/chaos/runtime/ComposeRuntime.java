@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -56,6 +57,7 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
     private final String label;
     private final List<String> subnets;
     private final Map<Integer, ComposeProcess> processes = new ConcurrentHashMap<>();
+    private final Map<Integer, Consumer<String>> crashListeners = new ConcurrentHashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private List<String> wiring = List.of();
     private Network network;
@@ -137,7 +139,8 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
         ComposeService service = stack.nodes().get(node).service();
         Optional<NodeContainer> exited = container(node);
         ComposeProcess process = new ComposeProcess(service, () -> started(service),
-                last -> ClusterFailure.ofEngine(() -> containers.restart(last)), container -> signals(node, container));
+                last -> ClusterFailure.ofEngine(() -> containers.restart(last)), container -> signals(node, container),
+                status -> crashListeners.getOrDefault(node, unheard -> {}).accept(status));
         exited.ifPresentOrElse(process::restart, this::up);
         processes.put(node, process);
         return process;
@@ -210,6 +213,11 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
     @Override
     public Optional<RunningProject> project() {
         return Optional.of(this);
+    }
+
+    @Override
+    public void onCrash(int node, Consumer<String> listener) {
+        crashListeners.put(node, listener);
     }
 
     @Override

@@ -52,6 +52,11 @@ final class ClusterLogs {
         return place().map(at -> "\n  Full logs: " + at).orElse("");
     }
 
+    /** The one line that best explains why a process has exited. */
+    String lastError(int process) {
+        return excerpt(process).lastError();
+    }
+
     private LogExcerpt excerpt(int process) {
         return new LogExcerpt(log(process).sinceLastStart(), names.redaction()::applyToLog);
     }

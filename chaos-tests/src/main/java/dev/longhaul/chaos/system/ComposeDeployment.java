@@ -7,8 +7,7 @@ import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.compose.RunningProject.State;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
-import dev.longhaul.results.record.Role;
-import dev.longhaul.results.record.RunEvent.RoleChanged;
+import dev.longhaul.chaos.workload.Transport.Call;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -17,12 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -30,13 +31,18 @@ import java.util.stream.Collectors;
 final class ComposeDeployment extends DescribedNodes {
     /** Health conditions and init containers can hold a service back for minutes. */
     private static final long START_TIMEOUT = TimeUnit.MINUTES.toNanos(5);
-    private static final long POLL_MILLIS = 200;
+    private static final long RECOVERY_TIMEOUT = TimeUnit.SECONDS.toNanos(90);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+    static final long POLL_MILLIS = 200;
 
     private final ComposeFile file;
     private final RunningProject project;
     private final AtomicLong terms = new AtomicLong();
     private final FutureTask<Void> steps = new FutureTask<>(this::runSteps);
     private final AtomicBoolean stepsStarted = new AtomicBoolean();
+    private final Map<Integer, ServiceWatch> watches = new ConcurrentSkipListMap<>();
+    /** The services that have recovered only when they answer a read. */
+    private volatile List<Integer> readable = List.of();
     private volatile ClusterLogs logs;
     private volatile boolean usable;
     /** Why a service failed before the first fault. It explains every later failure of the setup. */
@@ -59,6 +65,17 @@ final class ComposeDeployment extends DescribedNodes {
     @Override
     public Optional<String> explain(int process) {
         return Optional.of(logs.explain(process) + hints());
+    }
+
+    @Override
+    public Consumer<String> log(int process) {
+        return logs.nextStart(process);
+    }
+
+    /** Before the setup has ended, a log may have secrets that Longhaul does not know yet. */
+    @Override
+    public String lastError(int process) {
+        return usable ? logs.lastError(process) : "";
     }
 
     private String hints() {
@@ -90,17 +107,17 @@ final class ComposeDeployment extends DescribedNodes {
     @Override
     public Watch watch(int node) {
         return (process, told) -> {
-            Thread asking = inBackground("longhaul-polls-" + node, () -> greet(node, process, told));
+            ServiceWatch watch = new ServiceWatch(this, node, process, told);
+            watches.put(node, watch);
+            project.onCrash(node, watch::crashed);
             // A service may pass its health check only after the setup, so the setup cannot wait for all services.
             if (stepsStarted.compareAndSet(false, true)) {
                 inBackground("longhaul-setup", steps);
             }
             try {
-                process.lines(logs.nextStart(node));
+                watch.follow();
             } catch (ClusterFailure failed) {
                 throw failed(shown(failed.getMessage()) + logs.explain() + hints(), failed.getCause());
-            } finally {
-                asking.interrupt();
             }
             if (!usable && !process.ending()) {
                 throw failed("the service " + names.label(node) + " exited before the first fault. If that is"
@@ -115,54 +132,58 @@ final class ComposeDeployment extends DescribedNodes {
         return new ClusterFailure(message, cause);
     }
 
-    private static Thread inBackground(String name, Runnable work) {
+    static Thread inBackground(String name, Runnable work) {
         Thread thread = new Thread(work, name);
         thread.setDaemon(true);
         thread.start();
         return thread;
     }
 
-    /** Reports the service as up once it runs and has had the steps of a restart, then polls it for leadership. */
-    private void greet(int node, Watch.Running process, Watch.Told told) {
-        try {
-            boolean restarted = usable;
-            await(node, State.UNHEALTHY, process::alive);
-            if (restarted) {
-                run(SetUpStep::restart, target -> target.node() == node, "setup failed after a restart",
-                        process::alive);
-            }
-            if (!process.alive()) {
-                return;
-            }
-            told.answered(System.nanoTime());
-            for (Endpoint target : file.leaderAt()) {
-                if (target.node() == node) {
-                    pollLeadership(target, process, told);
-                }
-            }
-        } catch (InterruptedException | SystemFailure | ClusterFailure over) {
-            // Whoever waits for the service reports that it did not come up.
-        }
+    /** Whether the setup and its checks have ended. */
+    boolean isUsable() {
+        return usable;
     }
 
-    private void await(int node, State least, BooleanSupplier goesOn) throws InterruptedException {
+    void runRestartSteps(int node, BooleanSupplier goesOn) throws InterruptedException {
+        run(SetUpStep::restart, target -> target.node() == node, "setup failed after a restart", goesOn);
+    }
+
+    void await(int node, State least, BooleanSupplier goesOn) throws InterruptedException {
         while (project.state(node).compareTo(least) < 0 && goesOn.getAsBoolean()) {
             Thread.sleep(POLL_MILLIS);
         }
     }
 
-    /** A service that does not respond keeps its last role, because a stale leader may be slow. */
-    private void pollLeadership(Endpoint target, Watch.Running process, Watch.Told told) throws InterruptedException {
-        Poll poll = system.roles().polls().get(0);
-        for (long term = 0; process.alive(); Thread.sleep(TimeUnit.NANOSECONDS.toMillis(poll.every()))) {
-            boolean leads = steps.isDone() && claimsLeadership(target).orElse(term > 0);
-            if (leads != term > 0) {
-                long claimed = leads ? terms.incrementAndGet() : term;
-                told.event(System.nanoTime(), (t, cluster, trial, id) -> new RoleChanged(t, cluster, trial, id,
-                        leads ? Role.Leader : Role.Follower, claimed));
-                term = leads ? claimed : 0;
+    Optional<Endpoint> leaderEndpoint(int node) {
+        return file.leaderAt().stream().filter(target -> target.node() == node).findFirst();
+    }
+
+    boolean setupEnded() {
+        return steps.isDone();
+    }
+
+    long nextTerm() {
+        return terms.incrementAndGet();
+    }
+
+    boolean isReadable(int node) {
+        return readable.contains(node);
+    }
+
+    /** Whether a service answers a client's read. The key is never written, so lost data makes no difference. */
+    boolean serves(int node) throws InterruptedException {
+        return call(node, new Call.Get("longhaul-unwritten", false, READ_TIMEOUT.toNanos()), READ_TIMEOUT)
+                .filter(ComposeProof::isRead).isPresent();
+    }
+
+    /** If a healthy endpoint refuses reads, as a standby may, then so may any other after its restart. */
+    private void findReadable() throws InterruptedException {
+        for (int node : file.allEndpoints()) {
+            if (!serves(node)) {
+                return;
             }
         }
+        readable = file.allEndpoints();
     }
 
     /** Sends the leader request; empty if the service does not respond. */
@@ -225,6 +246,7 @@ final class ComposeDeployment extends DescribedNodes {
     @Override
     public void rehearse() {
         explaining(() -> new ComposeProof(this, file, project).run());
+        explaining(this::findReadable);
         usable = true;
     }
 
@@ -252,7 +274,12 @@ final class ComposeDeployment extends DescribedNodes {
 
     @Override
     public void settle(int node, Watch.Running life) throws InterruptedException {
-        await(node, State.HEALTHY, life::alive);
+        await(node, State.HEALTHY, () -> life.alive() && !watches.get(node).hasCrashed());
+    }
+
+    @Override
+    public Optional<String> unhealthy() {
+        return watches.values().stream().flatMap(watch -> watch.missing().stream()).findFirst();
     }
 
     @Override
@@ -260,7 +287,11 @@ final class ComposeDeployment extends DescribedNodes {
         return ClusterFailure.whileDoing("waiting for " + system.name() + " to recover", () -> {
             try {
                 run(SetUpStep::restored, target -> true, "did not recover after the fault", () -> true);
-                return Optional.empty();
+                long begun = System.nanoTime();
+                while (unhealthy().isPresent() && System.nanoTime() - begun < RECOVERY_TIMEOUT) {
+                    Thread.sleep(POLL_MILLIS);
+                }
+                return unhealthy();
             } catch (SystemFailure missing) {
                 return Optional.of(missing.getMessage());
             }

@@ -114,7 +114,7 @@ final class ComposeProof {
         return Optional.empty();
     }
 
-    private static boolean isRead(Answer answer) {
+    static boolean isRead(Answer answer) {
         return answer.kind() == Answer.Kind.DONE || answer.kind() == Answer.Kind.ABSENT;
     }
 

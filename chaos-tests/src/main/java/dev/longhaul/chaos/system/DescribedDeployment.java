@@ -61,6 +61,12 @@ final class DescribedDeployment extends DescribedNodes {
         return logs.map(kept -> kept.explain(process));
     }
 
+    /** Before the setup has ended, a log may have secrets that Longhaul does not know yet. */
+    @Override
+    public String lastError(int process) {
+        return logs.filter(any -> usable).map(kept -> kept.lastError(process)).orElse("");
+    }
+
     /** Adds what the logs say. A mistake in the descriptor only gets their location: its cause is not in them. */
     private SystemFailure explained(SystemFailure failure) {
         return logs.map(kept -> failure instanceof DescriptorFailure

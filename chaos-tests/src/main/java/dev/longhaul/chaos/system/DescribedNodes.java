@@ -122,7 +122,7 @@ abstract class DescribedNodes implements Deployment {
     }
 
     /** Sends a client's call directly to a node. The result is empty if the node does not respond. */
-    private Optional<Answer> call(int node, Call call, Duration timeout) throws InterruptedException {
+    Optional<Answer> call(int node, Call call, Duration timeout) throws InterruptedException {
         Dialect dialect = dialect();
         try {
             HttpAnswer answer = send(node, dialect.request(call), timeout);

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.system;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,6 +20,8 @@ final class LogExcerpt {
     private static final Pattern CONTROL = Pattern.compile("\\e\\[[\\d;]*[a-zA-Z]|[\\p{Cc}&&[^\\t]]");
     private static final int MOST_ERRORS = 6;
     private static final int LAST_LINES = 3;
+    /** Leaves room for a stack trace after the error. */
+    private static final int RECENT_LINES = 100;
     private static final int MOST_LINE = 400;
 
     private final List<String> lines;
@@ -47,6 +50,19 @@ final class LogExcerpt {
         return section(title, bothEnds(matching(SEVERE)));
     }
 
+    /** The last error near the end of the log, or else its last line. An old error does not explain an exit. */
+    String lastError() {
+        List<String> recent = lines.subList(Math.max(0, lines.size() - RECENT_LINES), lines.size());
+        return Stream.<Predicate<String>>of(SEVERE.asPredicate(), SUSPECT.asPredicate(), any -> true)
+                .flatMap(wanted -> recent.stream().filter(wanted).reduce((earlier, later) -> later).stream())
+                .findFirst().map(this::shown).orElse("");
+    }
+
+    private String shown(String line) {
+        String safe = redaction.apply(line);
+        return safe.length() <= MOST_LINE ? safe : safe.substring(0, MOST_LINE) + "...";
+    }
+
     private List<String> matching(Pattern pattern) {
         return lines.stream().filter(line -> pattern.matcher(line).find()).distinct().toList();
     }
@@ -63,8 +79,7 @@ final class LogExcerpt {
     private String section(String title, List<String> chosen) {
         return chosen.isEmpty()
                 ? ""
-                : chosen.stream().map(redaction)
-                        .map(line -> line.length() <= MOST_LINE ? line : line.substring(0, MOST_LINE) + "...")
+                : chosen.stream().map(this::shown)
                         .collect(Collectors.joining("\n    ", "\n  " + title + "\n    ", ""));
     }
 }

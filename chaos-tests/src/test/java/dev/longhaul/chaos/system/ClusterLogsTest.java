@@ -164,4 +164,17 @@ class ClusterLogsTest {
         Files.delete(file);
         Files.delete(file.getParent());
     }
+
+    @Test
+    void theLastErrorIsTheLatestOfTheHighestSeverityAndHasNoSecret() {
+        assertEquals("FATAL bad key (secret)",
+                lastError("ERROR first", "FATAL bad key hunter2", "cannot go on", "bye"));
+        assertEquals("cannot go on", lastError("cannot go on", "bye"));
+        assertEquals("bye", lastError(("ERROR long ago" + ",bye".repeat(200)).split(",")));
+        assertEquals("", lastError());
+    }
+
+    private static String lastError(String... lines) {
+        return new LogExcerpt(List.of(lines), new Redaction(List.of("hunter2"))::applyToLog).lastError();
+    }
 }

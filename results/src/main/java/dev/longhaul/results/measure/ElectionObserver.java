@@ -87,7 +87,7 @@ public final class ElectionObserver {
             noise.accept(stall);
             return;
         }
-        if (event instanceof RunEvent.ClockOffset) {
+        if (event instanceof RunEvent.ClockOffset || event instanceof RunEvent.Exited) {
             // of the harness, about the node: the node itself did nothing
             return;
         }

@@ -7,6 +7,9 @@ import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * A part of a trial in which one node acknowledged all writes: what its clients saw of who leads, and where.
@@ -39,6 +42,25 @@ public record Served(int node, String region, long from, long without, Sample la
             first = next;
         }
         return parts;
+    }
+
+    /**
+     * Returns one part for each node, over the whole trial. Its {@code without} is the longest time in which that node
+     * acknowledged no write, from its first one up to the last write that was due.
+     */
+    @API(status = API.Status.INTERNAL)
+    public static List<Served> byNode(Run run, TrialRecord trial) {
+        List<Operation> operations = of(trial, run);
+        List<Operation> writes = acknowledged(operations);
+        long due = operations.stream().filter(Operation::writes).mapToLong(Operation::t).max().orElse(0);
+        Map<Integer, Served> firsts = new TreeMap<>();
+        of(run, trial).forEach(part -> firsts.putIfAbsent(part.node, part));
+        return firsts.values().stream().map(first -> {
+            List<Operation> own = writes.stream().filter(write -> write.node() == first.node).toList();
+            long gap = Math.max(longestWithout(own), due - own.get(own.size() - 1).end());
+            return new Served(first.node, first.region, first.from, gap,
+                    Sample.of(own.stream().mapToLong(write -> write.end() - write.t())));
+        }).toList();
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.longhaul.results.record;
 
+import org.apiguardian.api.API;
+
 /**
  * What happened to a node, stamped at the moment it happened. Role, leader, term, first commit, being active and refused pre-vote come from the
  * node itself; down, up, paused, resumed and clock offset from the harness (a dead node reports nothing).
@@ -44,6 +46,23 @@ public sealed interface RunEvent extends RunLine {
 
     /** The node's process answers its first request. */
     record Up(long t, String cluster, String trial, int node) implements RunEvent {}
+
+    /**
+     * The node's process ended without a kill. If a restart policy starts it again, there is no {@link Down}.
+     *
+     * @param status such as "status 1"
+     * @param error the line of its output that most likely says why, without secrets; may be empty
+     */
+    @API(status = API.Status.INTERNAL)
+    record Exited(long t, String cluster, String trial, int node, String status, String error) implements RunEvent {}
+
+    /**
+     * A Compose service works again after a restart. Its {@link Up} says only that its container has started.
+     *
+     * @param serves whether it answered a client's read; otherwise it is only known to keep running
+     */
+    @API(status = API.Status.INTERNAL)
+    record Recovered(long t, String cluster, String trial, int node, boolean serves) implements RunEvent {}
 
     /** The node's process was stopped with SIGSTOP: it still counts as what it was. */
     record Paused(long t, String cluster, String trial, int node) implements RunEvent {}

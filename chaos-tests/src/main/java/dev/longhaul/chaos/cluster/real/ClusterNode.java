@@ -9,6 +9,7 @@ import dev.longhaul.chaos.cluster.place.NodeInHarness;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.results.record.RunEvent.ClockOffset;
 import dev.longhaul.results.record.RunEvent.Down;
+import dev.longhaul.results.record.RunEvent.Exited;
 import dev.longhaul.results.record.RunEvent.Up;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -31,6 +32,7 @@ public final class ClusterNode implements Life.Listener {
     private Life settled;
     private boolean starting;
     private boolean closing;
+    private volatile boolean crashed;
     private volatile boolean wasUp;
     private volatile String lastWords = "";
 
@@ -75,6 +77,7 @@ public final class ClusterNode implements Life.Listener {
             return;
         }
         starting = true;
+        crashed = false;
         Thread starter = new Thread(() -> startNow(together), "longhaul-start-" + name());
         starter.setDaemon(true);
         starter.start();
@@ -142,13 +145,13 @@ public final class ClusterNode implements Life.Listener {
      * Waits until the node answers and is steady, or has had its time for that.
      *
      * @param deadline by the run's clock
-     * @return false when that came first
+     * @return false when that came first, or when the node has {@link #crashed}
      */
     synchronized boolean awaitSettled(long deadline) {
         try {
             while (life == null || settled != life) {
                 long left = (deadline - backend.now()) / 1_000_000;
-                if (left <= 0) {
+                if (left <= 0 || crashed) {
                     return false;
                 }
                 journal.check();
@@ -229,6 +232,11 @@ public final class ClusterNode implements Life.Listener {
         return lastWords;
     }
 
+    /** Whether it has exited by itself since its last start, so that waiting for it is in vain. */
+    boolean crashed() {
+        return crashed;
+    }
+
     /** Starts nothing any more. */
     synchronized void closing() {
         closing = true;
@@ -253,15 +261,22 @@ public final class ClusterNode implements Life.Listener {
 
     @Override
     public void endedByItself(Life ended, long at) {
+        String error = deployment.lastError(id);
         dead(ended, at);
+        String status = "an unknown status";
         String how;
         try {
-            how = ended.body().end() + output();
+            status = ended.body().end();
+            how = status + output();
         } catch (RuntimeException unknown) {
             how = "an unknown status (" + unknown.getMessage() + ")";
         }
         if (isTheSystems()) {
             lastWords = how;
+            synchronized (this) {
+                crashed = life == null && !starting;
+            }
+            journal.publish(new Exited(at - backend.origin(), cluster, journal.trial(), id, status, error));
             return;
         }
         if (faults.mayEnd(id, ended) && how.contains(NodeFaults.NO_SPACE)) {

@@ -120,14 +120,16 @@ final class Healer {
             }
             nodes.get(id).start();
         }
+        // Waiting for a node that has exited would delay the rest of a schedule, and so prolong its other faults.
         boolean up = journal.await(begun + UP_WITHIN,
-                view -> effect.nodes().stream().allMatch(id -> view.node(id).up()))
+                view -> effect.nodes().stream().allMatch(id -> view.node(id).up() || nodes.get(id).crashed()))
                 && (defersSteady || attended.test(effect)
                         || effect.nodes().stream().allMatch(id -> nodes.get(id).awaitSettled(begun + UP_WITHIN)));
-        return effect.healed(begun, up ? now() : 0, up
-                ? "the nodes respond again"
-                : "a node did not respond in time"
-                        + " after its restart");
+        if (effect.nodes().stream().anyMatch(id -> nodes.get(id).crashed())) {
+            return effect.healed(begun, 0, "a node exited after its restart");
+        }
+        return effect.healed(begun, up ? now() : 0,
+                up ? "the nodes respond again" : "a node did not respond in time after its restart");
     }
 
     /** A process that another fault has ended meanwhile stands still no more: whoever ended it starts it again. */

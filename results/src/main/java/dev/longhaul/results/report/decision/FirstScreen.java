@@ -9,6 +9,7 @@ import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.MissRate;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
@@ -59,6 +60,12 @@ final class FirstScreen {
         RunNotes.addWarnings(top, facts);
         ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), RecordPage.ID);
         top.warning(confidence());
+        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+            top.list(products.stream().flatMap(product -> product.assessment().evaluation().result(Criterion.RTO)
+                    .map(rto -> Prose.of(product.name() + ": "
+                            + ObjectiveText.evidence(facts.header(), product.cell(), rto) + "."))
+                    .stream()).toList());
+        }
         new Differences(facts, products).ofBest().filter(any -> products.size() <= MOST_WITH_DIFFERENCE)
                 .ifPresent(top::text);
         new KernelAdvice(facts).findings().forEach(top::text);
@@ -119,7 +126,9 @@ final class FirstScreen {
                 .filter(claim -> claim.objective() == Criterion.RTO && claim.needsConfidence() && claim.trials() > 0)
                 .mapToDouble(Confidence.Claim::upperBound).max();
         Prose text = new Prose();
-        if (n.getCount() == 0) {
+        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+            text.strong("These results apply only to the faults in this run’s schedule.");
+        } else if (n.getCount() == 0) {
             text.strong("No failover was measured.");
         } else {
             // A miss is conclusive after one trial; only a pass needs many.

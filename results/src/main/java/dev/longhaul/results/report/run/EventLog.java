@@ -4,6 +4,7 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.summary.ViolationGroup;
+import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
@@ -11,6 +12,7 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FaultText;
+import dev.longhaul.results.report.page.RestartText;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.section.ViolationText;
@@ -21,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
-/** The faults, leader changes, manual steps and violations of a trial or a test, in the order of time. */
+/** The faults, exits, leader changes, manual steps and violations of a trial or a test, in the order of time. */
 final class EventLog {
     private static final int VISIBLE = 12;
     private static final int LISTED = 500;
@@ -30,6 +32,7 @@ final class EventLog {
 
     private final RunHeader.WorldRecord topology;
     private final List<String> services;
+    private final List<RunEvent> events;
     private final List<Entry> entries = new ArrayList<>();
 
     /**
@@ -49,22 +52,25 @@ final class EventLog {
         }
         run.steps().stream().filter(step -> step.needed() && included.test(step.cluster(), step.t()))
                 .forEach(step -> entries.add(new Entry(step.t(), "Manual step: " + step.step())));
-        addLeaders(run.events().stream().filter(event -> included.test(event.cluster(), event.t())).toList());
+        events = run.events().stream().filter(event -> included.test(event.cluster(), event.t())).toList();
+        addLeaders();
         ViolationGroup.of(facts.analysis.safety().violations()).stream()
                 .filter(group -> included.test(group.violations().get(0).cluster(), group.exposedAt()))
                 .forEach(group -> entries.add(
                         new Entry(group.exposedAt(), ViolationText.describe(group, false))));
-        entries.sort(Comparator.comparingLong(Entry::t));
     }
 
     private void add(FaultRecord fault, long scheduleEnd) {
-        String healing = FaultText.duration(fault).map(length -> "; healed after " + length).orElse("");
+        // The heal of a Compose service shows only that its container has started.
+        boolean restart = !services.isEmpty() && fault.nature().leader() == FaultNature.Leader.ENDS;
+        String healing = FaultText.duration(fault)
+                .map(length -> (restart ? "; container restarted after " : "; healed after ") + length).orElse("");
         entries.add(new Entry(fault.inEffect(),
                 FaultText.of(fault, topology, services)
                         + (fault.activeAt(scheduleEnd) ? "; lasts to the end" : healing)));
     }
 
-    private void addLeaders(List<RunEvent> events) {
+    private void addLeaders() {
         Set<Integer> leaders = new HashSet<>();
         for (RunEvent event : events) {
             if (event instanceof RunEvent.RoleChanged change && change.role() == Role.Leader) {
@@ -73,8 +79,8 @@ final class EventLog {
                         + (change.term() > 0 && services.isEmpty() ? " in term " + change.term() : "")));
             } else if (event instanceof RunEvent.RoleChanged change && leaders.remove(change.node())) {
                 entries.add(new Entry(change.t(), Words.sentence(node(change.node())) + " steps down"));
-            } else if (event instanceof RunEvent.Down down) {
-                leaders.remove(down.node());
+            } else if (event instanceof RunEvent.Down || event instanceof RunEvent.Exited) {
+                leaders.remove(event.node());
             }
         }
     }
@@ -85,6 +91,9 @@ final class EventLog {
 
     /** Adds the first events and collapses the rest. The column {@code clock} counts from {@code origin}. */
     void addTo(Section section, String clock, long origin) {
+        RestartText.of(events, topology, services, origin)
+                .forEach(line -> entries.add(new Entry(line.t(), line.text())));
+        entries.sort(Comparator.comparingLong(Entry::t));
         if (entries.isEmpty()) {
             return;
         }
