@@ -60,8 +60,10 @@ class ScenarioRestartsTest {
 
     @Test
     void theDecisionPageGivesTheDowntime() throws IOException {
-        Report.write(Analysis.of(run), folder);
-        assertThat(folder.resolve(Report.DECISION)).content().contains(": longest downtime ")
+        Files.writeString(folder.resolve("run.json"), Files.readString(run.directory().resolve("run.json"))
+                .replaceFirst("(\"rto\" ?: ?)5", "$160"));
+        Report.write(Analysis.of(run.withHeader(RunReader.header(folder))), folder);
+        assertThat(folder.resolve(Report.DECISION)).content().contains(": longest downtime 21.1", "(schedule, 1 trial)")
                 .doesNotContain("No fault was measured", "No failover was measured");
     }
 

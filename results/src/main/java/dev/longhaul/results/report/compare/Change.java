@@ -42,7 +42,11 @@ record Change(Cell cell, String key, String scope, String name, String unit, Sid
             if (cell.before().isEmpty() || cell.after().isEmpty()) {
                 continue;
             }
-            List<Change> finer = cell.differences().stream().map(one -> of(cell.cell(), one, first, second)).toList();
+            // The faults of a Compose project hit every service, so a median of all its trials describes none.
+            List<Change> finer = cell.differences().stream().filter(
+                    one -> one.figure() != Difference.Figure.TIME_TO_FIRST_WRITE
+                            || !first.header().compose(cell.cell()))
+                    .map(one -> of(cell.cell(), one, first, second)).toList();
             List<Change> own = new ArrayList<>();
             Figures.all().stream().filter(figure -> finer.stream().noneMatch(one -> one.key.equals(figure.key())))
                     .forEach(figure -> of(cell.cell(), figure, first, second).ifPresent(own::add));
@@ -137,9 +141,11 @@ record Change(Cell cell, String key, String scope, String name, String unit, Sid
         return TrialKind.valueOf(about.split(",")[0].toUpperCase(Locale.ROOT));
     }
 
-    /** Returns second / first, or NaN if the first value is 0 or the figure has no test. */
+    /** Returns second / first, or NaN if the first value is 0, both are lower bounds, or the figure has no test. */
     double ratio() {
-        return first.value > 0 && interval.isPresent() ? second.value / first.value : Double.NaN;
+        return first.value > 0 && interval.isPresent() && !(first.beyond && second.beyond)
+                ? second.value / first.value
+                : Double.NaN;
     }
 
     Optional<Difference.Answer> answer() {

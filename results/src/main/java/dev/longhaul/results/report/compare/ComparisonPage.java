@@ -198,7 +198,7 @@ public final class ComparisonPage {
                         Words.sentence(one.name().replaceFirst(" time to leader|^Median write ", "")),
                         one.differs() ? 1 : 0, one.ratio(), one.bounds().map(Interval::low).orElse(Double.NaN),
                         one.bounds().map(Interval::high).orElse(Double.NaN), 1,
-                        Double.isNaN(one.ratio()) ? "0 in the first run" : answer(one)));
+                        one.first().value() == 0 ? "0 in the first run" : answer(one)));
             }
         }
         for (Distance distance : cell.distances()) {

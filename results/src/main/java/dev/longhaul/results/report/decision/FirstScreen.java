@@ -5,6 +5,7 @@ import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
@@ -62,7 +63,7 @@ final class FirstScreen {
         top.warning(confidence());
         if (ScenarioFigures.onlySchedules(facts.analysis)) {
             top.list(products.stream().flatMap(product -> product.assessment().evaluation().result(Criterion.RTO)
-                    .map(rto -> Prose.of(product.name() + ": "
+                    .filter(CriterionResult::met).map(rto -> Prose.of(product.name() + ": "
                             + ObjectiveText.evidence(facts.header(), product.cell(), rto) + "."))
                     .stream()).toList());
         }
@@ -93,7 +94,7 @@ final class FirstScreen {
                                 ? UNEQUAL_TIMEOUTS
                                 : "",
                         more == 0 ? "" : "Products not shown here: " + more + " (see Verdicts).",
-                        unmeasured.isEmpty() || columns.isEmpty()
+                        unmeasured.isEmpty() || columns.isEmpty() || ScenarioFigures.onlySchedules(facts.analysis)
                                 ? ""
                                 : "Not measured: " + String.join(", ", unmeasured) + ".",
                         documented.isEmpty()

@@ -8,7 +8,9 @@ import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.report.finding.Finding;
 import dev.longhaul.results.report.finding.FindingList;
@@ -109,7 +111,8 @@ public final class RecordPage {
             for (CriterionResult objective : subject.assessment().evaluation().objectives()) {
                 objective.claims().forEach(claim -> grid.row(List.of(Value.of(subject.objective(claim)),
                         result(claim), worst(subject.assessment(), claim), confidence(claim))));
-                if (objective.claims().isEmpty()) {
+                if (objective.claims().isEmpty()
+                        || objective.outcome() == Outcome.UNDECIDED && !objective.obstacle().isEmpty()) {
                     grid.row(List.of(Value.of(Words.sentence(ObjectiveText.name(objective))),
                             Value.of(Words.sentence(ObjectiveText.outcome(objective.outcome())))
                                     .status(ObjectiveText.symbol(objective.outcome())),
@@ -118,6 +121,10 @@ public final class RecordPage {
                 }
             }
             section.grid(grid);
+        }
+        if (ScenarioFigures.onlySchedules(facts.analysis)) {
+            section.note("All faults of this run count under “schedule”. The other RTO rows need trials of a single "
+                    + "fault, outside a schedule.");
         }
         if (subjects.size() < facts.evaluation().assessments().size()) {
             section.note("The built-in node ran only as a reference, so this record does not assess it.");

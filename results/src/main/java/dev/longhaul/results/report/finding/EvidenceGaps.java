@@ -3,6 +3,7 @@ package dev.longhaul.results.report.finding;
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
+import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Words;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 
 /** The checks of the evidence itself. A gap has no trials. A run that closes it counts as one, which fixes it. */
 final class EvidenceGaps {
+    /** A scenario runs once, and refuses -Dadd. */
+    private static final String RUN_SUITES = "Also test the system without a scenario, with longhaul decision.";
+
     private EvidenceGaps() {
     }
 
@@ -25,24 +29,27 @@ final class EvidenceGaps {
                 || claim.outcome() == Outcome.MET && claim.needsConfidence()).toList();
         String uncertain = Stream.concat(open.stream().map(subject::objective), tuning(objectives, Outcome.UNDECIDED))
                 .collect(Collectors.joining("; "));
+        boolean scenario = ScenarioFigures.onlySchedules(subject.facts().analysis);
         List<Check> all = new ArrayList<>();
         all.add(untested.isEmpty()
                 ? Check.of("untested", 1)
                 : Check.of("untested", 0).found("Objectives not tested", "No trial tested: " + untested + ".",
-                        "Run the missing trials with -Dadd and a larger -Dbudget. If Longhaul cannot run them for "
-                                + "this system, test the objective by other means."));
+                        scenario
+                                ? RUN_SUITES
+                                : "Run the missing trials with -Dadd and a larger -Dbudget. If Longhaul cannot run "
+                                        + "them for this system, test the objective by other means."));
         all.add(uncertain.isEmpty()
                 ? Check.of("uncertain", untested.isEmpty() ? 1 : 0)
                 : Check.of("uncertain", 0).found("Objectives not yet confirmed",
                         "No trial missed these objectives, but the trials are too few for 95% confidence: "
                                 + uncertain + ".",
-                        moreTrials(open)));
+                        scenario ? RUN_SUITES : moreTrials(open)));
         subject.assessment().choice().cell().project().map(ServiceText::untested)
                 .ifPresent(faults -> all.add(faults.isEmpty()
                         ? Check.of("untested-services", 1)
                         : Check.of("untested-services", 0).found("Faults not tested",
                                 faults + ", so a single point of failure may have been missed.",
-                                "Repeat the run with every fault and a larger -Dbudget.")));
+                                scenario ? RUN_SUITES : "Repeat the run with every fault and a larger -Dbudget.")));
         return all;
     }
 

@@ -67,7 +67,7 @@ public final class RunNotes {
         if (starved > 0 && !host.busy()) {
             top.warning(new Prose().strong("Other programs saturated the host’s CPUs.").text(" Longhaul discarded ")
                     .figure(Words.count(starved, "trial", "trials"), "invalid")
-                    .text(". Repeat the run on an idle host."));
+                    .text(" for this reason. Repeat the run on an idle host."));
         }
         String load = facts.header().machine().get(RunHeader.BUSY_AT_START);
         // Trials of products do not probe their links, so nothing else shows that other programs slowed them.

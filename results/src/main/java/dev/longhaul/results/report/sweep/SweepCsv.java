@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.sweep;
 
+import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.TrialCount;
 import dev.longhaul.results.measure.summary.Estimate;
@@ -28,6 +29,7 @@ final class SweepCsv {
                 "two_leaders_longest_ms"));
         sweep.columns().forEach(column -> Stream.of("", "_low", "_high", "_beyond", "_n")
                 .forEach(suffix -> head.add(column.id() + suffix)));
+        head.add("status");
         return Csv.row(head) + sweep.finished().stream().map(figures -> Csv.row(row(figures, sweep.columns())))
                 .collect(Collectors.joining());
     }
@@ -51,6 +53,7 @@ final class SweepCsv {
                     number(scale * estimate.high()), estimate.measured() ? Boolean.toString(estimate.beyond()) : "",
                     Long.toString(estimate.n())));
         }
+        row.add(Evaluation.tuning(result).status().key());
         return row;
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.summary.SweepFigures;
 import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.SimulatedCell.QuietTotals;
@@ -14,6 +15,7 @@ import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Words;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -82,5 +84,15 @@ class SweepPageTest {
         assertEquals(Set.of("pictures/elections-per-day.svg", "pictures/kill-failed-rounds.svg",
                 "pictures/kill-p50-ms.svg", "pictures/leaderless-min-per-year.svg", "pictures/write-p50-ms.svg",
                 "sweep.csv", "sweep.html", "sweep.md"), SweepPage.files(golden(), "sweep.html").keySet());
+    }
+
+    @Test
+    void theCsvFileHasTheVerdictsThatThePageShows() throws Exception {
+        Map<String, String> files = SweepPage.files(golden(), "sweep.html");
+        List<String> column = files.get("sweep.csv").lines().map(row -> row.replaceAll(".*,", "")).toList();
+        assertEquals("status", column.get(0));
+        for (Status status : Status.values()) {
+            assertEquals(files.get("sweep.html").contains(status.text()), column.contains(status.key()), status.key());
+        }
     }
 }
