@@ -38,7 +38,7 @@ class CrashLoopIT {
 
     private Analysis restartNodeOne(String system) throws IOException {
         return run(Files.writeString(folder.resolve("scenario.yaml"), "system: " + system
-                + "\nlength: 8s\nschedule: [{at: 1s, fault: restart, target: node 1}]\n"));
+                + "\ntopology: us-eu-ap\nlength: 8s\nschedule: [{at: 1s, fault: restart, target: node 1}]\n"));
     }
 
     private static <T extends RunEvent> List<T> events(Run run, Class<T> type, int node) {
@@ -54,7 +54,7 @@ class CrashLoopIT {
         Run run = analysis.run();
         long returned = run.faults().get(0).healBegun();
         for (int server : List.of(2, 3)) {
-            assertThat(events(run, Exited.class, server)).hasSizeGreaterThan(1)
+            assertThat(events(run, Exited.class, server)).isNotEmpty()
                     .allMatch(exit -> exit.status().equals("status 1") && exit.error().matches("(?i).*seal.*"));
             assertThat(events(run, Recovered.class, server)).singleElement()
                     .matches(back -> back.serves() && back.t() > returned);

@@ -63,7 +63,7 @@ final class FirstScreen {
         top.warning(confidence());
         if (ScenarioFigures.onlySchedules(facts.analysis)) {
             top.list(products.stream().flatMap(product -> product.assessment().evaluation().result(Criterion.RTO)
-                    .filter(CriterionResult::met).map(rto -> Prose.of(product.name() + ": "
+                    .filter(CriterionResult::met).map(rto -> Prose.of(product.name() + ", reads and writes: "
                             + ObjectiveText.evidence(facts.header(), product.cell(), rto) + "."))
                     .stream()).toList());
         }
