@@ -26,6 +26,8 @@ final class Client {
     static final long SUSPICIOUS = 50_000_000;
     /** What waited is not sent in the last tenth of its time. */
     private static final long LAST_PART = 10;
+    /** Netty rounds timers up to whole milliseconds. That slack is ours, so it must not count as latency. */
+    private static final long TIMER_SLACK = 2_000_000;
 
     private final LoadSite site;
     private final ClientSite mine;
@@ -118,7 +120,9 @@ final class Client {
         if (!issuing) {
             return;
         }
-        ClientOperation op = plan.next(nextStart, site.trial().get(), processes.take());
+        long now = transport.now();
+        long start = now - nextStart <= TIMER_SLACK ? now : nextStart;
+        ClientOperation op = plan.next(start, site.trial().get(), processes.take());
         nextStart += interval;
         scheduleNext();
         issue(op);

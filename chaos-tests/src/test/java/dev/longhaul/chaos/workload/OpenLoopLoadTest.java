@@ -199,7 +199,7 @@ class OpenLoopLoadTest {
         load.stop();
         List<Long> starts = history.stream().filter(op -> op.op().equals("put")).map(Operation::t).sorted().toList();
         for (int i = 1; i < starts.size(); i++) {
-            assertEquals(SECOND / 100, starts.get(i) - starts.get(i - 1));
+            assertEquals(i * SECOND / 100.0, starts.get(i) - starts.get(0), SECOND / 500.0);
         }
         assertTrue(history.get(0).end() >= released && history.get(0).t() < released, history::toString);
         assertEquals(load.report().started(), history.size());
