@@ -32,7 +32,10 @@ record ScheduleTrial(Trials trials, Schedule schedule, String name) implements T
                 course.end();
                 if (course.heal()) {
                     course.live();
-                    course.awaitRecovery();
+                    // Other systems may lack only their manual steps, which a schedule does not run.
+                    if (!course.awaitRecovery() && trials.traits().isCompose() && cluster.awaitHealthy(0).isPresent()) {
+                        course.unfinished("a service stayed down");
+                    }
                 }
             }
         } finally {

@@ -124,6 +124,19 @@ public final class Sample {
                 draws);
     }
 
+    /** Returns this sample with each observed 0 replaced, so that it can be part of a ratio. */
+    @API(status = API.Status.INTERNAL)
+    public Sample withZerosAs(long floor) {
+        if (observed().noneMatch(value -> value == 0)) {
+            return this;
+        }
+        return hasTrials()
+                ? of(draws.stream().map(draw -> draw.value() == 0
+                        ? new Draw(draw.cluster(), draw.start(), floor, draw.censored())
+                        : draw).toList())
+                : of(observed().map(value -> value == 0 ? floor : value), censored());
+    }
+
     /** Both together. */
     public Sample plus(Sample other) {
         long[] all = both(observed, other.observed);

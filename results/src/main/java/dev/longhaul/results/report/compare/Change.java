@@ -65,6 +65,8 @@ record Change(Cell cell, String key, String scope, String name, String unit, Sid
                 || figure == Figures.REDUNDANCY_RECOVERY) {
             return Optional.empty();
         }
+        // No downtime means less than the probes can resolve.
+        long resolution = Math.max(first.figures(cell).probeInterval(), second.figures(cell).probeInterval());
         boolean median = figure.statistic() == Figure.Statistic.MEDIAN;
         String scope = FigureText.scope(figure, first.header()).replaceFirst("^after ", "");
         return Optional.of(new Change(cell, figure.key(), "",
@@ -72,7 +74,8 @@ record Change(Cell cell, String key, String scope, String name, String unit, Sid
                         + (scope.isEmpty() ? "" : ", " + scope),
                 figure.unit().name().toLowerCase(Locale.ROOT), side(figure, before), side(figure, after),
                 median
-                        ? Optional.of(Difference.medianRatio(before.times(), after.times(), first.header().seed()))
+                        ? Optional.of(Difference.medianRatio(before.times().withZerosAs(resolution),
+                                after.times().withZerosAs(resolution), first.header().seed()))
                         : Optional.empty()));
     }
 

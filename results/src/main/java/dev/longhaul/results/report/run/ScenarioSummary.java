@@ -34,7 +34,9 @@ final class ScenarioSummary {
         ScenarioFigures shown = ScenarioFigures.worst(facts.analysis, trials);
         TrialRecord trial = shown.trial().trial();
         if (!trial.valid()) {
-            return "The schedule did not run as planned";
+            return trial.cause().starved()
+                    ? "The host was too busy to measure the schedule"
+                    : "The schedule did not run as planned";
         }
         if (trial.outcome() == TrialRecord.Outcome.FAILED_TO_START) {
             return "The cluster did not become ready, so no fault was injected";
