@@ -23,6 +23,8 @@ public final class LoopbackNetwork extends ToxiproxyNetwork {
     public static final String DESCRIPTION = "Longhaul's embedded proxy, in process";
     private static final String LOOPBACK = "127.0.0.1:";
     private static final int WARM_UP_ROUNDS = 150;
+    /** On a slow host, the rounds would hold up every start for minutes. */
+    private static final long WARM_UP_NANOS = 10_000_000_000L;
     private static final int DISCARD_PORT = 9;
 
     private final EmbeddedToxiproxy server;
@@ -57,7 +59,8 @@ public final class LoopbackNetwork extends ToxiproxyNetwork {
                 .collect(Collectors.toMap(link -> link, link -> Impairment.PARTITION));
         try (Network network = to(DISCARD_PORT)) {
             partition.keySet().forEach(link -> network.connect(link, ""));
-            for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+            long start = System.nanoTime();
+            for (int round = 0; round < WARM_UP_ROUNDS && System.nanoTime() - start < WARM_UP_NANOS; round++) {
                 network.impair(partition);
                 network.heal(partition.keySet());
             }
