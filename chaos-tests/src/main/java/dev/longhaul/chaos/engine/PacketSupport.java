@@ -12,6 +12,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class PacketSupport {
     private static final String PASSED = "passed";
+    private static final String SELINUX_FIX = "; if SELinux denies /dev/net/tun, run"
+            + " 'sudo setsebool container_use_devices on'";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> ADDRESSES = List.of("SUBNET=198.18.0.0/28", "ENGINE=198.18.0.1",
             "ROUTER=198.18.0.2", "OWN=198.18.0.3", "FORWARD=7000=198.18.0.4:7000");
@@ -29,9 +31,20 @@ public final class PacketSupport {
         Images.Image router = Images.router(engine.client(), names);
         check(engine, router).ifPresent(reason -> {
             throw new EngineException(reason + "; run 'sudo modprobe -a tun nf_tables' on the engine's host, and let"
-                    + " the engine grant NET_ADMIN");
+                    + " the engine grant NET_ADMIN" + (engine.usesSelinux() ? SELINUX_FIX : ""));
         });
         return router;
+    }
+
+    /**
+     * Tests the packet filter that confines Compose services. It needs kernel modules that packet links do not.
+     *
+     * @throws EngineException with the reason and the fix, if the engine cannot load the filter
+     */
+    public static void requireComposeFilter(Engine engine, ImageNames names) {
+        attempt(engine, require(engine, names), true).ifPresent(reason -> {
+            throw new EngineException(reason + "; run 'sudo modprobe nft_reject_inet' on the engine's host");
+        });
     }
 
     /** Returns what {@link #require} would have to pull or build first, as {@link Images#steps} does. */
@@ -41,13 +54,14 @@ public final class PacketSupport {
 
     /** Returns why the engine cannot carry packets, or empty if it can. The first call starts one container. */
     public static Optional<String> check(Engine engine, Images.Image image) {
-        return CHECKED.computeIfAbsent(image.id(), first -> attempt(engine, image));
+        return CHECKED.computeIfAbsent(image.id(), first -> attempt(engine, image, false));
     }
 
     /** Runs the real scripts. The container has no network and removes itself, so a killed harness leaves nothing. */
-    private static Optional<String> attempt(Engine engine, Images.Image image) {
+    private static Optional<String> attempt(Engine engine, Images.Image image, boolean closed) {
         String script = "(" + BuiltImage.script(RouterContainer.SCRIPT) + ") </dev/null\n[ $? = 0 ] || exit\n"
-                + "ip address add $OWN/28 dev tun0\n" + BuiltImage.script(PacketPods.SCRIPT) + "echo " + PASSED;
+                + "ip address add $OWN/28 dev tun0\n" + (closed ? "CLOSED=yes\n" : "")
+                + BuiltImage.script(PacketPods.SCRIPT) + "echo " + PASSED;
         try {
             String output = EngineException.translating("starting a container with a TUN device",
                     () -> ContainerCommand.runOnce(engine.client(), engine.client().createContainerCmd(image.name())

@@ -23,7 +23,8 @@ import org.apiguardian.api.API;
 /** Checks whether this machine can run Longhaul. It pulls and builds images only on request. */
 @API(status = API.Status.INTERNAL)
 public final class Doctor {
-    private static final Duration ENGINE_TIMEOUT = Duration.ofSeconds(15);
+    /** Longer than a run waits, so that an engine that is merely slow is not reported as unusable. */
+    private static final Duration ENGINE_TIMEOUT = Duration.ofSeconds(75);
     private static final Duration LOAD_SAMPLE = Duration.ofSeconds(1);
     /** The default run needs fewer than half as many. */
     private static final int PORTS_NEEDED = 300;
@@ -61,10 +62,12 @@ public final class Doctor {
         report.accept(java(ModuleFinder.ofSystem().find("jdk.compiler").isPresent()));
         List<Check> engine = engine(Doctor::findEngine, ENGINE_TIMEOUT);
         engine.forEach(report);
-        report.accept(engine.get(0).status() == Status.OK
+        Check packets = engine.get(0).status() == Status.OK
                 ? packets(Engine.find(), ImageNames.DEFAULTS, build)
-                : new Check(Status.SKIP, "packets", NO_ENGINE));
-        report.accept(compose());
+                : new Check(Status.SKIP, "packets", NO_ENGINE);
+        report.accept(packets);
+        report.accept(compose(packets.status(), () -> ComposeCli.find().version(),
+                () -> PacketSupport.requireComposeFilter(Engine.find(), ImageNames.DEFAULTS)));
         report.accept(directory("runs", runs, "choose another directory with --runs DIR"));
         report.accept(directory("temp", Path.of(System.getProperty("java.io.tmpdir")),
                 "choose another directory with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR"));
@@ -89,7 +92,8 @@ public final class Doctor {
     private static List<Check> findEngine() {
         Engine engine = Engine.find();
         return List.of(new Check(Status.OK, "engine", engine.name() + ", which publishes ports on " + engine.host()),
-                new Check(Status.OK, "socket", "user " + System.getProperty("user.name") + " can use the engine"),
+                new Check(Status.OK, "socket",
+                        "user " + System.getProperty("user.name") + " can use " + Engine.address()),
                 images(Images.steps(engine, ImageNames.DEFAULTS)));
     }
 
@@ -154,9 +158,18 @@ public final class Doctor {
         }
     }
 
-    private static Check compose() {
+    /** Unlike products, Compose projects cannot fall back to a TCP proxy. */
+    static Check compose(Status packets, Supplier<String> version, Runnable requireFilter) {
         try {
-            return new Check(Status.OK, "compose", "Docker Compose " + ComposeCli.find().version() + " is new enough");
+            String found = "Docker Compose " + version.get() + " is new enough";
+            if (packets == Status.SKIP) {
+                return new Check(Status.SKIP, "compose", found + ", but its projects also need the check of packets");
+            }
+            if (packets != Status.OK) {
+                return new Check(Status.WARN, "compose", "Compose projects cannot run without packet links");
+            }
+            requireFilter.run();
+            return new Check(Status.OK, "compose", found + ", and the engine can isolate its projects");
         } catch (EngineException unavailable) {
             return new Check(Status.WARN, "compose", "Compose projects cannot run: " + unavailable.getMessage());
         }

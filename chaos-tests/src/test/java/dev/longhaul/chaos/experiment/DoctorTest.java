@@ -59,6 +59,18 @@ class DoctorTest {
     }
 
     @Test
+    void composeNeedsPacketLinksAndItsOwnFilter() {
+        Runnable refused = () -> {
+            throw new EngineException("no filter");
+        };
+        assertThat(Doctor.compose(Status.OK, () -> "5.0", () -> {}).status()).isEqualTo(Status.OK);
+        assertThat(Doctor.compose(Status.OK, () -> "5.0", refused).line()).startsWith("WARN").endsWith("no filter");
+        assertThat(Doctor.compose(Status.WARN, () -> "5.0", refused).line()).startsWith("WARN")
+                .endsWith("without packet links");
+        assertThat(Doctor.compose(Status.SKIP, () -> "5.0", refused).status()).isEqualTo(Status.SKIP);
+    }
+
+    @Test
     void anEngineThatHangsIsAWarning() {
         CompletableFuture<List<Check>> answer = new CompletableFuture<>();
         try {
