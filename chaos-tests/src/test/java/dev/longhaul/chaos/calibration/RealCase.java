@@ -152,6 +152,17 @@ record RealCase(Path folder, Plant plant) {
                 .isEqualTo(plant.behavior() == Behavior.DROPS_LAST_WRITES);
     }
 
+    /** Returns the text of all logs under a folder. */
+    static String logs(Path folder) throws IOException {
+        StringBuilder logs = new StringBuilder();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path log : files.filter(file -> file.toString().endsWith(".log")).toList()) {
+                logs.append(Files.readString(log));
+            }
+        }
+        return logs.toString();
+    }
+
     private Path find(String name) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             List<Path> found = files.filter(file -> file.getFileName().toString().matches(name)).toList();
