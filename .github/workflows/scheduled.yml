@@ -20,7 +20,7 @@ jobs:
       fail-fast: false
       max-parallel: 4
       matrix:
-        # The other parts need root on Debian (user, decision, podman4, podman5), need dedicated cores
+        # The other parts need root on Debian (user, decision, mongodb, podman4, podman5), need dedicated cores
         # (processes, lease, advice, sysctls, router, latency), or overlap with verify.yml (macos, jdk).
         part:
           - long
