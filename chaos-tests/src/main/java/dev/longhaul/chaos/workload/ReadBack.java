@@ -44,6 +44,7 @@ final class ReadBack {
     private final Set<String> included = new HashSet<>();
     /** The keys without an answer. Whichever region is free reads the next one. */
     private final Deque<String> unread = new ArrayDeque<>();
+    private final Set<String> unanswered = new HashSet<>();
     /** The acknowledged markers of each attempt. */
     private final List<Set<String>> markers = new ArrayList<>();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -134,7 +135,8 @@ final class ReadBack {
             region(0).client.schedule(PAUSE, this::round);
             return;
         }
-        unread.forEach(key -> region(0).record(key, Result.FAILED, now(), Belief.NOBODY));
+        // A key that no reader reached keeps the result of its earlier read-back, if it had one.
+        unread.stream().filter(unanswered::contains).forEach(key -> region(0).record(key, Result.FAILED, now(), Belief.NOBODY));
         regions.forEach(region -> region.misses.keySet()
                 .forEach(key -> region.record(key, Result.FAILED, now(), Belief.NOBODY)));
         done.complete(null);
@@ -186,6 +188,7 @@ final class ReadBack {
                     }
                     readNext();
                 } else if (first) {
+ unanswered.add(key);
                     unread.add(key);
                 }
                 requestEnded();
