@@ -1,5 +1,6 @@
 # Projects as Compose resolves them, and what their drafts must have. 'has' maps a JSON Pointer to a part of its JSON, or to null
 # for a missing key. 'says' lists parts of the comments. 'refused' is the reader's message for a draft that the user must complete.
+# 'plan' lists parts of the printed plan, and 'asks' parts of the TODOs; an empty list means that there is no TODO.
 # Every secret is hunter2.
 
 openbao behind haproxy:
@@ -25,6 +26,7 @@ openbao behind haproxy:
     /setup/1/ask: unseal
     /read/consistency: local
   says: [lb is a single load balancer]
+  asks: []
 
 vault with tls and a transit seal:
   project:
@@ -99,7 +101,7 @@ galera behind proxysql:
       galera-node: {image: bitnami/mariadb-galera, scale: 2, environment: {MARIADB_ROOT_PASSWORD: hunter2}}
       proxy: {image: proxysql/proxysql, ports: [{target: 6032}, {target: 6033}]}
       adminer: {image: adminer}
-  has: {/clients/connect: "proxy:6033", /clients/jdbc: wsrep_sync_wait=1, /setup/1/where: '"3"', /leader: null, /without: adminer}
+  has: {/clients/connect: "proxy:6033", /clients/jdbc: wsrep_sync_wait=1, /setup/1/where: '"3"', /setup/2/where: Synced, /leader: null, /without: adminer}
 
 mysql replication:
   project:
@@ -107,7 +109,7 @@ mysql replication:
     services:
       primary: {image: "mysql:8", environment: {MYSQL_ROOT_PASSWORD: hunter2}}
       replica: {image: "mysql:8", command: [--read-only=1], environment: {MYSQL_ROOT_PASSWORD: hunter22}}
-  has: {/clients/jdbc: "${secret.primary.MYSQL_ROOT_PASSWORD|url}", /read/consistency: local, /leader/ask: read_only}
+  has: {/clients/jdbc: "${secret.primary.MYSQL_ROOT_PASSWORD|url}", /read/consistency: local, /leader/ask: read_only, /setup/2/ask: Binlog Dump}
 
 redis with sentinel:
   project:
@@ -135,7 +137,7 @@ valkey with a password only in its command:
 
 valkey cluster:
   project: {name: p, services: {node: {image: valkey/valkey, scale: 6, command: [valkey-server, --cluster-enabled, "yes"]}}}
-  has: {/regions/us-east-1: '["node-1","node-4"]', /write/ask: " -c set ", /leader: null}
+  has: {/regions/us-east-1: '["node-1","node-4"]', /write/ask: " -c set ", /setup/0/at: node-6, /setup/0/text: master_link_status, /setup/0/restored: "true", /leader: null}
 
 consul with an agent and nginx:
   project:
@@ -171,7 +173,7 @@ an unknown product behind traefik:
   has:
     /regions: '{"us-east-1":["db","edge","brain-a","data1"],"eu-west-1":["brain-b","data2"],"ap-northeast-1":["data3"]}'
     /clients/connect: edge:81
-  says: ["no recipe for data1, data2, data3", "TODO: uncomment one write"]
+  says: ["test is data1, data2, data3", "TODO: uncomment one write"]
   refused: "write: required key is missing"
 
 an unknown product without ports, and with names that YAML would misread:
@@ -179,3 +181,159 @@ an unknown product without ports, and with names that YAML would misread:
   has: {/regions: '{"us-east-1":["007"],"eu-west-1":["no"],"ap-northeast-1":["null"]}', /name: my-cluster}
   says: ["007:PORT"]
   refused: "clients: required key is missing"
+
+an application with a backing store:
+  project:
+    name: p
+    services:
+      safe: {image: example/safe, ports: [{target: 8080}], environment: {DB: "postgres://a:hunter2@store/a", URL: "http://safe:8080"}, depends_on: {store: {}}}
+      store: {image: postgres, ports: [{target: 5432}], environment: {URL: "http://safe:8080"}}
+  has: {/clients/connect: '"safe:8080"', /clients/jdbc: null}
+  plan: ["Service under test: safe", no failover to measure]
+  refused: "write: required key is missing"
+
+an application in front of a cluster that is also published:
+  project:
+    name: p
+    services:
+      demo: {image: example/demo, ports: [{target: 80}], depends_on: {etcd: {}}}
+      etcd: {image: etcd, scale: 3, ports: [{target: 2379}]}
+  has: {/clients/connect: "etcd-1:2379"}
+  asks: [could also be demo]
+
+a job with the image of the product:
+  project:
+    name: p
+    services:
+      safe: {image: example/safe, command: [serve], ports: [{target: 8080}], depends_on: {openssl: {}}, volumes: [{source: keys}]}
+      openssl: {image: example/safe, entrypoint: [openssl, genrsa], volumes: [{source: keys}]}
+  has: {/regions: '{"us-east-1":["safe"]}', /jobs: '["openssl"]'}
+  plan: ["Exempt from faults: openssl"]
+  asks: [openssl only sets the cluster up]
+  refused: "write: required key is missing"
+
+a seal's server that is named like a job:
+  project:
+    name: p
+    services:
+      bao: {image: openbao, scale: 3, command: [server], configs: [{source: bao}]}
+      a-unsealer: {image: openbao, command: [server], configs: [{source: seal}]}
+    configs:
+      bao: {content: 'storage "raft" { retry_join {} } listener "tcp" {} seal "transit" { address = "http://a-unsealer:8200" }'}
+      seal: {content: 'storage "raft" {} listener "tcp" {}'}
+  has: {/regions/us-east-1: '["a-unsealer","bao-1"]', /jobs: null, /clients/connect: '["bao-1:8200","bao-2:8200","bao-3:8200"]'}
+  says: [cannot start without a-unsealer]
+  asks: [unseals a-unsealer]
+
+a server that initializes itself:
+  project:
+    name: p
+    services:
+      safe: {image: openbao, entrypoint: [sh, /boot/start.sh], configs: [{source: start, target: /boot/start.sh}]}
+    configs: {start: {content: "bao server &\ntest -s /tmp/first || bao operator init >/tmp/first\nwait"}}
+  has: {/setup/0/ask: mounts, /jobs: null}
+  says: [EXEC, "keep: {token"]
+  asks: [initializes the cluster itself]
+  refused: unknown variable ${secret.token}
+
+a load balancer with an unknown image:
+  project:
+    name: p
+    services:
+      sql1: {image: example/sql, command: [start, "--listen-addr=sql1:7400"]}
+      sql2: {image: example/sql, command: [start, "--listen-addr=sql2:7400"]}
+      lb: {image: example/front, environment: {BACKENDS: sql1 sql2}, ports: [{target: 8081}, {target: 7400}]}
+  has: {/clients/connect: '"lb:7400"'}
+  plan: ["Service under test: sql1, sql2"]
+  refused: "write: required key is missing"
+
+a load balancer that redirects to tls:
+  project:
+    name: p
+    services:
+      api: {image: example/safe, scale: 2}
+      edge: {image: nginx, configs: [{source: lb}]}
+    configs: {lb: {content: "server { listen 80; return 301 https://a; } server { listen 9000 ssl; location / { proxy_pass http://api:80; } }"}}
+  has: {/clients/connect: '"edge:9000"', /clients/tls: "true"}
+  refused: "write: required key is missing"
+
+shards behind a gateway:
+  project:
+    name: p
+    services:
+      gateway: {image: mongo, command: [mongos, --configdb, "meta/meta1:27017"], ports: [{target: 27017}]}
+      meta1: {image: mongo, command: [mongod, --replSet, meta]}
+      part1-a: {image: mongo, command: [mongod, --replSet, part1]}
+      part1-b: {image: mongo, command: [mongod, --replSet, part1]}
+      part2-a: {image: mongo, command: [mongod, --replSet, part2]}
+      part2-b: {image: mongo, command: [mongod, --replSet, part2]}
+  has:
+    /regions: '{"us-east-1":["gateway","meta1","part1-a","part2-a"],"eu-west-1":["part1-b","part2-b"]}'
+    /clients/connect: '"gateway:27017"'
+  refused: "write: required key is missing"
+
+shards that only a setting reveals:
+  project:
+    name: p
+    services:
+      n1: {image: x, environment: {SLICE: a}, ports: [{target: 81}, {target: 82}]}
+      n2: {image: x, environment: {SLICE: b}}
+      n3: {image: x, environment: {SLICE: a}}
+      n4: {image: x, environment: {SLICE: b}}
+  has: {/regions: '{"us-east-1":["n1","n2"],"eu-west-1":["n3","n4"]}', /clients/connect: "n4:81"}
+  asks: ["replica set: [n1, n3], [n2, n4]", check the port]
+  refused: "write: required key is missing"
+
+two databases that have nothing to do with each other:
+  project:
+    name: p
+    services:
+      orders: {image: postgres, environment: {POSTGRES_PASSWORD: hunter2, POSTGRES_USER: postgres}}
+      postgres: {image: postgres, environment: {POSTGRES_PASSWORD: hunter2}}
+  has: {/setup/1/ask: "state = 'streaming'"}
+  asks: [are replicas of each other]
+
+helpers with images of their own:
+  project:
+    name: p
+    services:
+      etcd: {image: etcd, scale: 3}
+      console: {image: example/console, depends_on: {etcd: {}}}
+      batch: {image: example/batch}
+  has: {/jobs: '["console"]'}
+  asks: [console only sets the cluster up, batch is a server]
+
+shards in configuration files, behind the only fixed port:
+  project:
+    name: p
+    services:
+      n1: {image: x, configs: [{source: a}], ports: [{target: 81}]}
+      n2: {image: x, configs: [{source: b}]}
+      n3: {image: x, configs: [{source: b}]}
+      n4: {image: x, configs: [{source: a}]}
+      sql: {image: example/sql, ports: [{target: 4000, published: "4000"}], depends_on: {n1: {}}}
+    configs: {a: {content: <part>1</part>}, b: {content: <part>2</part>}}
+  has: {/regions/eu-west-1: '["n4","n3"]', /clients/connect: '"sql:4000"'}
+  refused: "write: required key is missing"
+
+shards whose first members start with a script:
+  project:
+    name: p
+    services:
+      s1-a: {image: x, entrypoint: [/start1.sh], ports: [{target: 81}]}
+      s1-b: {image: x, command: [serve, --set, s1]}
+      s1-c: {image: x, command: [serve, --set, s1]}
+      s2-a: {image: x, entrypoint: [/start2.sh]}
+      s2-b: {image: x, command: [serve, --set, s2]}
+      s2-c: {image: x, command: [serve, --set, s2]}
+  has: {/regions/us-east-1: '["s1-a","s2-a"]'}
+  refused: "write: required key is missing"
+
+servers in two data centers:
+  project:
+    name: p
+    services:
+      c1: {image: consul, command: [agent, -server, -datacenter=a]}
+      c2: {image: consul, command: [agent, -server, -datacenter=b, -retry-join-wan=c1]}
+  has: {}
+  asks: [differ in datacenter]

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.compose.ComposeProject;
+import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.init.ComposeFiles;
 import dev.longhaul.chaos.compose.init.Draft;
 import dev.longhaul.chaos.engine.EngineException;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,6 +60,10 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
             + " beside the first Compose file")
     private Optional<Path> output = Optional.empty();
 
+    @Option(names = "--service", paramLabel = "NAME", description = "The service to test, or one of its replicas."
+            + " Default: inferred from published ports and dependencies")
+    private Optional<String> service = Optional.empty();
+
     @Option(names = "--force", description = "Overwrites the file if it exists.")
     private boolean force;
 
@@ -94,13 +98,24 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
         List<Path> files = files();
         Path file = output.orElseGet(() -> files.get(0).resolveSibling(Draft.FILE));
         check(files, file);
-        Draft draft = new Draft(load(files),
+        ComposeProject project = load(files);
+        Draft draft = new Draft(project,
                 UserPaths.isPath(topology) ? "./" + Draft.relative(UserPaths.find(topology), file) : topology,
-                worlds.get(0).nodes().stream().distinct().toList(), file);
+                worlds.get(0).nodes().stream().distinct().toList(), file, chosen(project));
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.writeString(file, draft.text());
         print(draft, file);
         return 0;
+    }
+
+    private List<ComposeService> chosen(ComposeProject project) {
+        List<ComposeService> servers = project.services().stream()
+                .filter(one -> !project.isAwaited(one) && one.sidecarOf().isEmpty()).toList();
+        List<ComposeService> chosen = service.map(project::named).orElse(List.of());
+        if (service.isPresent() && chosen.stream().noneMatch(servers::contains)) {
+            throw new BadOption("--service", service.get(), "the project has no such server. Choose from " + servers);
+        }
+        return chosen;
     }
 
     private List<Path> files() {
@@ -154,13 +169,12 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
         Path here = Path.of("").toAbsolutePath();
         String path = (file.startsWith(here) ? here.relativize(file) : file).toString();
         String word = path.matches("[\\w./][\\w./-]*") ? path : Template.shellWord(path);
-        System.out.println("Wrote " + path + " for " + draft.product() + ".");
+        System.out.println("Wrote " + path + " with this plan:");
+        draft.plan().forEach(System.out::println);
         draft.hazards().forEach(hazard -> System.out.println("Warning: " + hazard));
-        System.out.println((draft.gaps().isEmpty()
-                ? "Check"
-                : "Complete each TODO (line " + draft.gaps().stream().map(String::valueOf)
-                        .collect(Collectors.joining(", ")) + ") and check")
-                + " the guesses in its comments. Then try the file, and run the test:");
+        draft.gaps().forEach(gap -> System.out.println("TODO in " + gap));
+        System.out.println((draft.gaps().isEmpty() ? "Check" : "Resolve each TODO, and check")
+                + " the guesses in the file's comments. Then try the file, and run the test:");
         System.out.println("  longhaul systems --try " + word);
         System.out.println("  longhaul run " + word);
     }

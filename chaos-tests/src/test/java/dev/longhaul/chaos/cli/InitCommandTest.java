@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 class InitCommandTest {
-    private static final JsonNode MODEL = Drafts.parse("{name: p, services: {etcd: {image: etcd, scale: 3}}}");
+    private static final JsonNode MODEL = Drafts
+            .parse("{name: p, services: {etcd: {image: etcd, scale: 3}, ui: {image: x, expose: [80]}}}");
 
     @TempDir
     private Path directory;
@@ -56,6 +57,13 @@ class InitCommandTest {
         assertThat(written.at("/profiles/0").asText()).isEqualTo("ha");
         assertThat(written.get("topology").asText()).isEqualTo("single-zone");
         assertThat(written.get("regions")).hasSize(1);
+    }
+
+    @Test
+    void theUserCanChooseTheServiceUnderTest() {
+        assertThat(init("--service", "web")).contains("no such server", "etcd-1");
+        assertThat(init("--service", "ui")).isEmpty();
+        assertThat(directory.resolve("longhaul.yaml")).content().contains("connect: ui:80").doesNotContain("without:");
     }
 
     @Test

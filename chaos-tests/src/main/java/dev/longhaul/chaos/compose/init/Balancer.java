@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.compose.init;
 
-import dev.longhaul.chaos.compose.init.Layout.Group;
 import dev.longhaul.chaos.compose.init.Recipe.Role;
 import java.util.Comparator;
 import java.util.List;
@@ -13,50 +12,54 @@ import java.util.stream.Stream;
 /**
  * The load balancer in front of a product.
  *
- * @param port 0 if it is unknown
- * @param origin where the port comes from, for a comment
- * @param endsTls whether the load balancer has a certificate for that port
+ * @param ports the plausible ports, with the most likely one first
+ * @param proven whether the project shows that the load balancer forwards to the product
  */
-record Balancer(Group group, int port, String origin, boolean endsTls) {
+record Balancer(Group group, List<Integer> ports, boolean proven) {
     private static final Set<Integer> STATISTICS_PORTS = Set.of(1936, 6032, 7000, 8404, 8989, 9901);
+    private static final Pattern FORWARDS = Pattern.compile("\\bserver(-template)?\\s+\\w|_pass\\s|\\binclude\\s");
     private static final Pattern NOT_FOR_WRITES = Pattern
             .compile("(?i)\\A.*(replica|standby|slave|read|stats|[-_]ro\\b)|httpchk.*/(replica|read-only)");
 
-    /** A load balancer that names an application and none of the product's nodes belongs to that application. */
+    /** Prefers the outermost of a chain. A load balancer that refers only to other services belongs to those. */
     static Optional<Balancer> of(Layout layout, Group product) {
-        List<Group> applications = layout.groups(Role.PRODUCT).stream()
-                .filter(group -> group.recipe() == Recipe.UNKNOWN).toList();
-        return layout.groups(Role.BALANCER).stream()
-                .filter(group -> !group.services().equals(product.services()))
-                .filter(group -> names(group, product) || applications.stream().noneMatch(app -> names(group, app)))
-                .min(Comparator.comparing(group -> !names(group, product))).map(group -> in(group, product));
-    }
-
-    private static boolean names(Group balancer, Group other) {
-        Evidence first = balancer.services().get(0);
-        return names(first.text() + first.service().dependencies().keySet(), other);
+        List<Group> all = layout.groups(Role.BALANCER).stream()
+                .filter(group -> !group.services().equals(product.services())).toList();
+        List<Group> direct = all.stream().filter(group -> group.refersTo(product)).toList();
+        Stream<Group> outer = all.stream().filter(group -> direct.stream().anyMatch(group::uses));
+        return Stream.concat(outer, direct.stream()).min(Comparator.comparing(group -> !group.publishes()))
+                .map(group -> new Balancer(group, ports(layout, group, product), true))
+                .or(() -> all.stream().filter(group -> !product.first().addresses(group.first()))
+                        .filter(group -> layout.groups(Role.PRODUCT).stream()
+                                .noneMatch(other -> group.refersTo(other) && !product.uses(other)))
+                        .findFirst()
+                        .map(group -> new Balancer(group, ports(layout, group, product), false)));
     }
 
     private static boolean names(String text, Group group) {
         return group.services().stream().anyMatch(service -> service.isNamedIn(text));
     }
 
-    private static Balancer in(Group group, Group product) {
-        Evidence first = group.services().get(0);
+    private static List<Integer> ports(Layout layout, Group group, Group product) {
+        Evidence first = group.first();
         Recipe recipe = group.recipe();
-        int usual = product.recipe().portOf(product.services().get(0));
+        List<Integer> usual = recipe.port() > 0
+                ? List.of(recipe.port())
+                : Ports.of(product, product.first(), layout.all());
         List<Integer> configured = sections(recipe, first.text(), product).stream()
-                .flatMap(section -> recipe.listeners(section).stream()).toList();
-        if (!configured.isEmpty()) {
-            int port = configured.contains(usual) ? usual : configured.get(0);
-            return new Balancer(group, port, "is from its configuration", Pattern
-                    .compile("(?m)^\\s*(bind|listen)\\b.*\\b" + port + "\\b.*\\sssl\\b").matcher(first.text()).find());
-        }
-        List<Integer> declared = first.ports().stream().filter(port -> !STATISTICS_PORTS.contains(port)).toList();
-        int expected = recipe.port() > 0 ? recipe.port() : usual;
-        return declared.isEmpty() || declared.contains(expected)
-                ? new Balancer(group, expected, "is the usual one", false)
-                : new Balancer(group, declared.get(0), "is the first that the service declares", false);
+                .flatMap(section -> recipe.listeners(section).stream()).distinct().toList();
+        List<Integer> found = configured.isEmpty()
+                ? first.ports().stream().filter(port -> !STATISTICS_PORTS.contains(port)).toList()
+                : configured;
+        List<Integer> both = found.stream().filter(usual::contains).toList();
+        return found.isEmpty() ? usual : both.isEmpty() ? found : both;
+    }
+
+    /** Whether the load balancer has a certificate for the most likely port. */
+    boolean endsTls() {
+        return !ports.isEmpty()
+                && Pattern.compile("\\b(bind|listen)\\s[^;\\n]*\\b" + ports.get(0) + "\\b[^;\\n]*\\sssl\\b")
+                        .matcher(group.first().text()).find();
     }
 
     /** Returns the parts of a configuration that may lead to the primary: if possible, those that name a node. */
@@ -67,10 +70,11 @@ record Balancer(Group group, int port, String origin, boolean endsTls) {
         List<String> all = Stream.of(recipe.sections().split(configuration)).map(String::strip).toList();
         List<String> writable = all.stream().filter(section -> !recipe.listeners(section).isEmpty())
                 .map(section -> section + backends(section, all))
-                .filter(section -> section.contains("server") && !NOT_FOR_WRITES.matcher(section).find()).toList();
-        List<String> naming = writable.stream().filter(section -> names(section.replaceFirst(".*", ""), product))
+                .filter(section -> !NOT_FOR_WRITES.matcher(section).find()).toList();
+        List<String> forwarding = writable.stream().filter(FORWARDS.asPredicate()).toList();
+        List<String> naming = forwarding.stream().filter(section -> names(section.replaceFirst(".*", ""), product))
                 .toList();
-        return naming.isEmpty() ? writable : naming;
+        return Stream.of(naming, forwarding).filter(some -> !some.isEmpty()).findFirst().orElse(writable);
     }
 
     private static String backends(String frontend, List<String> sections) {

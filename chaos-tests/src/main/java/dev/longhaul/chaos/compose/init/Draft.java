@@ -2,13 +2,15 @@ package dev.longhaul.chaos.compose.init;
 
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
+import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.compose.Hazards;
-import dev.longhaul.chaos.compose.init.Layout.Group;
 import dev.longhaul.chaos.compose.init.Recipe.Role;
 import dev.longhaul.text.BadFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -20,34 +22,58 @@ public final class Draft {
 
     private final ComposeProject project;
     private final Layout layout;
+    private final Group product;
+    private final Requests requests;
+    private final Map<String, List<String>> placed;
     private final List<String> lines = new ArrayList<>();
 
     /**
      * @param topology the value of the key {@code topology}
      * @param regions the topology's regions that have nodes
      * @param output the file that paths are relative to
+     * @param chosen the service to test; empty to infer it
      * @throws BadFile if the project has no service that could run in a region
      */
-    public Draft(ComposeProject project, String topology, List<String> regions, Path output) {
+    public Draft(ComposeProject project, String topology, List<String> regions, Path output,
+            List<ComposeService> chosen) {
         this.project = project;
-        layout = new Layout(project);
+        layout = new Layout(project, chosen);
         if (layout.groups().isEmpty()) {
             throw new BadFile(project.source().files().get(0) + ": the project has no service to test. If its services"
                     + " have profiles, enable them with --profile NAME.");
         }
+        Subject subject = layout.groups().stream()
+                .filter(group -> group.services().stream().map(Evidence::service).anyMatch(chosen::contains))
+                .findFirst().map(group -> new Subject(group, List.of())).orElseGet(() -> Subject.of(layout));
+        product = subject.product();
+        requests = new Requests(project, layout, product);
+        placed = layout.spread(regions);
         addSource(output);
         lines.add("topology: " + YamlText.word(topology));
-        addRegions(regions);
-        addServices("jobs", layout.jobs(), "Guess: these services only set up or assist the cluster. No fault targets"
-                + " them.");
-        addServices("without", layout.without(), "Guess: the cluster does not need these dashboards, monitoring"
+        addRegions();
+        layout.roles().doubts().forEach(doubt -> comment("TODO: " + doubt));
+        addServices("jobs", layout.roles().jobs(), "Guess: these services only set up or assist the cluster. No fault"
+                + " targets them.");
+        addServices("without", layout.roles().without(), "Guess: the cluster does not need these dashboards, monitoring"
                 + " services or test clients. They do not run.");
         comment("To replace an image, add: images: {SERVICE: IMAGE}");
         lines.add("");
-        comment(layout.product().recipe() == Recipe.UNKNOWN
-                ? "Longhaul has no recipe for " + String.join(", ", layout.product().names()) + "."
-                : "Guess: the system to test is " + product() + ".");
-        lines.add(Requests.text(project, layout));
+        comment("Guess: the system to test is " + product() + "."
+                + (product.isKnown() ? "" : " Longhaul has no recipe for it."));
+        if (!subject.rivals().isEmpty()) {
+            comment("TODO: check the service under test, which could also be " + subject.rivals().stream()
+                    .map(group -> group.first().name()).collect(Collectors.joining(" or "))
+                    + ". To change it, repeat 'longhaul init' with --force --service NAME.");
+        }
+        lines.add(requests.text());
+    }
+
+    /** Sorts the nodes of a stack, by their ids, into groups that run the same program for the same purpose. */
+    public static List<List<Integer>> groups(ComposeStack stack) {
+        return new Layout(stack.project(), stack.nodes().stream().map(ComposeStack.Node::service).toList()).groups()
+                .stream()
+                .map(group -> group.names().stream().map(stack.names()::indexOf).filter(id -> id >= 0).toList())
+                .filter(ids -> !ids.isEmpty()).toList();
     }
 
     /** Writes a path as the output file needs it. */
@@ -72,19 +98,26 @@ public final class Draft {
         }
     }
 
-    private void addRegions(List<String> regions) {
+    private void addRegions() {
         comment("Guess: each group of replicas is spread over the regions in turn.");
         for (Group group : layout.groups()) {
-            if (group.services().size() == 1) {
-                comment(group.names().get(0) + (group.recipe().role() == Role.BALANCER
-                        ? " is a single load balancer, so it and its region will be single points of failure."
-                        : " has no replica, so it runs in the first region. If the cluster does not need it, move it to"
-                                + " 'without'."));
+            layout.neededBy(group).forEach(needed -> comment(group + " cannot start without " + needed + "."));
+            if (!group.isReplicated()) {
+                comment(group + describeSingle(group));
             }
         }
+        layout.doubts().forEach(doubt -> comment("TODO: " + doubt));
         lines.add("regions:");
-        layout.spread(regions)
-                .forEach((region, names) -> lines.add("  " + YamlText.word(region) + ": " + YamlText.list(names)));
+        placed.forEach((region, names) -> lines.add("  " + YamlText.word(region) + ": " + YamlText.list(names)));
+    }
+
+    private String describeSingle(Group group) {
+        if (group.recipe().role() == Role.BALANCER) {
+            return " is a single load balancer, so it and its region will be single points of failure.";
+        }
+        boolean used = group.equals(product) || layout.groups().stream().anyMatch(other -> other.refersTo(group));
+        return " has no replica, so it runs in the first region."
+                + (used ? "" : " If the cluster does not need it, move it to 'without'.");
     }
 
     private void addServices(String key, List<Evidence> services, String comment) {
@@ -105,21 +138,50 @@ public final class Draft {
 
     /** The product that the requests go to, and its services. */
     public String product() {
-        return layout.product().recipe().name() + " (" + String.join(", ", layout.product().names()) + ")";
+        return product.isKnown() ? product.recipe().name() + " (" + product + ")" : product.toString();
     }
 
-    /** The numbers of the lines, from 1, at which a comment asks the user to complete the file. */
-    public List<Integer> gaps() {
-        List<String> all = text().lines().toList();
-        return Stream.iterate(1, line -> line + 1).limit(all.size())
-                .filter(line -> all.get(line - 1).strip().startsWith("# TODO")).toList();
+    /** The choices of this draft, as lines for the console. */
+    public List<String> plan() {
+        List<String> plan = new ArrayList<>();
+        List<String> sets = layout.sets().stream().filter(set -> set.size() > 1).map(Draft::joined).toList();
+        addRows(plan, "Service under test", List.of(product()));
+        addRows(plan, "Clients connect to", List.of(joined(requests.endpoints())));
+        addRows(plan, "Replica groups", sets.isEmpty() ? List.of("none") : sets);
+        addRows(plan, "Regions",
+                placed.entrySet().stream().map(region -> region.getKey() + ": " + joined(region.getValue())).toList());
+        addRows(plan, "Exempt from faults", List.of(joined(layout.roles().jobs())));
+        addRows(plan, "Not started", List.of(joined(layout.roles().without())));
+        if (sets.isEmpty()) {
+            plan.add("Warning: no service has a replica, so there is no failover to measure.");
+        }
+        return plan;
+    }
+
+    private static void addRows(List<String> plan, String label, List<String> rows) {
+        for (int row = 0; row < rows.size(); row++) {
+            plan.add(String.format("  %-20s%s", row == 0 ? label + ":" : "", rows.get(row)));
+        }
+    }
+
+    private static String joined(List<?> items) {
+        return items.isEmpty() ? "none" : items.stream().map(Object::toString).collect(Collectors.joining(", "));
+    }
+
+    /** The line number and first sentence of each comment that asks the user to check or complete the file. */
+    public List<String> gaps() {
+        List<String> all = text().lines().map(line -> line.replaceFirst("^[ #]+", "")).toList();
+        return Stream.iterate(0, line -> line + 1).limit(all.size()).filter(line -> all.get(line).startsWith("TODO"))
+                .map(line -> "line " + (line + 1) + String.join(" ", all.subList(line, all.size()))
+                        .replaceFirst("TODO(.*?\\.)( .*)?$", "$1"))
+                .toList();
     }
 
     /** What will keep the services from running or from finding each other, each with its fix. */
     public List<String> hazards() {
         List<String> found = new ArrayList<>();
         for (Evidence one : Stream.concat(layout.groups().stream().flatMap(group -> group.services().stream()),
-                layout.jobs().stream()).toList()) {
+                layout.roles().jobs().stream()).toList()) {
             ComposeService service = one.service();
             Hazards.refusal(service).ifPresent(why -> found.add(service.name() + " cannot be stretched: " + why
                     + ". Override that key in a second Compose file, or list the service under 'without'."));

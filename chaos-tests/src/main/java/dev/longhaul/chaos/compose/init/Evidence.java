@@ -13,6 +13,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,12 +33,24 @@ final class Evidence {
     private static final int MAX_PORT = 65_535;
     private static final Pattern INSTRUCTION = Pattern.compile("(?im)^[ \\t]*([a-z]+)[ \\t]+(?:--\\S+[ \\t]+)*+(.*)");
     private static final Pattern ARGUMENT = Pattern.compile("\\$\\{?(\\w+)}?");
+    private static final int HOST_CONTEXT = 80;
+    private static final Pattern BEFORE_HOST = Pattern.compile("(?i)(//|@|\\s-h ?|\\b(server|monitor) \\S+ "
+            + "|(host(name)?|addr(ess)?|server|node|seed|peer|join|endpoint|replicaof|slaveof)s?"
+            + "[\"'=:>\\[ ]+([\\w.:,-]+,)?)\\z");
+    private static final Pattern FILE_SETTING = Pattern
+            .compile("(?m)^[ \\t]*+[<\"]?([\\w.-]{1,60}+)\"?[ \\t]*[:=>][ \\t]*+\"?([^\\s<\"]+)");
 
     private final ComposeService service;
     private final List<String> images = new ArrayList<>();
     private final List<String> ports = new ArrayList<>();
     private final List<String> mountPoints = new ArrayList<>();
     private final StringBuilder files = new StringBuilder();
+    private final StringBuilder scripts = new StringBuilder();
+    private final Map<Evidence, Boolean> addressed = new HashMap<>();
+    private final Map<String, String> settings;
+    private final Map<String, String> allSettings = new LinkedHashMap<>();
+    private final boolean entry;
+    private final String program;
     private final String text;
     private String command;
 
@@ -54,19 +67,30 @@ final class Evidence {
         for (JsonNode mount : definition.path("volumes")) {
             mountPoints.add(ComposeService.text(mount.path("target")));
             if (mount.path("type").asText().equals("bind") && !Hazards.reachesHost(mount)) {
-                addFiles("", ComposeService.text(mount.path("source")));
+                addFiles("", ComposeService.text(mount.path("source")), ComposeService.text(mount.path("target")));
             }
         }
         for (JsonNode use : definition.path("configs")) {
             JsonNode config = project.model().path("configs").path(use.path("source").asText());
             mountPoints.add(ComposeService.text(use.path("target")));
-            files.append(ComposeService.text(config.path("content"))).append('\n');
+            String target = use.path("target").asText(use.path("source").asText());
+            addFile(ComposeService.text(config.path("content")), mentions(command, target));
             if (config.has("file")) {
-                addFiles("", ComposeService.text(config.get("file")));
+                addFiles("", ComposeService.text(config.get("file")), target);
             }
         }
+        definition.path("post_start").forEach(hook -> addFile(hook.path("command").toString().replace("\",\"", " "),
+                false));
+        program = CommandText.program(command.replaceFirst("\n", " "));
+        settings = CommandText.options(command);
+        settings.putAll(environment());
+        FILE_SETTING.matcher(files).results().forEach(line -> allSettings.put(line.group(1), line.group(2)));
+        allSettings.putAll(settings);
+        entry = project.model().findValue("published") == null
+                ? definition.has("ports")
+                : definition.path("ports").findValue("published") != null;
         text = ("name=" + name() + "\nimage=" + String.join(" ", images) + "\n" + command + "\n"
-                + environment().entrySet().stream().map(entry -> entry + "\n").collect(Collectors.joining()) + files)
+                + environment().entrySet().stream().map(pair -> pair + "\n").collect(Collectors.joining()) + files)
                 .replaceAll("(?m)^[ \\t]*(#|//).*", "");
     }
 
@@ -91,7 +115,7 @@ final class Evidence {
                 case "ENV" -> files.append(rest).append('\n');
                 case "COPY", "ADD" -> words.subList(0, words.size() - 1).stream()
                         .filter(source -> !source.startsWith("/") && !source.contains(".."))
-                        .forEach(source -> addFiles(context, source));
+                        .forEach(source -> addFiles(context, source, source));
                 default -> {
                     // The other instructions do not say what the container runs.
                 }
@@ -99,11 +123,25 @@ final class Evidence {
         }
     }
 
-    /** Services may share a directory. The files that the command names are then the service's own. */
-    private void addFiles(String directory, String name) {
+    /** Services may share a directory. The files that the command or its script names are then the service's own. */
+    private void addFiles(String directory, String name, String target) {
         List<Path> all = list(directory, name);
-        List<Path> named = all.stream().filter(file -> command.contains("/" + file.getFileName())).toList();
-        (named.isEmpty() ? all : named).forEach(file -> files.append(read(file)).append('\n'));
+        List<Path> named = all.stream()
+                .filter(file -> mentions(command, file.toString()) || all.size() == 1 && mentions(command, target))
+                .toList();
+        String script = named.stream().map(Evidence::read).collect(Collectors.joining("\n"));
+        all.stream().filter(file -> named.isEmpty() || named.contains(file) || mentions(script, file.toString()))
+                .forEach(file -> addFile(read(file), named.contains(file)));
+    }
+
+    private static boolean mentions(String command, String path) {
+        String name = path.replaceAll(".*/", "");
+        return !name.isEmpty() && (command.contains("/" + name) || name.contains(".") && command.contains(" " + name));
+    }
+
+    private void addFile(String content, boolean inCommand) {
+        files.append(content).append('\n');
+        scripts.append(inCommand ? "\n" + content : "");
     }
 
     private static List<Path> list(String directory, String name) {
@@ -137,6 +175,52 @@ final class Evidence {
         return command;
     }
 
+    /** The command, and the files that it names. */
+    String script() {
+        return command + scripts;
+    }
+
+    /** See {@link CommandText#program}. */
+    String program() {
+        return program;
+    }
+
+    /** The options of the command, and the environment. */
+    Map<String, String> settings() {
+        return settings;
+    }
+
+    /** The settings, and those of the configuration files. */
+    Map<String, String> allSettings() {
+        return allSettings;
+    }
+
+    /** Whether it publishes a port for clients. Beside services with fixed host ports, a random one does not count. */
+    boolean isEntry() {
+        return entry;
+    }
+
+    /** The name without its last index: {@code shard1} for {@code shard1-a}, {@code shard1b} and {@code shard1_2}. */
+    String stem() {
+        return name().replaceFirst("(?:[-_.]|(?<=\\d))[a-zA-Z]$|[-_.]?\\d+(?!.*(?:\\d|[-_.][a-zA-Z]$)|[a-zA-Z]$)", "");
+    }
+
+    /** The image without its version, or else what it is built from. Nodes may have numbered build directories. */
+    String origin() {
+        JsonNode build = service.definition().path("build");
+        return service.definition().has("image")
+                ? service.text("image").replaceAll("@.*|:[^/]*$", "")
+                : (build.path("context") + " " + build.path("dockerfile") + build.path("target")).replaceAll("\\d", "");
+    }
+
+    boolean hasImageOf(Evidence other) {
+        return origin().equals(other.origin());
+    }
+
+    boolean runsTheSameAs(Evidence other) {
+        return hasImageOf(other) && program.equals(other.program);
+    }
+
     /** The last part of the image's name and of each base image's, without registry, tag and digest. */
     List<String> repositories() {
         return images.stream().map(image -> image.replaceAll("@.*", "").replaceAll(".*/", "").replaceAll(":.*", ""))
@@ -162,6 +246,11 @@ final class Evidence {
         return ports(ports.stream());
     }
 
+    /** The ports inside the container that are published on the host. */
+    List<Integer> published() {
+        return ports(service.definition().path("ports").findValuesAsText("target").stream());
+    }
+
     static List<Integer> ports(Stream<String> texts) {
         return texts.filter(port -> port.matches("[1-9]\\d{0,4}")).map(Integer::valueOf)
                 .filter(port -> port <= MAX_PORT).distinct().toList();
@@ -173,12 +262,65 @@ final class Evidence {
                 .mapToObj(match::group).filter(Objects::nonNull).findFirst().orElse(""));
     }
 
+    private Stream<String> hosts() {
+        List<String> hosts = new ArrayList<>(
+                List.of(name(), service.service(), service.text("hostname"), service.text("container_name")));
+        JsonNode networks = service.definition().path("networks");
+        hosts.addAll(networks.findValuesAsText("ipv4_address"));
+        networks.findValues("aliases").forEach(aliases -> aliases.forEach(alias -> hosts.add(alias.asText())));
+        return hosts.stream().filter(host -> !host.isEmpty()).distinct();
+    }
+
+    private Stream<MatchResult> mentionsIn(String other) {
+        return hosts().filter(other::contains).flatMap(host -> Pattern
+                .compile("(?<![\\w-])" + Pattern.quote(host) + "(?![\\w-])(?:[\\w.-]*:(\\d{2,5})\\b)?").matcher(other)
+                .results());
+    }
+
     /** Whether a text has one of the names or static addresses of this service. */
     boolean isNamedIn(String other) {
-        return Stream.concat(Stream.of(name(), service.service(), service.text("hostname"),
-                service.text("container_name")), service.definition().findValuesAsText("ipv4_address").stream())
-                .filter(name -> !name.isEmpty())
-                .anyMatch(name -> Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])").matcher(other)
-                        .find());
+        return mentionsIn(other).findAny().isPresent();
+    }
+
+    /** The ports at which a text addresses this service. */
+    Stream<String> portsIn(String other) {
+        return mentionsIn(withoutHeader(other)).map(match -> match.group(1)).filter(Objects::nonNull);
+    }
+
+    private static String withoutHeader(String text) {
+        return text.replaceFirst("\\Aname=.*\\nimage=.*", "");
+    }
+
+    /** Whether this service's settings have another as a host. A name such as "postgres" has other uses too. */
+    boolean addresses(Evidence other) {
+        return other != this && addressed.computeIfAbsent(other, first -> {
+            String body = withoutHeader(text);
+            return other.mentionsIn(body).anyMatch(match -> {
+                String before = body.substring(Math.max(0, match.start() - HOST_CONTEXT), match.start());
+                return match.group(1) != null || !body.startsWith(":", match.end())
+                        && (BEFORE_HOST.matcher(before).find()
+                                || match.group().matches(".*\\d") && !before.endsWith("/"));
+            });
+        });
+    }
+
+    boolean sharesMountWith(Evidence other) {
+        return service.definition().path("volumes").findValuesAsText("source").stream()
+                .anyMatch(other.service.definition().path("volumes").findValuesAsText("source")::contains);
+    }
+
+    boolean dependsOn(Evidence other) {
+        return service.dependencies().containsKey(other.service.service());
+    }
+
+    /** A proxy such as Traefik finds its backends by labels that start with its name. */
+    boolean refersTo(Evidence other) {
+        return dependsOn(other) || addresses(other) || other != this && other.service.mapping("labels").keySet()
+                .stream().anyMatch(label -> repositories().contains(label.replaceAll("\\..*", "")));
+    }
+
+    @Override
+    public String toString() {
+        return name();
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Something that a template needs to know about a product, such as its password. {@code recipes.yaml} explains the
  * keys. A value is either a plain word that is no secret, or a {@code ${secret.NAME}} placeholder.
  */
-record Fact(Pattern variables, Pattern find, boolean secret, boolean ofJobs, String encoding) {
+record Fact(Pattern variables, Pattern find, boolean secret, boolean anywhere, String encoding) {
     /** Stands for a value that cannot be written. The file's reader then names the line. */
     static final String MISSING = "${secret.TODO}";
     private static final Pattern WORD = Pattern.compile("\\w[\\w.-]{0,127}");

@@ -1,54 +1,36 @@
 package dev.longhaul.chaos.compose.init;
 
 import dev.longhaul.chaos.compose.ComposeProject;
+import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.init.Recipe.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Sorts a project's services into jobs, dashboards and groups of replicas, and picks the group to test. */
+/** Sorts a project's servers into groups, and places them in regions. */
 final class Layout {
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
-    private final List<Evidence> jobs = new ArrayList<>();
-    private final List<Evidence> without = new ArrayList<>();
+    private final List<Evidence> all;
+    private final Roles roles;
     private final List<Group> groups = new ArrayList<>();
 
-    /** Services with the same role, which belong in different regions. */
-    record Group(Recipe recipe, List<Evidence> services) {
-        List<String> names() {
-            return services.stream().map(Evidence::name).toList();
-        }
-    }
-
-    Layout(ComposeProject project) {
-        Map<Recipe, List<Evidence>> byRecipe = new LinkedHashMap<>();
-        Map<Evidence, Recipe> all = new LinkedHashMap<>();
-        project.services().stream().sorted(Comparator.comparing(service -> padded(service.name())))
-                .map(service -> new Evidence(project, service)).forEach(one -> all.put(one, Recipe.of(one)));
-        // A project that has nothing else is a cluster of the very things that would be left out.
-        if (all.values().stream().allMatch(recipe -> recipe.role() == Role.JOB || recipe.role() == Role.DASHBOARD)) {
-            all.replaceAll((service, recipe) -> Recipe.UNKNOWN);
-        }
-        all.forEach((one, recipe) -> {
-            boolean besideDashboard = all.keySet().stream().anyMatch(other -> all.get(other).role() == Role.DASHBOARD
-                    && one.service().sidecarOf().equals(Optional.of(other.service().service())));
-            if (recipe.role() == Role.DASHBOARD || besideDashboard) {
-                without.add(one);
-            } else if (recipe.role() == Role.JOB || project.isAwaited(one.service())
-                    || one.service().sidecarOf().isPresent()) {
-                jobs.add(one);
-            } else {
-                byRecipe.computeIfAbsent(recipe, first -> new ArrayList<>()).add(one);
-            }
+    /** @param chosen services that are servers, whatever they look like */
+    Layout(ComposeProject project, List<ComposeService> chosen) {
+        all = project.services().stream().sorted(Comparator.comparing(service -> padded(service.name())))
+                .map(service -> new Evidence(project, service)).toList();
+        roles = new Roles(project, all, all.stream().filter(one -> chosen.contains(one.service())).toList());
+        Map<Evidence, Recipe> servers = roles.servers();
+        Stream.concat(Recipe.ALL.stream(), Stream.of(Recipe.UNKNOWN)).forEach(recipe -> {
+            List<Evidence> services = all.stream().filter(one -> servers.get(one) == recipe).toList();
+            ReplicaSets.split(services, one -> purpose(recipe, one, services))
+                    .forEach(part -> groups.add(new Group(recipe, part)));
         });
-        Recipe.ALL.stream().filter(byRecipe::containsKey).forEach(recipe -> addKnown(recipe, byRecipe.get(recipe)));
-        addUnknown(byRecipe.getOrDefault(Recipe.UNKNOWN, List.of()));
+        groups.replaceAll(group -> forwards(group) ? new Group(Recipe.PROXY, group.services()) : group);
     }
 
     /** Sorts node10 after node9. */
@@ -56,38 +38,43 @@ final class Layout {
         return NUMBER.matcher(name).replaceAll(number -> "0".repeat(Math.max(0, 9 - number.group().length())) + "$0");
     }
 
-    private void addKnown(Recipe recipe, List<Evidence> services) {
-        List<Evidence> members = services.stream().filter(one -> Recipe.finds(recipe.members(), one.text())).toList();
-        List<Evidence> others = services.stream().filter(one -> !members.contains(one)).toList();
-        List.of(members, others).stream().filter(part -> !part.isEmpty())
-                .forEach(part -> groups.add(new Group(recipe, part)));
-    }
-
-    /** Services whose names resemble no other's, such as alice and bob, are grouped by their image alone. */
-    private void addUnknown(List<Evidence> services) {
-        Map<List<Object>, List<Evidence>> found = new LinkedHashMap<>();
-        for (Evidence service : services) {
-            List<Evidence> alike = services.stream().filter(other -> other.repositories().equals(service.repositories())
-                    && differByIndex(service.name(), other.name())).toList();
-            found.computeIfAbsent(List.of(service.repositories(), alike.size() > 1 ? alike.get(0).name() : ""),
-                    first -> new ArrayList<>()).add(service);
+    /** Returns a value that is equal for the services of one group. */
+    private Object purpose(Recipe recipe, Evidence one, List<Evidence> peers) {
+        if (recipe == Recipe.UNKNOWN) {
+            // The first node of a cluster often has a command of its own.
+            Evidence last = peers.stream().filter(other -> other.hasImageOf(one) && other.stem().equals(one.stem()))
+                    .reduce(one, (earlier, later) -> later);
+            boolean tiers = ReplicaSets.hasSeveralSets(
+                    ReplicaSets.split(peers.stream().filter(last::runsTheSameAs).toList(), Layout::family));
+            return List.of(one.origin(), last.program(), tiers ? family(one) : "");
         }
-        found.values().forEach(group -> groups.add(new Group(Recipe.UNKNOWN, group)));
+        if (recipe.role() == Role.BALANCER) {
+            return all.stream().filter(other -> !peers.contains(other) && one.refersTo(other)).map(Evidence::origin)
+                    .distinct().toList();
+        }
+        return List.of(Recipe.finds(recipe.members(), one.text()),
+                peers.stream().anyMatch(other -> recipe.needs(other, one)));
     }
 
-    private static boolean differByIndex(String one, String other) {
-        return one.replaceAll("[-_]?\\d+", "").equals(other.replaceAll("[-_]?\\d+", ""))
-                || one.length() == other.length() && one.matches(".*\\D")
-                        && IntStream.range(0, one.length()).filter(at -> one.charAt(at) != other.charAt(at))
-                                .count() == 1;
+    private static String family(Evidence service) {
+        return NUMBER.matcher(service.stem()).replaceAll("");
     }
 
-    List<Evidence> jobs() {
-        return jobs;
+    /** An unknown image is a load balancer if it refers to each member of a group, and publishes their port. */
+    private boolean forwards(Group front) {
+        return !front.isKnown() && groups.stream().filter(back -> back.isReplicated() && front.uses(back))
+                .filter(back -> !front.first().hasImageOf(back.first())
+                        && back.services().stream().allMatch(front.first()::refersTo))
+                .anyMatch(back -> Ports.of(back, back.first(), all).stream().limit(1)
+                        .anyMatch(front.first().published()::contains));
     }
 
-    List<Evidence> without() {
-        return without;
+    List<Evidence> all() {
+        return all;
+    }
+
+    Roles roles() {
+        return roles;
     }
 
     /** Known products in the order of the recipes, then the unknown ones. */
@@ -99,21 +86,27 @@ final class Layout {
         return groups.stream().filter(group -> group.recipe().role() == role).toList();
     }
 
-    /** Prefers a replicated group to a single service, and then the earlier recipe or the larger unknown group. */
-    Group product() {
-        return groups(Role.PRODUCT).stream()
-                .min(Comparator.comparing((Group group) -> group.services().size() == 1).thenComparing(
-                        group -> group.recipe() == Recipe.UNKNOWN ? 1.0 / group.services().size() : 0))
-                .orElseGet(() -> new Group(Recipe.UNKNOWN, groups.get(0).services()));
+    /** The services without which a group cannot start, according to its configuration. */
+    List<Evidence> neededBy(Group group) {
+        return all.stream().filter(one -> group.services().stream().anyMatch(user -> group.recipe().needs(user, one)))
+                .toList();
     }
 
-    /** Spreads each group over the regions in turn. Regions that get no service are left out. */
+    List<List<Evidence>> sets() {
+        return groups.stream().flatMap(group -> ReplicaSets.of(group, all).sets().stream()).toList();
+    }
+
+    List<String> doubts() {
+        return groups.stream().flatMap(group -> ReplicaSets.of(group, all).doubt().stream()).toList();
+    }
+
+    /** Spreads each replica set over the regions in turn. Regions that get no service are left out. */
     Map<String, List<String>> spread(List<String> regions) {
         Map<String, List<String>> placed = new LinkedHashMap<>();
-        for (Group group : groups) {
-            for (int index = 0; index < group.services().size(); index++) {
+        for (List<Evidence> set : sets()) {
+            for (int index = 0; index < set.size(); index++) {
                 placed.computeIfAbsent(regions.get(index % regions.size()), first -> new ArrayList<>())
-                        .add(group.names().get(index));
+                        .add(set.get(index).name());
             }
         }
         return placed;

@@ -15,13 +15,16 @@ import java.util.stream.Stream;
 
 /** An entry of {@code recipes.yaml}, which explains the keys. A pattern that the entry lacks is null. */
 record Recipe(String name, Role role, Pattern names, String command, Pattern images, Pattern variables, String locates,
-        Pattern when, Pattern members, int port, Pattern listen, Pattern sections, Map<String, Fact> facts,
-        String template) {
+        Pattern when, Pattern members, Pattern needs, int port, Pattern listen, Pattern sections,
+        Map<String, Fact> facts, String template) {
     static final Recipe UNKNOWN = new Recipe("an unknown product", Role.PRODUCT, null, null, null, null, null, null,
-            null, 0, null, null, Map.of(), "unknown.txt");
+            null, null, 0, null, null, Map.of(), "unknown.txt");
+    static final Recipe PROXY = new Recipe("a load balancer", Role.BALANCER, null, null, null, null, null, null, null,
+            null, 0, null, null, Map.of(), null);
     static final List<Recipe> ALL = load();
     /** Where a shell or an entry point script expects a program, so that a host name in an argument does not count. */
-    private static final String PROGRAM = "(?m)(?:^|[;&|]|\\s-[a-z]*[cm]\\s|\\bexec\\s|\\.sh\\s)[ \\t]*(?:\\S*/)?";
+    private static final String PROGRAM = "(?m)(?:^|[;&|]|\\s-[a-z]*[cm]\\s|\\b(?:exec|until|do|then|gosu \\S+)\\s"
+            + "|\\.sh\\s)[ \\t]*(?:\\S*/)?";
 
     /** What a service is for. */
     enum Role {
@@ -54,23 +57,35 @@ record Recipe(String name, Role role, Pattern names, String command, Pattern ima
 
     /** One image may run several programs, so the command counts more than the image. */
     static Recipe of(Evidence service) {
-        Recipe found = first(recipe -> finds(recipe.names, service.service().service()))
-                .or(() -> first(recipe -> recipe.command != null
-                        && finds(Pattern.compile(PROGRAM + "(?:" + recipe.command + ")(?!\\S)"), service.command())))
+        Recipe found = first(recipe -> recipe.role != Role.JOB && recipe.isRunBy(service.command()))
+                .or(() -> first(recipe -> recipe.isRunBy(service.program())))
                 .or(() -> service.repositories().stream()
                         .flatMap(image -> first(recipe -> matches(recipe.images, Stream.of(image))).stream())
-                        .filter(recipe -> recipe.role != Role.JOB || mayBeJob(service)).findFirst())
+                        .filter(recipe -> recipe.role != Role.JOB || !service.service().definition().has("build"))
+                        .findFirst())
                 .or(() -> first(recipe -> matches(recipe.variables, service.environment().keySet().stream())))
                 .orElse(UNKNOWN);
         return first(recipe -> found.name.equals(recipe.locates) && finds(recipe.when, service.identity()))
                 .orElse(found);
     }
 
-    /** A general-purpose image may just as well run a server. */
-    private static boolean mayBeJob(Evidence service) {
-        return !service.service().definition().has("build") && !service.service().definition().has("healthcheck")
-                && service.ports().isEmpty() && !service.service().restartsAfter(0, 0)
-                && !service.name().matches(".*\\d");
+    static Recipe with(Role role) {
+        return first(recipe -> recipe.role == role).orElseThrow();
+    }
+
+    static boolean isNamedLike(Role role, Evidence service) {
+        return finds(with(role).names, service.service().service());
+    }
+
+    /** A locator may be a mode of its product's program. */
+    boolean isRunBy(String script) {
+        return command != null && finds(Pattern.compile(PROGRAM + "(?:" + command + ")(?![^\\s;])"), script)
+                || first(recipe -> recipe.name.equals(locates) && recipe.isRunBy(script)).isPresent();
+    }
+
+    /** Whether the configuration of a service of this product keeps it from starting without another service. */
+    boolean needs(Evidence service, Evidence other) {
+        return needs != null && service != other && Evidence.captures(needs, service.text()).anyMatch(other::isNamedIn);
     }
 
     private static Optional<Recipe> first(Predicate<Recipe> test) {
@@ -92,7 +107,7 @@ record Recipe(String name, Role role, Pattern names, String command, Pattern ima
 
     /** The port for clients; 0 if it is unknown. */
     int portOf(Evidence service) {
-        List<Integer> found = this == UNKNOWN ? service.ports() : listeners(service.text());
+        List<Integer> found = listeners(service.text());
         return found.isEmpty() || found.contains(port) ? port : found.get(0);
     }
 }

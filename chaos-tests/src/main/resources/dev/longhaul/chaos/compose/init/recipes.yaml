@@ -1,7 +1,6 @@
-# What 'longhaul init' knows about images. If a project has several products, the first replicated one is tested.
+# What 'longhaul init' knows about images. If the project's structure favors no product, the earlier one is tested.
 #
 # These regular expressions recognize a service, in this order:
-#   names      is found in the service's name.
 #   command    matches a program of the entry point or the command.
 #   images     matches the last part of the image's repository, or of a FROM line's.
 #   variables  matches the name of an environment variable. Use only variables that clients do not have.
@@ -11,9 +10,12 @@
 #   locates    The product of a LOCATOR. A service of that product is one if 'when' is found in its name, its command
 #              or its mount points.
 #   members    If it is found for some of the services, only those form the cluster.
+#   needs      Captures the address of a service without which this one cannot start.
+#   names      Is found in the name of a job or a dashboard. It is only a hint: see Roles.java.
 #   port       The usual port for clients. 'listen' captures a configured one, and 'sections' splits a configuration.
 #   facts      Values for the template. 'variables' names environment variables, and 'find' captures a value or only
-#              tests for a text. A 'secret' becomes ${secret.NAME} with the given 'encoding'. 'ofJobs' searches the jobs.
+#              tests for a text. A 'secret' becomes ${secret.NAME} with the given 'encoding'. 'anywhere' also searches
+#              the other services.
 #   template   A file in this directory, with {{NAME}} or {{NAME|DEFAULT}}, and the lines @if NAME !NAME ..., @else,
 #              @end and @set NAME "TEXT". Requests.java adds values about the nodes and the load balancer.
 
@@ -23,6 +25,7 @@
   images: (openbao|vault)(-(enterprise|ubi|hsm|fips))*
   variables: (BAO|VAULT)_(LOCAL_CONFIG|CLUSTER_ADDR|RAFT_NODE_ID)
   members: (?i)raft|ha_enabled|storage\W+(consul|etcd)
+  needs: \bseal\W+transit[^}]{0,500}?\baddress\W+([^"\s]+)|(?s)\A(?=.*(?:\bseal\W+|_SEAL_TYPE=)transit(?![^}]*\baddress)).*\n(?:VAULT|BAO)_ADDR=(\S+)
   port: 8200
   listen: listener[^}]{0,500}?\baddress\W+[^"\s]*:(\d+)
   template: vault.txt
@@ -35,7 +38,7 @@
     cloudSeal: {find: '(?:\bseal\W{1,30}|_SEAL_TYPE=)(?:\w*kms|azurekeyvault)\b'}
     dev: {find: '\s-dev\b|_DEV_ROOT_TOKEN_ID='}
     devToken: {variables: (BAO|VAULT)_DEV_ROOT_TOKEN_ID, find: '-dev-root-token-id[= ](\S+)', secret: true}
-    initJob: {find: 'operator init|sys/init|(?m)^name=.*(?:(?:vault|bao).init|init.(?:vault|bao))', ofJobs: true}
+    initScript: {find: 'operator init|sys/init|(?m)^name=.*(?:(?:vault|bao).init|init.(?:vault|bao))', anywhere: true}
     selfInit: {find: '(?m)^\s*"?initialize\b'}
     standbyReads: {find: '(?m)^image=.*(?:openbao(?!\S*:2\.[0-4]\b)|vault-enterprise)'}
     activeReads: {find: '(?i)disable_(?:standby_reads|performance_standby)\W+true'}
@@ -51,6 +54,7 @@
   template: postgres.txt
   facts:
     patroni: {find: '(?i)patroni|spilo'}
+    synchronous: {find: '(?i)synchronous_mode\W+(?:true|on|quorum)'}
     user: {variables: PATRONI_SUPERUSER_USERNAME|PGUSER_SUPERUSER|POSTGRES_USER|POSTGRESQL_USERNAME, encoding: url}
     database: {variables: POSTGRES_DB|POSTGRESQL_DATABASE, encoding: url}
     trust: {find: 'POSTGRES_HOST_AUTH_METHOD=trust|ALLOW_EMPTY_PASSWORD=yes'}
@@ -70,6 +74,7 @@
   template: mysql.txt
   facts:
     galera: {find: '(?i)wsrep|galera|xtradb-cluster'}
+    group: {find: '(?i)group.replication|createCluster', anywhere: true}
     readOnly: {find: '(?i)read.only|group.replication'}
     noRootPassword: {find: 'ALLOW_EMPTY_(?:ROOT_)?PASSWORD=\w'}
     rootPassword: {variables: (MARIADB|MYSQL)_ROOT_PASSWORD, secret: true, encoding: url}
@@ -139,13 +144,14 @@
 - name: HAProxy
   role: BALANCER
   command: haproxy
-  images: haproxy(-(alpine|debian|ubuntu).*)?
+  images: (.*-)?haproxy(-(alpine|debian|ubuntu).*)?
   sections: (?m)^(?=[ \t]*(global|defaults|listen|frontend|backend|resolvers)\b)
   listen: (?m)^[ \t]*bind\s+\S*:(\d+)
 - name: nginx
   role: BALANCER
   command: nginx
   images: nginx(-unprivileged|-proxy)?|openresty
+  sections: (?=\b(server|upstream\s+\S+)\s*\{)
   listen: \blisten\s+(?:\S*:)?(\d+)[\s;]
 - name: Traefik
   role: BALANCER

@@ -39,7 +39,13 @@ class DraftTest {
             }
         });
         Drafts.expected(name).path("says").forEach(text -> assertThat(draft.text()).contains(text.asText()));
-        assertThat(draft.text()).doesNotContain("hunter2", "{{", "\n@");
+        Drafts.expected(name).path("plan").forEach(text -> assertThat(draft.plan()).asString().contains(text.asText()));
+        JsonNode asks = Drafts.expected(name).path("asks");
+        asks.forEach(text -> assertThat(draft.gaps()).asString().contains(text.asText()));
+        if (asks.isArray() && asks.isEmpty()) {
+            assertThat(draft.gaps()).isEmpty();
+        }
+        assertThat(draft.text() + draft.plan()).doesNotContain("hunter2", "{{", "\n@");
         if (Drafts.expected(name).has("refused")) {
             assertThat(draft.gaps()).isNotEmpty();
         }

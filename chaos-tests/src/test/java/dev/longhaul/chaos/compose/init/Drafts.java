@@ -47,7 +47,7 @@ public final class Drafts {
     }
 
     public static Draft of(ComposeProject project) {
-        return new Draft(project, "us-eu-ap", REGIONS, Path.of(Draft.FILE));
+        return new Draft(project, "us-eu-ap", REGIONS, Path.of(Draft.FILE), List.of());
     }
 
     public static JsonNode parse(String yaml) {

@@ -1,0 +1,44 @@
+package dev.longhaul.chaos.compose.init;
+
+import java.util.List;
+
+/** Services that run the same program for the same purpose. They form one replica set, or one for each shard. */
+record Group(Recipe recipe, List<Evidence> services) {
+    List<String> names() {
+        return services.stream().map(Evidence::name).toList();
+    }
+
+    Evidence first() {
+        return services.get(0);
+    }
+
+    boolean isReplicated() {
+        return services.size() > 1;
+    }
+
+    boolean isKnown() {
+        return recipe != Recipe.UNKNOWN;
+    }
+
+    boolean publishes() {
+        return services.stream().anyMatch(Evidence::isEntry);
+    }
+
+    boolean refersTo(Group other) {
+        return !equals(other) && services.stream().anyMatch(one -> other.services.stream().anyMatch(one::refersTo));
+    }
+
+    /** Services that share an env_file seem to refer to each other. Their start order then gives the direction. */
+    boolean uses(Group other) {
+        return refersTo(other) && (!other.refersTo(this) || dependsOn(other) && !other.dependsOn(this));
+    }
+
+    private boolean dependsOn(Group other) {
+        return services.stream().anyMatch(one -> other.services.stream().anyMatch(one::dependsOn));
+    }
+
+    @Override
+    public String toString() {
+        return String.join(", ", names());
+    }
+}
