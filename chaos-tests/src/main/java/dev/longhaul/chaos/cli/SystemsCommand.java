@@ -152,10 +152,16 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
             System.out.println("    not tested: " + missing.get());
             return false;
         }
-        Optional<String> wrong = new SystemTry(selection, line -> System.out.println("    ok: " + line)).run();
+        List<String> warnings = new ArrayList<>();
+        Optional<String> wrong = new SystemTry(selection, line -> System.out.println("    ok: " + line), warnings::add)
+                .run();
+        warnings.forEach(warning -> System.out.println("    Warning: " + warning));
         System.out.println("    "
                 + wrong.map(what -> "FAILED: " + what)
-                        .orElse("All checks passed. Measure the system with: longhaul run "
+                        .orElse((warnings.isEmpty()
+                                ? "All checks passed. Measure"
+                                : "Review the warnings. Then measure")
+                                + " the system with: longhaul run "
                                 + (system.descriptor().compose().isPresent() ? "" : "-Dsystems=") + name));
         return wrong.isEmpty();
     }

@@ -32,6 +32,7 @@ public final class SystemTry {
 
     private final RunConfig config;
     private final Consumer<String> told;
+    private final Consumer<String> warned;
 
     /** @deprecated use {@link #SystemTry(RunConfig, Consumer)} */
     @Deprecated
@@ -44,7 +45,13 @@ public final class SystemTry {
      * @param told gets a line for each thing that fits
      */
     public SystemTry(RunConfig config, Consumer<String> told) {
+        this(config, told, warning -> told.accept("warning: " + warning));
+    }
+
+    /** @param warned gets a line for each finding that does not keep the system from being measured */
+    public SystemTry(RunConfig config, Consumer<String> told, Consumer<String> warned) {
         this.config = config;
+        this.warned = warned;
         this.told = told;
     }
 
@@ -83,33 +90,14 @@ public final class SystemTry {
                     world.nodes().size() + " nodes started, completed setup, and served a write and a read in "
                             + Numbers.duration(backend.now() - begun));
             long cap = new Trials(timeouts, world, true).leaderWait();
-            return system.compose().isPresent() ? restartEach(cluster, system, cap) : lose(cluster, cap);
-        }
-    }
-
-    /** Checks that each service of a Compose project can be killed, and that the file brings it back. */
-    private Optional<String> restartEach(Cluster cluster, SystemChoice system, long cap) {
-        try (Load load = cluster.start(config.workload().withKeyPrefix("try-"))) {
-            for (int node = -1; node < cluster.world().nodes().size(); node++) {
-                String step = node < 0 ? "the clients started" : system.nodeName(node) + " was killed and restarted";
-                if (node >= 0) {
-                    Effect kill = cluster.apply(new Fault.Kill(Target.node(node)));
-                    Optional<String> undone = cluster.heal(kill).healed() == 0
-                            ? Optional.of("it did not become healthy. If it needs a setup step after each start, such"
-                                    + " as an unseal, add 'restart: yes' to that step")
-                            : cluster.attend(kill, Purpose.RETURN);
-                    if (undone.isPresent()) {
-                        return Optional.of(step + ", but " + undone.get());
-                    }
-                }
-                long since = cluster.now();
-                if (!cluster.await(since + cap, view -> load.everyClientAcknowledgedSince(since))) {
-                    return Optional.of(step + ", but not every region could write within " + cap / SECOND + " s. Check"
-                            + " 'clients.connect', and the setup steps that need 'restart: yes'");
-                }
-                told.accept(step + ", and every region can write");
+            if (system.compose().isEmpty()) {
+                return lose(cluster, cap);
             }
-            return Optional.empty();
+            try (Load load = cluster.start(config.workload().withKeyPrefix("try-"))) {
+                new ComposeTry(cluster, system.described().orElseThrow().descriptor().compose().orElseThrow(), load,
+                        cap, told, warned).run();
+                return Optional.empty();
+            }
         }
     }
 
