@@ -136,7 +136,8 @@ final class ReadBack {
             return;
         }
         // A key that no reader reached keeps the result of its earlier read-back, if it had one.
-        unread.stream().filter(unanswered::contains).forEach(key -> region(0).record(key, Result.FAILED, now(), Belief.NOBODY));
+        unread.stream().filter(unanswered::contains)
+                .forEach(key -> region(0).record(key, Result.FAILED, now(), Belief.NOBODY));
         regions.forEach(region -> region.misses.keySet()
                 .forEach(key -> region.record(key, Result.FAILED, now(), Belief.NOBODY)));
         done.complete(null);
@@ -188,7 +189,7 @@ final class ReadBack {
                     }
                     readNext();
                 } else if (first) {
- unanswered.add(key);
+                    unanswered.add(key);
                     unread.add(key);
                 }
                 requestEnded();
