@@ -53,7 +53,11 @@ public final class Engine {
      * @throws EngineException if none answers
      */
     public static Engine find() {
-        return find(() -> {
+        return findWithin(FOUND_WITHIN);
+    }
+
+    static Engine findWithin(int seconds) {
+        return find(seconds, () -> {
             PublishedPorts.find();
             return DockerClientFactory.instance().client();
         });
@@ -61,19 +65,23 @@ public final class Engine {
 
     /** By this connection; see {@link #find()}. */
     public static Engine find(Callable<DockerClient> connection) {
+        return find(FOUND_WITHIN, connection);
+    }
+
+    private static Engine find(int seconds, Callable<DockerClient> connection) {
         if (!Boolean.parseBoolean(System.getenv(RYUK))) {
             throw new EngineException(
                     "set the environment variable " + RYUK + "=true. Longhaul removes its own containers and does not"
                             + " use the Ryuk container (the Maven commands set the variable for you)");
         }
         try {
-            return EngineCalls.submit(() -> connect(connection.call())).get(FOUND_WITHIN, TimeUnit.SECONDS);
+            return EngineCalls.submit(() -> connect(connection.call())).get(seconds, TimeUnit.SECONDS);
         } catch (ExecutionException silent) {
             throw new EngineException(
                     unreachable(System.getenv().getOrDefault("DOCKER_HOST", SOCKET), silent.getCause()),
                     silent.getCause());
         } catch (TimeoutException slow) {
-            throw new EngineException("the container engine was not ready within " + FOUND_WITHIN
+            throw new EngineException("the container engine was not ready within " + seconds
                     + " s. Check that 'docker info' works", slow);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -19,6 +19,8 @@ public final class Sweep {
 
     /** A busy engine takes its time with networks whose containers were just removed. */
     private static final long PATIENCE = 60_000_000_000L;
+    /** Runs are often killed because the host is overloaded, and nobody waits for the janitor. */
+    private static final int CONNECT_SECONDS = 300;
 
     private Sweep() {
     }
@@ -32,7 +34,7 @@ public final class Sweep {
 
     /** Sweeps the run whose label is the argument: nobody else will. */
     public static void main(String[] args) throws InterruptedException {
-        Engine engine = Engine.find();
+        Engine engine = Engine.findWithin(CONNECT_SECONDS);
         long begun = System.nanoTime();
         while (!swept(engine, args[0]) && System.nanoTime() - begun < PATIENCE) {
             Thread.sleep(PAUSE_MILLIS);

@@ -57,4 +57,5 @@ sweep
 case $dir in
     */longhaul-run-*) [ -d "$dir" ] && { rm -rf -- "$dir" || { sleep 0.2; rm -rf -- "$dir"; }; } ;;
 esac
-[ -n "$swept" ] || [ $# -eq 0 ] || "$@"
+# A busy engine may not answer in time. Testcontainers does not look for it twice in one process.
+[ -n "$swept" ] || [ $# -eq 0 ] || "$@" || "$@" || "$@"
