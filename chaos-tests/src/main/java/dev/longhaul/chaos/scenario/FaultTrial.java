@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Fault;
@@ -128,10 +129,22 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
             awaitService(cluster, course, before.get());
         }
         course.end();
-        if (course.heal()) {
+        if (heal(cluster, course)) {
             course.attend(ManualStep.Purpose.RETURN);
             proveLive(cluster, course);
         }
+    }
+
+    /** Starting a built-in node's JVM takes most of a kill trial and needs the CPUs, but is part of no figure. */
+    private boolean heal(Cluster cluster, TrialSteps course) {
+        if (kind != TrialKind.KILL || !trials.isBuiltIn() || trials.clients() != Clients.WORKING
+                || cluster.backend().name().equals(Backend.SIMULATED)) {
+            return course.heal();
+        }
+        course.clients().throttle(true);
+        boolean healed = course.heal();
+        course.clients().throttle(false);
+        return healed;
     }
 
     private void proveLive(Cluster cluster, TrialSteps course) {
@@ -168,12 +181,12 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
             }
         }
         course.settle(before);
-        if (!course.probesResume(deadline)) {
-            course.reason("probes still failed when the fault reached its time limit");
-        }
         if (kind == TrialKind.REGION_LOSS && trials.clients() == Clients.WORKING && trials.isDecision()
                 && !trials.settings().isIn(Mode.SIMULATED)) {
             cluster.advanceTo(cluster.now() + DEGRADED);
+        }
+        if (!course.probesResume(deadline)) {
+            course.reason("probes still failed when the fault reached its time limit");
         }
     }
 

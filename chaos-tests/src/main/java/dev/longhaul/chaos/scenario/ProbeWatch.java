@@ -29,6 +29,11 @@ public final class ProbeWatch {
     private static final long POLL = 20_000_000;
     /** With a tenth of the keys down, the chance of this many successes in a row is 1%. */
     private static final int CONFIRMING_PROBES = 44;
+    /** The writes per second of all regions together while they confirm a recovery, unless requests are costly. */
+    private static final double CONFIRMING_RATE = 30;
+    private static final double MIN_ACCELERATED_RATE = 5;
+    private static final double MAX_ACCELERATION = 3;
+    private static final long MAX_ACCELERATED_TIME = 4 * Trials.SECOND;
     private static final int FAILURES_TO_BE_DOWN = 5;
     /** A read-back gives up after this long without progress. */
     private static final long READ_BACK_PATIENCE = 30 * Trials.SECOND;
@@ -92,6 +97,14 @@ public final class ProbeWatch {
                 .filter(probes -> served(probes, fault)).count() == regions;
         BooleanSupplier resumed = () -> regions == 0 || kinds().allMatch(writes -> served.test(writes)
                 && (!mayBePartial || confirmed(regions(effect.inEffect(), fault, writes))));
+        poll(deadline, () -> kinds().allMatch(served));
+        if (mayBePartial && plan.rate() >= MIN_ACCELERATED_RATE) {
+            // A longer partition costs twice, because TCP then backs off for longer.
+            running.get().accelerate(region -> connected(region, fault),
+                    Math.max(1, Math.min(MAX_ACCELERATION, CONFIRMING_RATE / (plan.rate() * regions))));
+            poll(Math.min(deadline, cluster.now() + MAX_ACCELERATED_TIME), resumed);
+            running.get().accelerate(region -> true, 1);
+        }
         poll(deadline, resumed);
         // At a low rate, the time limit can come before the probes have shown either answer.
         poll(cluster.now() + overtime(),

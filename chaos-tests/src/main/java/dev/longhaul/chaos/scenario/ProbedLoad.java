@@ -38,6 +38,12 @@ record ProbedLoad(Load workload, Probes probes, List<String> regions) implements
     }
 
     @Override
+    public void throttle(boolean on) {
+        workload.throttle(on);
+        probes.suspend(on);
+    }
+
+    @Override
     public long unsent() {
         return workload.unsent();
     }

@@ -28,6 +28,7 @@ final class Client {
     private static final long LAST_PART = 10;
     /** Netty rounds timers up to whole milliseconds. That slack is ours, so it must not count as latency. */
     private static final long TIMER_SLACK = 2_000_000;
+    private static final int THROTTLE = 10;
 
     private final LoadSite site;
     private final ClientSite mine;
@@ -44,6 +45,8 @@ final class Client {
     private final Runnable next = this::issueNext;
     private long nextStart;
     private boolean issuing = true;
+    private volatile boolean throttled;
+    private long slots;
     private boolean ended;
     private Runnable whenQuiet;
 
@@ -112,12 +115,22 @@ final class Client {
         transport.end();
     }
 
+    /** Any thread may call this. */
+    void throttle(boolean on) {
+        throttled = on;
+    }
+
     private void scheduleNext() {
         transport.schedule(nextStart - transport.now(), next);
     }
 
     private void issueNext() {
         if (!issuing) {
+            return;
+        }
+        if (throttled && ++slots % THROTTLE != 0) {
+            nextStart += interval;
+            scheduleNext();
             return;
         }
         long now = transport.now();

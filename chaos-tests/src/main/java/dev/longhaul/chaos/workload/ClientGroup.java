@@ -136,4 +136,8 @@ public final class ClientGroup {
     public long unsent() {
         return tallies.stream().mapToLong(ClientTally::unsent).sum();
     }
+
+    void throttle(boolean on) {
+        clients.forEach(client -> client.throttle(on));
+    }
 }

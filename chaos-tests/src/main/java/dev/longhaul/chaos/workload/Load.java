@@ -40,6 +40,11 @@ public interface Load extends AutoCloseable {
         return 0;
     }
 
+    /** While throttled, the clients send only every tenth request. */
+    @API(status = API.Status.INTERNAL)
+    default void throttle(boolean on) {
+    }
+
     /** What was done up to now. */
     LoadReport report();
 

@@ -95,6 +95,11 @@ public final class OpenLoopLoad implements Load {
     }
 
     @Override
+    public void throttle(boolean on) {
+        clients.throttle(on);
+    }
+
+    @Override
     public long unsent() {
         return clients.unsent();
     }

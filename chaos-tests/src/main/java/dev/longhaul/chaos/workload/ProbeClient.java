@@ -17,7 +17,7 @@ final class ProbeClient {
     /** A handshake with TLS and authentication can take this many round trips. */
     private static final int HANDSHAKE_ROUND_TRIPS = 6;
     /** A probe waits this many intervals for a node to ask, which bounds the burst that a new leader receives. */
-    private static final int WAIT_INTERVALS = 10;
+    private static final int WAIT_INTERVALS = 5;
     /** Enough for a redirect across the world. */
     private static final long MIN_WAIT = 1_000_000_000;
 

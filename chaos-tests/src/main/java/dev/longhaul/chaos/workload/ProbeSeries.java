@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 final class ProbeSeries {
     /** A probe that is later than this is skipped. */
     private static final long MAX_DELAY = 100_000_000;
+    private static final long PROMPT = 1_000_000_000;
     private static final int MAX_RECENT = 4000;
     private static final int OVERWRITTEN_KEYS = 100;
     /** A read asks for the key that was written this many intervals earlier. */
@@ -25,6 +26,8 @@ final class ProbeSeries {
     private final Consumer<Probe> sink;
     private final NavigableMap<Long, Probe> recent = new TreeMap<>();
     private volatile long lastServed = -1;
+    private volatile boolean suspended;
+    private volatile double speed = 1;
     private long due;
     private long issued;
     private int open;
@@ -57,6 +60,14 @@ final class ProbeSeries {
         return List.copyOf(recent.tailMap(time).values());
     }
 
+    void suspend(boolean on) {
+        suspended = on;
+    }
+
+    void accelerate(double factor) {
+        speed = factor;
+    }
+
     long lastServed() {
         return lastServed;
     }
@@ -69,6 +80,22 @@ final class ProbeSeries {
         if (whenDrained != null) {
             return;
         }
+        if (!suspended || latestFailed()) {
+            sendNext();
+        }
+        // A system that fails or is slow gets no extra load, which could prolong its outage.
+        boolean healthy = client.now() - lastServed < PROMPT && !latestFailed();
+        due += Math.round(plan.interval() / 2 / (healthy ? speed : 1));
+        client.schedule(due - client.now(), this::issue);
+    }
+
+    /** An outage must be followed to its end, or it would seem to last for the whole suspension. */
+    private synchronized boolean latestFailed() {
+        return recent.descendingMap().values().stream().limit(2)
+                .anyMatch(probe -> probe.result() == Result.FAILED && probe.end() != Probes.OPEN);
+    }
+
+    private void sendNext() {
         long number = issued / 2;
         if (issued++ % 2 == 1) {
             send(Kind.READ, keys.key(name, number < READ_LAG ? number : number - READ_LAG), number);
@@ -77,8 +104,6 @@ final class ProbeSeries {
         } else if (plan.writes()) {
             send(Kind.OVERWRITE, keys.key("spare", number % OVERWRITTEN_KEYS), number);
         }
-        due += plan.interval() / 2;
-        client.schedule(due - client.now(), this::issue);
     }
 
     private void send(Kind kind, String key, long number) {

@@ -9,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -97,6 +98,16 @@ public final class Probes {
             clients.addAll(connected);
             clients.forEach(ProbeClient::start);
         });
+    }
+
+    /** Multiplies the rate of some regions for as long as their probes succeed promptly. */
+    public void accelerate(Predicate<String> regions, double factor) {
+        series.stream().filter(one -> regions.test(one.region())).forEach(one -> one.accelerate(factor));
+    }
+
+    /** While suspended, a region sends probes only if its latest write or read has failed. */
+    public void suspend(boolean on) {
+        series.forEach(region -> region.suspend(on));
     }
 
     /** Returns the regions with a successful write that was due since a time, or a read if the probes only read. */
