@@ -44,6 +44,10 @@ final class ClientChoices {
         }
         values.defaultTo(Settings.PROBE_RATE,
                 Integer.toString(ProbeRate.of(systems.stream().flatMap(system -> system.running().stream()))));
+        if (values.isIn(Mode.DECISION) && values.isIn(Mode.WITH_PRODUCTS) && values.get(Settings.PROBE_RATE) > 0) {
+            // Several clusters share the host, and the probes carry part of the load.
+            values.defaultTo(Settings.CLIENT_RATE, "5");
+        }
         OptionalInt keys = values.get(Settings.CLIENT_KEYS);
         Workload shared = Workload.of(kind, values.get(Settings.CLIENT_RATE), "")
                 .onKeys(keys.orElseGet(() -> USUAL.keys())).withOpTimeout(values.get(Settings.CLIENT_TIMEOUT));

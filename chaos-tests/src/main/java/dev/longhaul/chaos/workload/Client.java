@@ -68,7 +68,8 @@ final class Client {
         processes = new Processes(number, site.clients().size());
         // A load balancer closes idle connections, which is no reason to leave it.
         transport = transports.of(number, mine.fixed() ? node -> {} : this::lost);
-        aim = NodeChooser.of(site, number, transport, LeaderAim.AVOID, transport::full, this::dispatchWaiting);
+        aim = NodeChooser.of(site, number, transport,
+                new NodeChooser.Search(Scouts.PAUSE, LeaderAim.AVOID, transport::full), this::dispatchWaiting);
     }
 
     void start() {

@@ -2,7 +2,6 @@ package dev.longhaul.chaos.workload;
 
 import dev.longhaul.chaos.workload.LoadSite.ClientSite;
 import java.util.List;
-import java.util.function.IntPredicate;
 
 /** Straight to the leader that the client believes in. */
 final class LeaderAim implements NodeChooser {
@@ -16,12 +15,12 @@ final class LeaderAim implements NodeChooser {
     private boolean stopped;
 
     /** @param found called when there is another node to ask */
-    LeaderAim(Transport transport, ClientSite site, long avoid, IntPredicate full, Runnable found) {
-        belief = new Belief(avoid);
+    LeaderAim(Transport transport, ClientSite site, Search search, Runnable found) {
+        belief = new Belief(search.avoid());
         this.transport = transport;
         this.found = found;
         serving = site.nearest();
-        scouts = new Scouts(transport, site, full, this::learn);
+        scouts = new Scouts(transport, site, search, this::learn);
     }
 
     @Override

@@ -5,13 +5,16 @@ import java.util.function.IntPredicate;
 /** Which node a client asks, and how it finds another one. Lives on the client's thread. */
 interface NodeChooser {
     /**
-     * Returns the chooser that the system's clients use.
+     * How a client looks for the leader. Times are in nanoseconds.
      *
-     * @param avoid the nanoseconds for which a leader that failed a request gets no other
+     * @param pause between two status requests
+     * @param avoid how long a leader that failed a request gets no other
      * @param full whether a status request to a node has to wait
-     * @param found called when there is another node to ask
      */
-    static NodeChooser of(LoadSite site, int client, Transport transport, long avoid, IntPredicate full,
+    record Search(long pause, long avoid, IntPredicate full) {}
+
+    /** Returns the chooser that the system's clients use. It runs {@code found} when there is another node to ask. */
+    static NodeChooser of(LoadSite site, int client, Transport transport, Search search,
             Runnable found) {
         LoadSite.ClientSite mine = site.clients().get(client);
         if (mine.fixed()) {
@@ -19,7 +22,7 @@ interface NodeChooser {
         }
         return site.stay().isPresent()
                 ? new NearestAim(transport, mine, site.leaderless(), found)
-                : new LeaderAim(transport, mine, avoid, full, found);
+                : new LeaderAim(transport, mine, search, found);
     }
 
     /** Begins to look for a node. */

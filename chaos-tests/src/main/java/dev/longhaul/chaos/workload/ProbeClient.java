@@ -37,8 +37,11 @@ final class ProbeClient {
         mine = site.clients().get(number);
         lastWritten = new long[mine.distances().size()];
         transport = transports.of(number, node -> {});
-        chooser = NodeChooser.of(site, number, transport, Math.min(LeaderAim.AVOID, plan.interval() / 2),
-                node -> false, this::sendWaiting);
+        // Each node gets a status request about once per interval.
+        long pause = Math.max(Scouts.PAUSE, plan.interval() / (lastWritten.length + 1));
+        chooser = NodeChooser.of(site, number, transport,
+                new NodeChooser.Search(pause, Math.min(LeaderAim.AVOID, plan.interval() / 2), node -> false),
+                this::sendWaiting);
     }
 
     void start() {

@@ -4,7 +4,6 @@ import dev.longhaul.chaos.workload.LoadSite.ClientSite;
 import dev.longhaul.chaos.workload.Transport.Call;
 import dev.longhaul.chaos.workload.Transport.Handle;
 import java.util.List;
-import java.util.function.IntPredicate;
 
 /**
  * How a client that knows no leader looks for one: it asks the nodes for their status, nearest first, one every {@link #PAUSE}, each node
@@ -22,14 +21,14 @@ final class Scouts {
     private final ClientSite site;
     private final List<Integer> order;
     private final Reports reports;
-    private final IntPredicate full;
+    private final NodeChooser.Search search;
     private final boolean[] out;
     private final Runnable onward = this::step;
     private int next;
     private Handle step;
 
-    Scouts(Transport transport, ClientSite site, IntPredicate full, Reports reports) {
-        this.full = full;
+    Scouts(Transport transport, ClientSite site, NodeChooser.Search search, Reports reports) {
+        this.search = search;
         this.transport = transport;
         this.site = site;
         this.reports = reports;
@@ -54,8 +53,8 @@ final class Scouts {
 
     private void step() {
         int node = order.get(next++ % order.size());
-        step = transport.schedule(PAUSE, onward);
-        if (!out[node] && !full.test(node)) {
+        step = transport.schedule(search.pause(), onward);
+        if (!out[node] && !search.full().test(node)) {
             out[node] = true;
             transport.send(node, new Call.Status(), site.patience(node), new Exchange(node));
         }
