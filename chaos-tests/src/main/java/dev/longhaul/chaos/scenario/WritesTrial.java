@@ -26,6 +26,8 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
     private static final long ALL_WINDOWS = 10 * Trials.SECOND;
     /** A product's window lasts until each client has sent this many writes, up to {@link #MAX_WINDOW}. */
     private static final int MIN_WRITES = 12;
+    /** A decision run has slower clients, so its windows are longer. */
+    private static final int DECISION_WRITES = 40;
     private static final long MAX_WINDOW = 30 * Trials.SECOND;
     /** A window pauses every cluster, so a run with a budget keeps it brief. Slower clients get more time. */
     private static final long BRIEF_WINDOW = 2 * Trials.SECOND;
@@ -71,6 +73,10 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
         long share = ALL_WINDOWS / (trials.traits().isCompose() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
         if (trials.isBuiltIn() && trials.hasBudget() && !trials.settings().isIn(Mode.SIMULATED)) {
             return Math.min(share, (long) (BRIEF_WINDOW * Math.max(1, BRIEF_RATE / trials.workload().rate())));
+        }
+        if (trials.isDecision() && !trials.isBuiltIn() && !trials.settings().isIn(Mode.SIMULATED)) {
+            long wanted = (long) (DECISION_WRITES * Trials.SECOND / trials.workload().rate());
+            share = Math.max(share, Math.min(ALL_WINDOWS, wanted));
         }
         // Deployments are tested with slow clients, which would send only three writes in that time.
         long enough = (long) Math.min(MAX_WINDOW, MIN_WRITES * Trials.SECOND / trials.workload().rate());

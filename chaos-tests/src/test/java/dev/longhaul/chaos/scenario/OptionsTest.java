@@ -39,7 +39,7 @@ class OptionsTest {
         assertEquals(20,
                 new RunProperties(Map.of("options", "one-database", "client.rate", "20")).decision(7).workload()
                         .rate());
-        assertEquals(20, new RunProperties(Map.of()).decision(7).workload().rate());
+        assertEquals(5, new RunProperties(Map.of()).decision(7).workload().rate());
     }
 
     /** All systems of a run have the same clients. */
