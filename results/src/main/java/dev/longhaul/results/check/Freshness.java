@@ -230,7 +230,7 @@ final class Freshness {
     private void reportLoss(Operation write, Violation loss) {
         if (!probes.of(write).complete()) {
             lost.violation(loss);
-        } else if (!probes.of(write).covers(write)) {
+        } else if (loss.evidence().stream().filter(Operation::writes).noneMatch(probes.of(write)::covers)) {
             lost.examinedViolation(loss);
         }
     }

@@ -76,7 +76,8 @@ class HeadlineFiguresTest {
             case "split-brain" -> raw.splitBrain();
             case "spurious-elections" -> raw.steadyStateElections();
             case "lost-writes" -> raw.lostWrites();
-            default -> RawFigures.median(raw.writeDowntime(figure.replace("write-downtime-", "")));
+            default ->
+                RawFigures.median(raw.downtime(figure.replaceFirst("\\w+-downtime-", ""), figure.startsWith("write")));
         };
         Matcher number = Pattern.compile("(?:\\S )?(?:None|([\\d,.]+)(?:\u00a0(ms|s))?)").matcher(text);
         assertTrue(number.matches(), where);

@@ -79,12 +79,17 @@ final class RawFigures {
 
     /** For each fault, the longest wait for an acknowledged write in any region that could reach a quorum. */
     List<Long> writeDowntime(String kind) {
+        return downtime(kind, true);
+    }
+
+    List<Long> downtime(String kind, boolean ofWrites) {
         return faults(kind).map(fault -> {
             long start = number(fault, "in_effect");
             String isolated = kind.equals("kill") || Set.copyOf(regions).size() == 1
                     ? ""
                     : regions.get(fault.get("nodes").get(0).asInt());
-            return operations.stream().filter(is("trial", text(fault, "trial")).and(RawFigures::writes))
+            return operations.stream()
+                    .filter(is("trial", text(fault, "trial")).and(ofWrites ? RawFigures::writes : is("op", "get")))
                     .filter(write -> number(write, "t") >= start && !text(write, "client").equals(isolated))
                     .sorted(by("t")).collect(Collectors.groupingBy(write -> text(write, "client"))).values().stream()
                     .mapToLong(writes -> longestWait(writes, start)).max().orElseThrow();
