@@ -71,7 +71,9 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
 
     private static long window(Trials trials) {
         long share = ALL_WINDOWS / (trials.traits().isCompose() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
-        if (trials.isBuiltIn() && trials.hasBudget() && !trials.settings().isIn(Mode.SIMULATED)) {
+        // Bulk simulations have the default settings and no mode. Their seeds must keep their results.
+        boolean planned = trials.settings().isIn(Mode.RUN) || trials.isDecision();
+        if (planned && trials.isBuiltIn() && trials.hasBudget() && !trials.settings().isIn(Mode.SIMULATED)) {
             return Math.min(share, (long) (BRIEF_WINDOW * Math.max(1, BRIEF_RATE / trials.workload().rate())));
         }
         if (trials.isDecision() && !trials.isBuiltIn() && !trials.settings().isIn(Mode.SIMULATED)) {
