@@ -46,6 +46,7 @@
     <jackson.version>2.22.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <toxiproxy-java.version>2.1.11</toxiproxy-java.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <xchart.version>4.0.3</xchart.version>
     <jfreesvg.version>5.0.7</jfreesvg.version>
     <commons-statistics.version>1.3</commons-statistics.version>

@@ -48,6 +48,12 @@
       <artifactId>netty-codec-http</artifactId>
     </dependency>
     <dependency>
+      <!-- latency percentiles in constant memory -->
+      <groupId>org.hdrhistogram</groupId>
+      <artifactId>HdrHistogram</artifactId>
+      <version>${hdrhistogram.version}</version>
+    </dependency>
+    <dependency>
       <!-- the container engine: nodes in containers behind the real Toxiproxy -->
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
@@ -157,6 +163,7 @@
         <targetPath>dev/longhaul/chaos/system/systems</targetPath>
         <includes>
           <include>*.yaml</include>
+          <include>applications/*.yaml</include>
         </includes>
       </resource>
       <resource>

@@ -163,3 +163,6 @@ snapshots:
       - --initial-advertise-peer-urls=http://${at.peer}
       - --initial-cluster=${cluster}
       - --initial-cluster-token=${run}
+
+# See applications/etcd.yaml.
+application: etcd

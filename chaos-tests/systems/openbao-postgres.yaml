@@ -158,3 +158,6 @@ tokens:
     ask: POST /v1/auth/token/revoke
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"token":"${secret.lent}"}'
+
+# See applications/openbao.yaml.
+application: openbao

@@ -212,3 +212,6 @@ steps:
     of: postgres
     at: lost
     run: [/bin/sh, /follow.sh]
+
+# See applications/openbao.yaml.
+application: openbao

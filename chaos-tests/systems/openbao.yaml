@@ -237,3 +237,6 @@ snapshots:
       - at: any
         ask: GET /v1/kv/data/set-up
         headers: {X-Vault-Token: "${secret.token}"}
+
+# See applications/openbao.yaml.
+application: openbao

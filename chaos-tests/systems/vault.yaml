@@ -181,3 +181,6 @@ fill:
       ask: POST /v1/auth/token/create
       headers: {X-Vault-Token: "${secret.token}"}
       body: '{"policies":["default"],"ttl":"72h"}'
+
+# See applications/openbao.yaml.
+application: openbao

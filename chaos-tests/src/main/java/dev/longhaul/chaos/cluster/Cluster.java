@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.application.ClientHost;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
@@ -144,6 +145,12 @@ public interface Cluster extends AutoCloseable {
     /** The cluster's probes; empty if it supports none. */
     @API(status = API.Status.INTERNAL)
     default Optional<Probes> probes() {
+        return Optional.empty();
+    }
+
+    /** Sets up named operations, and returns what their clients need; empty if the cluster takes no real load. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<ClientHost> clientHost(List<String> operations, long rateCap) {
         return Optional.empty();
     }
 

@@ -201,6 +201,11 @@ public interface Deployment {
         return false;
     }
 
+    /** Sets up named operations, so that later {@link #clients} can send them. The cap applies to their cleanup. */
+    @API(status = API.Status.INTERNAL)
+    default void prepare(List<String> operations, long rateCap) throws InterruptedException {
+    }
+
     /** How clients reach it. Called once for each load, after {@link #setUp()}. */
     Transport.Maker clients(Wires wires);
 

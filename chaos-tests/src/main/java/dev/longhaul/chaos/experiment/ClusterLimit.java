@@ -60,6 +60,11 @@ final class ClusterLimit {
         return limit + extra.peak();
     }
 
+    /** Returns how many clusters may be opening or running a trial. The others wait for their nodes. */
+    int maxTrials() {
+        return extra.maxTrials();
+    }
+
     /** Returns the highest value that the limit can reach. */
     int ceiling() {
         return Math.max(ceiling, extra.ceiling());

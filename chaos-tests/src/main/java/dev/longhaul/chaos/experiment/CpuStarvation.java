@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.workload.CpuTicks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

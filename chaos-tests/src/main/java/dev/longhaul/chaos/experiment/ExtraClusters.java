@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.workload.CpuTicks;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -22,6 +23,7 @@ final class ExtraClusters {
     private static final int NOTABLE_STEAL = 5;
 
     private final int ceiling;
+    private int maxTrials = Integer.MAX_VALUE;
     private final Supplier<CpuTicks> cpu;
     private final LongFunction<Lag> lagSince;
     private final LongSupplier clock;
@@ -54,6 +56,16 @@ final class ExtraClusters {
     /** Returns an instance that never allows an extra cluster. */
     static ExtraClusters none() {
         return new ExtraClusters(0, () -> CpuTicks.ZERO, since -> Lag.NONE, () -> 0, line -> {});
+    }
+
+    /** Limits the trials that run at once. An average hides their peaks, and one overload discards all of them. */
+    ExtraClusters withMaxTrials(int trials) {
+        maxTrials = trials;
+        return this;
+    }
+
+    int maxTrials() {
+        return maxTrials;
     }
 
     int get() {

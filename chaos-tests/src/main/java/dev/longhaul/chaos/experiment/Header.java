@@ -15,6 +15,7 @@ import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.ImitatedTimers;
 import dev.longhaul.results.report.page.LinkNotes;
 import dev.longhaul.results.report.page.TerminalText;
@@ -182,7 +183,8 @@ final class Header {
         return Optional.of("Probes will create about " + Numbers.count(keys) + " keys that start with 'longhaul-' ("
                 + Numbers.significant(perSecond) + " per second of a fault trial, at most "
                 + Numbers.count(Probes.MAX_KEYS) + "). They only read if the workload only reads.")
-                .filter(text -> keys > 0);
+                .filter(text -> keys > 0 && !plan.cells().get(0).trials().keySet().stream()
+                        .allMatch(TrialKind::measuresApplication));
     }
 
     /** The reason matters only where Longhaul chose the backend. */

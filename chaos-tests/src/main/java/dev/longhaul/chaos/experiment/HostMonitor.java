@@ -1,9 +1,9 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.scenario.Plan;
+import dev.longhaul.chaos.workload.CpuTicks;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.TrialKind;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -24,6 +24,7 @@ final class HostMonitor implements AutoCloseable {
 
     /** With more clusters than this, their bursts of work would coincide even if the mean load is low. */
     private static final int MAX_CLUSTERS_PER_CORE = 3;
+    private static final int MAX_TRIALS_PER_CORE = 2;
     /** Each cluster needs a container network, and Docker has addresses for about 30. */
     private static final int MAX_CLUSTERS = 16;
     /** From this RTT on, the milliseconds that clusters cost each other are small beside a write between regions. */
@@ -80,16 +81,8 @@ final class HostMonitor implements AutoCloseable {
         int ceiling = Math.min(MAX_CLUSTERS, MAX_CLUSTERS_PER_CORE * Runtime.getRuntime().availableProcessors());
         return watch == null || !Files.isReadable(STAT)
                 ? ExtraClusters.none()
-                : new ExtraClusters(ceiling, HostMonitor::cpuTicks, watch::since, System::nanoTime, console::detail);
-    }
-
-    /** A reading that fails counts as a saturated host. */
-    private static CpuTicks cpuTicks() {
-        try {
-            return CpuTicks.parse(Files.readString(STAT));
-        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException unreadable) {
-            return CpuTicks.ZERO;
-        }
+                : new ExtraClusters(ceiling, CpuTicks::read, watch::since, System::nanoTime, console::detail)
+                        .withMaxTrials(MAX_TRIALS_PER_CORE * Runtime.getRuntime().availableProcessors());
     }
 
     /**

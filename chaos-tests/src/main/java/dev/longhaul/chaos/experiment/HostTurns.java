@@ -31,7 +31,7 @@ final class HostTurns {
 
     /** Admits a new cluster, unless the host is reserved before it would have opened in {@code nanos}. */
     synchronized Optional<Turn> enter(TrialQueue queue, long nanos) {
-        if (blocks(nanos)) {
+        if (blocks(nanos) || isFull()) {
             return Optional.empty();
         }
         Turn turn = new Turn(queue);
@@ -43,6 +43,10 @@ final class HostTurns {
     /** Returns how many clusters are not paused. */
     synchronized int working() {
         return (int) turns.stream().filter(turn -> !turn.paused).count();
+    }
+
+    private boolean isFull() {
+        return turns.stream().filter(turn -> turn.loaded).count() >= limit.maxTrials();
     }
 
     private boolean isReserved() {
@@ -60,6 +64,7 @@ final class HostTurns {
     final class Turn implements HostReservation {
         private final TrialQueue queue;
         private boolean paused;
+        private boolean loaded = true;
         private boolean reserves;
         private long busyUntil;
         private long waitingSince;
@@ -80,6 +85,13 @@ final class HostTurns {
                 busyUntil = clock.getAsLong() + nanos;
                 waited = 0;
                 acquired = false;
+            }
+        }
+
+        /** Announces that the cluster has no clients until its next trial. */
+        void rest() {
+            synchronized (HostTurns.this) {
+                loaded = false;
             }
         }
 
@@ -108,16 +120,18 @@ final class HostTurns {
             synchronized (HostTurns.this) {
                 long now = clock.getAsLong();
                 busyUntil = now;
+                loaded = false;
                 int finished = queue.finished();
                 long ahead = others().filter(turn -> !turn.paused || turn.queue.finished() < finished).count();
                 boolean surplus = limit.withPaused() > limit.get() && ahead >= limit.get();
                 boolean early = paused && !queue.plan().cell().yardstick() && sharesHost() && now < nextResume;
                 boolean waits = isReserved() && blocks(queue.nextDuration(time, forLongTrials))
-                        || (surplus || early) && queue.hasTrial(time);
+                        || (surplus || early || isFull()) && queue.hasTrial(time);
                 if (paused && !waits) {
                     nextResume = now + RESUME_GAP;
                 }
                 paused = waits;
+                loaded = !waits;
                 return paused;
             }
         }

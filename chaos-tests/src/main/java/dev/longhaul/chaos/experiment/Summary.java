@@ -12,6 +12,8 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.application.ApplicationTables;
+import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ProbeText;
@@ -40,6 +42,10 @@ public final class Summary {
 
     private static String of(Facts facts) {
         Analysis analysis = facts.analysis;
+        ApplicationText application = new ApplicationText(facts);
+        if (application.isWholeRun()) {
+            return (application(application) + NEWLINE + objectives(facts)).stripTrailing() + NEWLINE;
+        }
         FigureTables figures = new FigureTables(facts);
         String main = ScenarioFigures.onlySchedules(analysis) ? "" : figures.main() + missingLeaders(analysis);
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
@@ -48,7 +54,8 @@ public final class Summary {
                 schedules(analysis.run().header(), Schedules.of(analysis)),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), ServedTable.restarts(analysis.run()),
                 table(ServedTable.of(analysis.run())),
-                table(ScenarioTables.clientRegions(analysis.run(), scenarios)), limits(facts), objectives(facts))
+                table(ScenarioTables.clientRegions(analysis.run(), scenarios)), application(application), limits(facts),
+                objectives(facts))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE));
     }
@@ -84,6 +91,15 @@ public final class Summary {
         return String.join(NEWLINE, lines);
     }
 
+    private static String application(ApplicationText text) {
+        Stream<String> tables = new ApplicationTables(text).all().stream().map(rows -> table(rows.stream()
+                .map(row -> row.stream().map(cell -> cell.replaceFirst("\n(.*)", " ($1)")).toList()).toList()));
+        String notes = Stream.of(List.of(text.legend()), text.advice(), text.warnings()).flatMap(List::stream)
+                .filter(note -> !note.isEmpty()).map(note -> TerminalText.paragraph(note) + NEWLINE)
+                .collect(Collectors.joining());
+        return tables.collect(Collectors.joining(NEWLINE)) + notes;
+    }
+
     private static String limits(Facts facts) {
         String limits = ProbeText.limits(facts);
         return limits.isEmpty() ? "" : TerminalText.paragraph(limits) + NEWLINE;
@@ -106,7 +122,7 @@ public final class Summary {
 
     /** Many CI logs cannot encode these signs. */
     private static String ascii(String text) {
-        return text.replace("≤", "<=").replace('×', 'x');
+        return text.replace("≤", "<=").replace("≥", ">=").replace('×', 'x');
     }
 
     private static String missingLeaders(Analysis analysis) {

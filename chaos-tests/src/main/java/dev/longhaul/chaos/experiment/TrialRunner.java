@@ -191,7 +191,8 @@ final class TrialRunner {
             cluster.trial("");
         }
         // Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host.
-        if (!cell.yardstick() && cluster.faultsAreCheap()) {
+        // Each step of a throughput trial records the load of the host itself.
+        if (!cell.yardstick() && cluster.faultsAreCheap() && type.kind() != TrialKind.THROUGHPUT) {
             result = starved.judge(type.stage(), result, !turn.wasAlone() && (shared || turn.sharesHost()),
                     queue.plan().count(type.kind()) >= TrialQueue.SAMPLES_FOR_INTERVAL);
         }
@@ -216,6 +217,7 @@ final class TrialRunner {
     }
 
     private boolean awaitSteady() {
+        slot.turn().rest();
         long start = cluster.now();
         boolean steady = cluster.awaitSteady();
         steadyWait = cluster.now() - start;

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.fault.FaultKind;
+import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
 import dev.longhaul.chaos.system.InstallationFile;
@@ -62,8 +63,13 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
     private Stream<ScheduleChoice> choices(String word, List<String> words) {
         String backend = values.get(Settings.CLUSTER);
         if (UserPaths.isPath(word)) {
-            return Stream.of(new ScheduleChoice.Given(ScheduleReader.read(Parsers.path(PROPERTY, word), backend,
-                    SystemChoice.placement(systems, worlds), Settings.IN_FILES).schedule()));
+            Scenario file = ScheduleReader.read(Parsers.path(PROPERTY, word), backend,
+                    SystemChoice.placement(systems, worlds), Settings.IN_FILES);
+            if (ApplicationSettings.ALL.stream().map(Setting::name).anyMatch(file.properties()::containsKey)) {
+                throw new BadChoice(PROPERTY, word, "this file describes an application, which -Dfaults would ignore."
+                        + " Use 'longhaul run " + word + "'.");
+            }
+            return Stream.of(new ScheduleChoice.Given(file.schedule()));
         }
         String right = Choices.oneOf(PROPERTY, word, words);
         if (right.equals(ScheduleChoice.RANDOM)) {

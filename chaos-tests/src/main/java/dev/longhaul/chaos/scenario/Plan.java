@@ -227,7 +227,8 @@ public record Plan(List<WorldPlan> worlds) {
         Cell cell = new Cell(configuration.world().name(), system.name(), timeouts,
                 system.own() ? config.protection() : "all", system.timersOf());
         return new CellPlan(cell, system, counts, rounds, config.get(Settings.LOAD), config.workload(), never,
-                system.fill().map(fill -> config.values().with(Settings.FILL, List.of(fill))).orElse(config.values()));
+                ApplicationChoices.of(system.fill().map(fill -> config.values().with(Settings.FILL, List.of(fill)))
+                        .orElse(config.values()), system));
     }
 
     /** Returns the schedules that the system can run, and adds the other schedules to {@code never}. */

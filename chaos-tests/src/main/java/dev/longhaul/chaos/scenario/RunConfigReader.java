@@ -63,6 +63,7 @@ final class RunConfigReader {
             // Loading alone can take longer than the default budget.
             values.defaultTo(Settings.BUDGET, Setting.UNSET);
         }
+        ApplicationChoices.imply(values);
         values.enter(command);
         if (command == Mode.DECISION && values.has(Settings.OPTIONS)) {
             values.enter(Mode.DEPLOYMENTS);
@@ -281,6 +282,7 @@ final class RunConfigReader {
     private RunConfig config(long defaultSeed, int rounds) {
         values.defaultTo(Settings.SEED, Long.toString(defaultSeed));
         values.validate();
+        systems = ApplicationChoices.apply(values, systems);
         Map<String, Long> objectives = new TreeMap<>();
         for (Setting<Long> objective : Settings.OBJECTIVES) {
             values.find(objective).ifPresent(

@@ -68,7 +68,6 @@ public final class Settings {
     private static final String OWN_NODES = " starts its own nodes. To test an existing cluster, use " + USE_RUN;
     private static final String NO_EARLIER_RUN = " cannot include the trials of an earlier run. Use " + USE_RUN;
     private static final String DEFAULT_SUITES = "ElectionFrequency,TimeToLeader,SplitBrain,WriteLatency,Safety";
-    private static final long MAX_OBJECTIVE = 1_000_000;
     /** A pass for spurious elections needs four days of steady state. */
     private static final Map<String, Long> SIMULATED_DAYS = Map.of("month", 30L, "off", 0L, "on", 4L);
 
@@ -231,30 +230,12 @@ public final class Settings {
             .help("How long a client waits for a response, at most 60s. With a Compose project, the default is `5s`."));
     public static final Setting<Double> PROBE_RATE = add(SEPARATE, ProbeRate.setting(CLIENT));
 
+    static {
+        ApplicationSettings.ALL.forEach(one -> add(one == ApplicationSettings.OPERATIONS ? POOLED : SEPARATE, one));
+    }
+
     /** The objectives that the user sets go to {@code run.json}. The results module applies the defaults. */
-    static final List<Setting<Long>> OBJECTIVES = List.of(
-            add(POOLED, objective("timeToLeader", "TIME", Parsers::duration)
-                    .spelled("objective.timeToLeader", "objective.failover")
-                    .help("Maximum median time to leader, such as `2s`.")),
-            add(POOLED, objective("timeToFirstWrite", "TIME", Parsers::duration)
-                    .help("Maximum time from a leader failure to the next successful write, at p99. If the run has too "
-                            + "few trials for a p99 (under 299), the limit applies to the slowest trial.")),
-            add(POOLED, objective("spuriousPerDay", "N", Parsers.whole(1, MAX_OBJECTIVE))
-                    .help("Maximum number of spurious elections per day.")),
-            add(POOLED, objective("writeFactor", "N", Parsers.whole(1, MAX_OBJECTIVE))
-                    .help("Maximum write latency, relative to the fastest write that the network allows. For example, "
-                            + "`3` lets writes take three times that long.")),
-            add(POOLED, objective("rto", "TIME", Parsers::durationOrZero).shownDefault("60s")
-                    .help("Recovery time objective: the longest acceptable downtime.")),
-            add(POOLED, objective("rpo", "TIME", Parsers::durationOrZero).shownDefault("0")
-                    .help("Recovery point objective: `5s` allows the loss of 5 seconds of "
-                            + "acknowledged writes.")),
-            add(POOLED, objective("revocation", "TIME", Parsers::durationOrZero).shownDefault("30s")
-                    .help("How long a revoked token or a replaced secret may still be accepted.")),
-            add(POOLED,
-                    objective("enforce", "on/off", (name, text) -> Choices.isOn(name, text) ? 1L : 0L)
-                            .shownDefault("off")
-                            .help("With `on`, the RTO, RPO and revocation objectives decide the exit code.")));
+    static final List<Setting<Long>> OBJECTIVES = ObjectiveSettings.ALL.stream().map(one -> add(POOLED, one)).toList();
 
     public static final Setting<Protections> PROTECTION = add(SETUP, Setting
             .of(NODE, "protection", "NAMES", NodeSettings::protections)
@@ -370,10 +351,6 @@ public final class Settings {
     private static <T> Setting<T> add(Pooling pooling, Setting<T> setting) {
         ALL.put(setting, pooling);
         return setting;
-    }
-
-    private static Setting<Long> objective(String name, String label, Setting.Parser<Long> parser) {
-        return Setting.of("Objectives", OBJECTIVE_PREFIX + name, label, parser);
     }
 
     private static <T extends NodeParameter> Setting<T> node(String name, String label, Setting.Parser<T> parser) {

@@ -25,7 +25,11 @@ public enum Suite {
     /** How long does a cluster take to recover from partitions of several lengths? */
     RECOVERY("Recovery"),
     /** How long does it take to catch up, to replace a node and to restore a backup, with the data of a fill? */
-    DATA_SIZE("DataSize");
+    DATA_SIZE("DataSize"),
+    /** What does each of an application's operations cost from each region? */
+    OPERATIONS("Operations"),
+    /** What is the highest rate that the cluster sustains? */
+    THROUGHPUT("Throughput");
 
     private final String text;
 

@@ -29,6 +29,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private final Service service;
     private final RecoveryWatch recovery;
     private final ProbeWatch probes;
+    private final ApplicationWatch application;
     /** Whether the cluster is fit for another fault. */
     private boolean reusable = true;
     /** Clients at work; empty before they are started, and where there are none. */
@@ -63,6 +64,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         service = Service.of(cluster);
         recovery = new RecoveryWatch(cluster, trials);
         probes = new ProbeWatch(cluster);
+        application = new ApplicationWatch(cluster, trials);
     }
 
     /** Starts a trial now, and probes the latency of its links. */
@@ -75,6 +77,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     /** Probes the links again while the clients and the recovery finish, and returns the result. */
     TrialResult finish() {
+        application.finish(healed);
         if (cluster.dropsPackets() || probes.isRunning() && !trials.isBuiltIn()) {
             // A connection in backoff would not answer the latency probe. An old primary still has the lost writes.
             awaitRecovery();
@@ -164,6 +167,16 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     /** Like {@link #warm(Workload)} for a trial with faults. Also starts the probes, and lets a new cluster settle. */
     boolean warmForFaults(Workload workload) {
+        // The application comes first, because it may overload the cluster to find its capacity.
+        if (application.isWanted()) {
+            if (!stillServes()) {
+                return false;
+            }
+            application.start().ifPresent(why -> invalid(TrialCause.OPERATION_FAILED, why));
+            if (!cause.valid()) {
+                return false;
+            }
+        }
         boolean writes = cluster.faultsAreCheap() || workload.mix().writes();
         if (trials.clients() == Clients.WORKING) {
             probes.start(new Probes.Plan(trials.probeRate(), workload.opTimeout(), writes));
@@ -186,7 +199,11 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** Holds the injected fault until the probes keep succeeding, and returns whether writes did by the deadline. */
     boolean probesResume(long deadline) {
         // The built-in node has a single log and no load balancer.
-        return probes.awaitResumed(injected, !trials.isBuiltIn(), deadline);
+        boolean resumed = probes.awaitResumed(injected, !trials.isBuiltIn(), deadline);
+        if (resumed) {
+            application.awaitCalm();
+        }
+        return resumed;
     }
 
     /** See {@link ProbeWatch#awaitCertainty}. */
@@ -308,6 +325,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
             return Optional.empty();
         }
         recovery.faultBegan(injected);
+        application.faultBegan(injected);
         leader = cluster.aimedAt().leader();
         from = injected.inEffect();
         return Optional.of(cluster.aimedAt());
@@ -365,6 +383,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         effects.add(applied);
         if (applied.tookEffect()) {
             recovery.faultBegan(applied);
+            application.faultBegan(applied);
         } else {
             invalid(TrialCause.FAULT_FAILED, fault.kind().text() + " did not take effect: " + applied.proof());
         }

@@ -96,7 +96,7 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
             host.request();
             try {
                 warmUp(cluster);
-                awaitIdleHost(cluster, course);
+                awaitIdleHost(cluster, host, course, estimate(trials));
                 write(cluster, course);
             } finally {
                 host.release();
@@ -116,7 +116,8 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
         warming.stop();
     }
 
-    private void awaitIdleHost(Cluster cluster, TrialSteps course) {
+    /** Waits for a requested reservation, in which a measurement of {@code nanos} follows. */
+    static void awaitIdleHost(Cluster cluster, HostReservation host, TrialSteps course, long nanos) {
         long deadline = cluster.now() + MAX_HOST_WAIT;
         while (!host.tryAcquire()) {
             if (cluster.now() >= deadline) {
@@ -126,7 +127,7 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
             }
             cluster.advanceTo(cluster.now() + POLL);
         }
-        cluster.suspendSpares(estimate(trials));
+        cluster.suspendSpares(nanos);
     }
 
     private void write(Cluster cluster, TrialSteps course) {

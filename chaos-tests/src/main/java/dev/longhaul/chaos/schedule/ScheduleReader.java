@@ -19,7 +19,6 @@ import dev.longhaul.text.UserPaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +43,8 @@ public final class ScheduleReader {
     private static final Map<String, String> PROPERTIES = Map.of(SYSTEM, "systems", "election_timer",
             "node.election-timer", "node_timeouts", "node.timeouts", "preferred_leaders", "node.preferred-leaders");
     private static final List<String> KEYS = Stream
-            .concat(Stream.of("title", "world", "timeouts", "protection", "seed", "workload", "length", "schedule"),
+            .concat(Stream.of("title", "world", "timeouts", "protection", "seed", "workload", ApplicationForm.KEY,
+                    "length", "schedule"),
                     PROPERTIES.keySet().stream().sorted())
             .toList();
     static final List<String> STEP = Stream
@@ -161,7 +161,7 @@ public final class ScheduleReader {
     }
 
     private Map<String, Scenario.Given> properties() {
-        Map<String, Scenario.Given> given = new HashMap<>();
+        Map<String, Scenario.Given> given = ApplicationForm.read(fields);
         PROPERTIES.forEach((key, property) -> {
             if (fields.has(key)) {
                 String text = fields.words(key);

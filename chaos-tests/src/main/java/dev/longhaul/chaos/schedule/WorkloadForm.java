@@ -25,7 +25,7 @@ final class WorkloadForm {
     /** What stands under the key; keys of operations get the prefix {@code s}. */
     static Workload read(Fields fields, String key) {
         Fields load = fields.fields(key, KIND, SHARES, PUTS, STALE_READS, "rate", "keys", DISTRIBUTION, "value_bytes",
-                "timeout");
+                "timeout", ApplicationForm.TTL, ApplicationForm.RETRIES);
         return new Workload(mix(load), number(load, "rate", 20, 0.01, 10_000), whole(load, "keys", 4, 1, 1000),
                 distribution(load), whole(load, "value_bytes", 0, 0, 65_536),
                 load.has("timeout") ? load.duration("timeout", 1_000_000, ScheduleReader.LONGEST) : 2_000_000_000L,

@@ -19,6 +19,11 @@ public record Ask(String method, Template path, Map<String, Template> headers, T
         return new HttpAsked(method, path.with(values), filled, body.with(values));
     }
 
+    /** The variables that it uses. */
+    Stream<String> names() {
+        return Stream.concat(Stream.of(path, body), headers.values().stream()).flatMap(Template::names);
+    }
+
     /** The secrets in it, by name. */
     Stream<String> secrets() {
         return Stream.concat(Stream.of(path, body), headers.values().stream()).flatMap(Template::secrets);

@@ -126,7 +126,7 @@ final class ClusterSetUp {
         ask(step, candidates, names::of, trouble, goesOn);
     }
 
-    private void ask(SetUpStep step, List<Integer> candidates, IntFunction<Map<String, String>> variables,
+    void ask(SetUpStep step, List<Integer> candidates, IntFunction<Map<String, String>> variables,
             String trouble, BooleanSupplier goesOn) throws InterruptedException {
         int node = candidates.get(0);
         HttpAsked asked = step.ask().with(variables.apply(node));

@@ -171,8 +171,7 @@ final class ComposeRequests {
                     + " command in each client's region.");
         }
         Ask ask = RequestForms.ask(request, Forms.templatesByName(clients, "headers", secrets), known);
-        List<String> used = Stream.concat(Stream.of(ask.path(), ask.body()), ask.headers().values().stream())
-                .flatMap(Template::names).toList();
+        List<String> used = ask.names().toList();
         Stream.of("key", "value").filter(known::contains).filter(name -> !used.contains(name)).findFirst()
                 .ifPresent(name -> {
                     throw request.error("ask", "the request does not use ${" + name + "}. Add it.");

@@ -35,6 +35,7 @@ abstract class DescribedNodes implements Deployment {
     final Connector connector;
     final ClusterSetUp setUp;
     final DescribedStore store;
+    private final ApplicationSetup application = new ApplicationSetup(this);
     private final Leaderships leaderships = new Leaderships();
     private volatile Optional<RunNotes> notes = Optional.empty();
 
@@ -164,7 +165,12 @@ abstract class DescribedNodes implements Deployment {
     }
 
     Dialect dialect() {
-        return new Dialect(system.operations(), names.secrets(), this::named);
+        return new Dialect(system.operations(), application.variables(), this::named, Optional.of(application));
+    }
+
+    @Override
+    public void prepare(List<String> operations, long rateCap) throws InterruptedException {
+        application.prepare(operations, rateCap);
     }
 
     @Override
@@ -190,6 +196,10 @@ abstract class DescribedNodes implements Deployment {
 
     @Override
     public void end() {
+        application.cleanUp().ifPresent(problem -> {
+            System.err.println("Warning: " + problem);
+            notes.ifPresent(kept -> kept.tell("cleanup", system.name(), problem));
+        });
         connector.close();
         notes.ifPresent(kept -> kept.redactPrinted(names.redaction()::apply));
     }

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import javax.net.ssl.SSLContext;
+import org.apiguardian.api.API;
 
 /**
  * Somebody else's product in the nodes' place, unmodified, as its descriptor tells it.
@@ -113,6 +114,12 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     /** The same by another name and title. */
     public DescribedSystem called(String name, String title) {
         return new DescribedSystem(descriptor.called(name, title), images);
+    }
+
+    /** See {@link SystemDescriptor#withQuietLogs}. */
+    @API(status = API.Status.INTERNAL)
+    public DescribedSystem withQuietLogs(boolean awaitSteady) {
+        return new DescribedSystem(descriptor.withQuietLogs(awaitSteady), images);
     }
 
     /** Returns this system with further sysctls for all its processes. */

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.workload.Transport.Call;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -20,12 +21,19 @@ public final class Dialect {
     private final Map<Kind, Operation> operations;
     private final Map<String, String> values;
     private final ToIntFunction<String> nodes;
+    private final Optional<ApplicationSetup> named;
 
     /**
      * @param values what the set-up has left, by name
      * @param nodes the node that a text names, -1 for none
      */
     Dialect(Map<Kind, Operation> operations, Map<String, String> values, ToIntFunction<String> nodes) {
+        this(operations, values, nodes, Optional.empty());
+    }
+
+    Dialect(Map<Kind, Operation> operations, Map<String, String> values, ToIntFunction<String> nodes,
+            Optional<ApplicationSetup> named) {
+        this.named = named;
         this.operations = operations;
         this.values = Map.copyOf(values);
         this.nodes = nodes;
@@ -47,16 +55,34 @@ public final class Dialect {
      * @throws IllegalArgumentException if the system has no such operation
      */
     public HttpAsked request(Call call) {
-        return operation(call).ask().with(values(call));
+        return (call instanceof Call.Named one ? declared(one).ask() : operation(call).ask()).with(values(call));
     }
 
     /** What a node's answer to the call says. */
     public Answer answer(Call call, int node, int status, String body) {
         HttpAnswer said = HttpAnswer.of(status, body);
-        Map<String, String> known = values(call);
-        return operation(call).answers().stream().filter(one -> one.when().holds(said, known)).findFirst()
-                .map(meaning -> told(meaning, said, node))
-                .orElse(new Answer(Answer.Kind.UNKNOWN, 0, Belief.NOBODY, 0, ""));
+        if (!(call instanceof Call.Named one)) {
+            return firstMatch(operation(call).answers(), said, values(call), node);
+        }
+        NamedOperation operation = declared(one);
+        Answer answer = operation.complete(firstMatch(operation.answers(), said, values(call), node), said);
+        if (answer.done()) {
+            named.orElseThrow().succeeded(operation, said);
+        }
+        return answer;
+    }
+
+    private NamedOperation declared(Call.Named call) {
+        return named.orElseThrow().operation(call.operation());
+    }
+
+    private Answer firstMatch(List<Meaning> meanings, HttpAnswer said, Map<String, String> known, int node) {
+        for (Meaning meaning : meanings) {
+            if (meaning.when().holds(said, known)) {
+                return told(meaning, said, node);
+            }
+        }
+        return Answer.NONE;
     }
 
     /** Which of the answers to the call holds, from 0; -1 for none. */
@@ -106,7 +132,9 @@ public final class Dialect {
 
     private Map<String, String> values(Call call) {
         Map<String, String> known = new HashMap<>(values);
-        if (call instanceof Call.Write write) {
+        if (call instanceof Call.Named one) {
+            known.putAll(one.values());
+        } else if (call instanceof Call.Write write) {
             known.put("key", write.key());
         } else if (call instanceof Call.Get get) {
             known.put("key", get.key());

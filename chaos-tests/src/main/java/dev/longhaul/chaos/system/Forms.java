@@ -153,7 +153,7 @@ final class Forms {
         return pattern;
     }
 
-    private static <T> T told(Fields fields, String key, Yaml.Place place, Supplier<T> reading) {
+    static <T> T told(Fields fields, String key, Yaml.Place place, Supplier<T> reading) {
         try {
             return reading.get();
         } catch (ProfileException told) {

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.system;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -12,10 +13,12 @@ import org.apiguardian.api.API;
  * @param transfer how the leader gives up its role
  * @param filling how a fill is loaded
  * @param snapshots how data is moved
+ * @param application what applications ask of it
  */
 @API(status = API.Status.INTERNAL)
-public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<Snapshots> snapshots) {
-    static final Procedures NONE = new Procedures(Optional.empty(), Filling.NONE, Optional.empty());
+public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<Snapshots> snapshots,
+        Supplier<DescribedApplication> application) {
+    static final Procedures NONE = only(() -> DescribedApplication.PLAIN);
 
     /**
      * A leadership transfer.
@@ -25,6 +28,10 @@ public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<
      * @param pause the nanoseconds for which the old leader then stays out of elections
      */
     public record Transfer(Optional<SetUpStep> target, SetUpStep leader, long pause) {}
+
+    static Procedures only(Supplier<DescribedApplication> application) {
+        return new Procedures(Optional.empty(), Filling.NONE, Optional.empty(), application);
+    }
 
     /** Returns every request of these procedures. */
     Stream<SetUpStep> steps() {

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.system;
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.chaos.engine.ImageNames;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,5 +66,13 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
     /** The port that clients use. */
     public String clientPort() {
         return ports.stream().filter(Port::forClients).findFirst().orElseThrow().name();
+    }
+
+    ProcessKind withFilesChanged(Map<String, String> changes) {
+        Map<String, Template> changed = new LinkedHashMap<>(files);
+        changes.forEach((from, to) -> changed
+                .replaceAll((path, file) -> Template.of(file.text().replace(from, to), file.names().toList())));
+        return new ProcessKind(name, images, build, count, regions, ports, command, changed, environment, ready, user,
+                capabilities, sysctls, healthy);
     }
 }

@@ -100,6 +100,21 @@ public record SystemDescriptor(String name, String title, String version, String
                 compose, procedures, category);
     }
 
+    /**
+     * Returns this descriptor with the log level for measuring capacity.
+     *
+     * @param awaitSteady whether to give a new node the longest wait for a line that this level may hide
+     */
+    SystemDescriptor withQuietLogs(boolean awaitSteady) {
+        Map<String, String> changes = procedures.application().get().quietLogs;
+        Optional<LogForm> log = roles.log().map(form -> new LogForm(form.time(), form.message(), form.line(),
+                form.rules().stream().filter(rule -> awaitSteady || changes.isEmpty() || !rule.steady()).toList()));
+        return new SystemDescriptor(name, title, version, licence, tried,
+                processes.stream().map(kind -> kind.withFilesChanged(changes)).toList(), lists, secrets, timing, ready,
+                setUp, new RoleSources(log, roles.polls(), roles.alone(), roles.leaderless()), operations, tokens,
+                connect, program, requirements, steps, stay, spots, nodeRoles, compose, procedures, category);
+    }
+
     /** Returns all sysctls by short name. A name is {@code TYPE:NAME} unless all process types have the same value. */
     public Map<String, String> sysctls() {
         Map<String, String> all = new TreeMap<>();
@@ -132,7 +147,7 @@ public record SystemDescriptor(String name, String title, String version, String
         return new SystemDescriptor(as, another, itsVersion, itsLicence, tried, processes, lists, secrets, timing,
                 ready, setUp, new RoleSources(roles.log(), roles.polls(), true, roles.leaderless()), operations, tokens,
                 connect, program.map(ClientProgram::onHost), requirements.toAsk(), List.of(), stay, spots, Map.of(),
-                Optional.empty(), Procedures.NONE, category);
+                Optional.empty(), Procedures.only(procedures.application()), category);
     }
 
     /** In which clients ask. */

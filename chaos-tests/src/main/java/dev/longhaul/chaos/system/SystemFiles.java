@@ -14,14 +14,15 @@ import java.util.stream.Stream;
 public final class SystemFiles {
     /** Longhaul's own node, which needs no descriptor. */
     public static final String OWN = "longhaul";
-    static final ProjectFiles FILES = new ProjectFiles("systems", List.of("consul", "etcd", "galera",
+    static final ProjectFiles FILES = new ProjectFiles("systems", List.of("consul", "etcd", "etcd-tls", "galera",
             "longhaul-paxos", "openbao",
             "openbao-far-copy", "openbao-patroni", "openbao-patroni-strict", "openbao-patroni-synchronous",
             "openbao-postgres", "openbao-replica",
             "openbao-forwarding",
-            "openbao-snapshots", "openbao-standby-reads", "patroni", "patroni-strict", "patroni-synchronous",
+            "openbao-snapshots", "openbao-standby-reads", "openbao-tls", "patroni", "patroni-strict",
+            "patroni-synchronous",
             "postgres-standby",
-            "vault"));
+            "vault", "vault-tls"));
     /** Products that are asked through a client program, which lies beside the descriptor. */
     static final ProjectFiles WITH_CLIENTS = new ProjectFiles("clients",
             List.of("cassandra", "nats", "valkey", "zookeeper"));

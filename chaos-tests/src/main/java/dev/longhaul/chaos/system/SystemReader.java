@@ -24,7 +24,7 @@ final class SystemReader {
     static final List<Statuses> GOOD = List.of(new Statuses(200, 299));
     static final List<String> KEYS = List.of("title", "version", "licence", "tried", "links", "processes", "lists",
             "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps",
-            "transfer", Filling.KEY, Snapshots.KEY, "category");
+            "transfer", Filling.KEY, Snapshots.KEY, "category", ApplicationForms.KEY);
     static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
             List.of("at", "restart", "restored", "within", "keep")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
@@ -192,7 +192,9 @@ final class SystemReader {
         Set<String> known = new LinkedHashSet<>(ofNodes);
         known.addAll(secretsOfSetUp);
         return new Procedures(Forms.optional(fields, "transfer", this::transfer), Filling.read(fields, known),
-                SnapshotForms.read(fields, known));
+                SnapshotForms.read(fields, known),
+                ApplicationForms.read(fields, spots, fields.fields("clients", CLIENTS),
+                        operations().get(Kind.PUT).ask(), secretsOfSetUp));
     }
 
     private Procedures.Transfer transfer(String key) {
@@ -280,7 +282,7 @@ final class SystemReader {
         };
     }
 
-    private static List<Meaning> meanings(Fields fields, Set<String> known) {
+    static List<Meaning> meanings(Fields fields, Set<String> known) {
         List<Meaning> usual = fields.has("ask") ? RequestForms.protocol(fields).answers() : List.of();
         return !fields.has("answers") && !usual.isEmpty()
                 ? usual

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.workload;
 
+import org.apiguardian.api.API;
+
 /**
  * A node's complete answer.
  *
@@ -50,14 +52,17 @@ public record Answer(Kind kind, long term, int leader, long version, String body
     }
 
     /** That of nobody. */
-    static final Answer NONE = new Answer(Kind.UNKNOWN, 0, Belief.NOBODY, 0, "");
+    @API(status = API.Status.INTERNAL)
+    public static final Answer NONE = new Answer(Kind.UNKNOWN, 0, Belief.NOBODY, 0, "");
 
     /** Whether the key itself was asked, and did or refused what was wanted. */
-    boolean ofTheKey() {
+    @API(status = API.Status.INTERNAL)
+    public boolean ofTheKey() {
         return kind == Kind.DONE || kind == Kind.ABSENT || kind == Kind.CONFLICT;
     }
 
-    boolean done() {
+    @API(status = API.Status.INTERNAL)
+    public boolean done() {
         return kind == Kind.DONE;
     }
 }

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.workload;
 import dev.longhaul.chaos.workload.HttpConnection.Asked;
 import dev.longhaul.chaos.workload.Transport.Call;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -20,6 +21,8 @@ import java.util.Set;
 final class ConnectionPool {
     /** Requests under way to one node at most; an operation beyond them waits its turn, and its latency counts that. */
     static final int MOST = 64;
+    /** Enough for 10,000 requests a second at an RTT of 200 ms. */
+    private static final int MOST_UNDER_LOAD = 2048;
 
     private final Bootstrap bootstrap;
     private final EventLoop loop;
@@ -30,6 +33,9 @@ final class ConnectionPool {
     private final Set<HttpConnection> all = new HashSet<>();
     private final Deque<HttpConnection> idle = new ArrayDeque<>();
     private final Set<HttpConnection> singleUse = new HashSet<>();
+    private final Set<Channel> streams = new HashSet<>();
+    private int limit = MOST;
+    private long lifetime = Long.MAX_VALUE;
     private boolean ended;
 
     /** @param idleLost called when the node closes a connection on which nothing was asked: it may be gone */
@@ -66,12 +72,27 @@ final class ConnectionPool {
     }
 
     boolean full() {
-        return idle.isEmpty() && all.size() >= MOST;
+        return idle.isEmpty() && all.size() >= limit;
+    }
+
+    void prepareForLoad(long connectionLifetime) {
+        limit = MOST_UNDER_LOAD;
+        lifetime = connectionLifetime;
+    }
+
+    void stream(Call call, Transport.Exchange exchange) {
+        Channel channel = new HttpStream(this, call, exchange).open(bootstrap);
+        streams.add(channel);
+        channel.closeFuture().addListener(closed -> streams.remove(channel));
     }
 
     /** Sends over an idle connection, or over a new one. */
     HttpConnection send(Asked asked) {
         HttpConnection connection = idle.pollLast();
+        while (connection != null && connection.age() > lifetime) {
+            connection.close();
+            connection = idle.pollLast();
+        }
         if (connection != null) {
             connection.send(asked);
             return connection;
@@ -112,5 +133,6 @@ final class ConnectionPool {
         ended = true;
         List<HttpConnection> open = new ArrayList<>(all);
         open.forEach(HttpConnection::close);
+        List.copyOf(streams).forEach(Channel::close);
     }
 }

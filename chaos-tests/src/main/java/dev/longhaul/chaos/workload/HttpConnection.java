@@ -24,6 +24,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpResponse>
     record Asked(Call call, long patience, Exchange exchange) {}
 
     private final ConnectionPool pool;
+    private final long created = System.nanoTime();
     private Channel channel;
     /** Under way, or null. */
     private Asked asked;
@@ -68,6 +69,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpResponse>
         sent = false;
         beginPatience();
         write();
+    }
+
+    long age() {
+        return System.nanoTime() - created;
     }
 
     private void write() {

@@ -55,6 +55,16 @@ final class SocketTransport extends EventLoopTransport {
     }
 
     @Override
+    public void prepareForLoad(long lifetime) {
+        pools.forEach(pool -> pool.prepareForLoad(lifetime));
+    }
+
+    @Override
+    public void stream(int node, Call call, Exchange exchange) {
+        pools.get(node).stream(call, exchange);
+    }
+
+    @Override
     public void end() {
         pools.forEach(ConnectionPool::end);
     }

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.workload;
 
+import java.util.Map;
 import java.util.function.IntConsumer;
 import org.apiguardian.api.API;
 
@@ -34,6 +35,17 @@ public interface Transport {
         return send(node, call, patience, exchange);
     }
 
+    /** Raises the connection limit for a high rate, and closes connections older than {@code lifetime} nanoseconds. */
+    @API(status = API.Status.INTERNAL)
+    default void prepareForLoad(long lifetime) {
+    }
+
+    /** Sends a request whose response never ends. The exchange gets each line as an answer, and fails at the close. */
+    @API(status = API.Status.INTERNAL)
+    default void stream(int node, Call call, Exchange exchange) {
+        throw new UnsupportedOperationException("only HTTP can stream");
+    }
+
     /** Gives up what is under way and closes all connections. */
     void end();
 
@@ -56,6 +68,23 @@ public interface Transport {
     sealed interface Call {
         /** What the node knows: no operation on the data. */
         record Status() implements Call {}
+
+        /**
+         * A named operation. The body of its answer has the values that it keeps, or says why it failed.
+         *
+         * @param values its variables, which may be secrets
+         */
+        @API(status = API.Status.INTERNAL)
+        record Named(String operation, Map<String, String> values) implements Call {
+
+            /** Separates the kept values in an answer. */
+            public static final String SEPARATOR = "\0";
+
+            @Override
+            public String toString() {
+                return operation;
+            }
+        }
 
         /** Changes a key, or asks to. */
         sealed interface Write extends Call {

@@ -111,7 +111,7 @@ class CalibrationAcceptance {
         return new ProcessBuilder("sh", "-c", command).directory(folder.toFile()).start().waitFor();
     }
 
-    private static List<String> freeAddresses() throws IOException {
+    static List<String> freeAddresses() throws IOException {
         InetAddress host = InetAddress.getByName("127.0.0.1");
         try (ServerSocket a = new ServerSocket(0, 1, host);
                 ServerSocket b = new ServerSocket(0, 1, host);

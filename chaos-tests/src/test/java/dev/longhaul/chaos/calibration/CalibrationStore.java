@@ -24,6 +24,7 @@ final class CalibrationStore {
 
     private record Window(long from, long to) {}
 
+    final PlantedLimits limits;
     private final Plant plant;
     private final LongSupplier clock;
     private final Consumer<String> log;
@@ -38,6 +39,7 @@ final class CalibrationStore {
         this.plant = plant;
         this.clock = clock;
         this.log = log;
+        limits = new PlantedLimits(clock);
     }
 
     /** Starts the planted behavior. */

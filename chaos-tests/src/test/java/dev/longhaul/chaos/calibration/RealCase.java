@@ -108,7 +108,8 @@ record RealCase(Path folder, Plant plant) {
     static byte[] jar() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JarOutputStream jar = new JarOutputStream(bytes)) {
-            for (Class<?> type : Stream.of(StoreServer.class, CalibrationStore.class, Plant.class, Behavior.class)
+            for (Class<?> type : Stream
+                    .of(StoreServer.class, CalibrationStore.class, PlantedLimits.class, Plant.class, Behavior.class)
                     .<Class<?>>flatMap(host -> Stream.of(host.getNestMembers())).toList()) {
                 String name = type.getName().replace('.', '/') + ".class";
                 jar.putNextEntry(new JarEntry(name));

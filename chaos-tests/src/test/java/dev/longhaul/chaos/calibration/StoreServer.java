@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * fault and whose return tells it of the heal.
  *
  * <p>Arguments: the node's number, its HOST:PORT, the HOST:PORT of all nodes with commas, and the {@link Plant}.
+ * The system properties {@code capacity} and {@code ttl} set its {@link PlantedLimits}.
  */
 final class StoreServer {
     /** A server that its test has lost ends by itself. */
@@ -48,6 +49,7 @@ final class StoreServer {
     public static void main(String[] args) throws IOException, InterruptedException {
         StoreServer server = new StoreServer(new Plant(Behavior.valueOf(args[3]), Plant.Symptom.valueOf(args[4]),
                 Long.parseLong(args[5]), Long.parseLong(args[6]), Integer.parseInt(args[7])));
+        server.store.limits.plant(Long.getLong("capacity", 0), Long.getLong("ttl", 3600));
         String holder = args[2].split(",")[1];
         if (args[0].equals("0")) {
             Socket lifeline = lifeline(holder);
@@ -103,6 +105,8 @@ final class StoreServer {
                 watch(in, out);
             } else if (head.get(0).startsWith("LOG")) {
                 respond(out, 200, log.toString());
+            } else if (head.get(0).startsWith("POST")) {
+                lease(out, path[1], path[2]);
             } else if (path.length == 0) {
                 respond(out, 200, "up");
             } else {
@@ -110,6 +114,17 @@ final class StoreServer {
                 fresh &= !request(out, path, fresh);
             }
         }
+    }
+
+    /** Serves {@code POST /grant/TTL}, {@code POST /renew/LEASE} and {@code POST /revoke/LEASE}. */
+    private void lease(OutputStream out, String action, String argument) throws IOException {
+        if (action.equals("grant")) {
+            respond(out, 200, store.limits.grant(Long.parseLong(argument)));
+            return;
+        }
+        boolean valid = action.equals("renew") ? store.limits.renew(argument) : store.limits.revoke(argument);
+        System.out.println("leases " + store.limits.held());
+        respond(out, valid ? 200 : 404, "");
     }
 
     private static List<String> head(BufferedReader in) {
@@ -130,7 +145,7 @@ final class StoreServer {
 
     private boolean request(OutputStream out, String[] path, boolean fresh) throws IOException, InterruptedException {
         boolean writes = path.length > 2;
-        TimeUnit.NANOSECONDS.sleep(plant.latency());
+        TimeUnit.NANOSECONDS.sleep(plant.latency() + store.limits.enqueue());
         while (store.fails(path[1], writes, fresh)) {
             if (plant.symptom() != Plant.Symptom.STALL) {
                 if (plant.symptom() != Plant.Symptom.SILENCE) {

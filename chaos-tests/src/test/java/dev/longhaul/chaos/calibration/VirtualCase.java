@@ -113,7 +113,8 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
                         style == Style.ENDPOINTS ? FAILOVER : 0))
                 .withProbes(probeRate);
         List<String> log = new ArrayList<>();
-        try (RunWriter writer = new RunWriter(directory, header(cell, Map.of(kind, count)));
+        try (RunWriter writer = new RunWriter(directory,
+                header(cell, Map.of(kind, count), Map.of(Goals.RTO, 4 * SECOND)));
                 Cluster cluster = new VirtualCluster(this, writer::accept, log::add)) {
             for (int index = 0; index < count; index++) {
                 String name = "t" + (index + 1);
@@ -144,7 +145,7 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
                 List.of(Schedule.Step.at(SECOND, injected, lasts)), Optional.empty());
     }
 
-    private RunHeader header(Cell cell, Map<TrialKind, Integer> planned) {
+    RunHeader header(Cell cell, Map<TrialKind, Integer> planned, Map<String, Long> objectives) {
         SystemRecord system = new SystemRecord(cell.system(), "Calibration store", "1", "", "", "", TIMEOUTS, false,
                 FollowerTimer.RESET, Map.of(), style.leaderless());
         if (style == Style.ENDPOINTS) {
@@ -153,7 +154,7 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
         return new RunHeader(RunHeader.FORMAT, "case-" + seed, Instant.EPOCH.toString(), "", seed, Backend.PROCESSES,
                 "",
                 Map.of(), List.of(WorldRecords.of(world())), List.of(system),
-                List.of(new RunHeader.PlannedCell(cell, planned, List.of())), Map.of(Goals.RTO, 4 * SECOND), Map.of(),
+                List.of(new RunHeader.PlannedCell(cell, planned, List.of())), objectives, Map.of(),
                 Map.of(), "complete", 0, 0, 0);
     }
 }

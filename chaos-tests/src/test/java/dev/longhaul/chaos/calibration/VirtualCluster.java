@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.calibration;
 
+import dev.longhaul.chaos.application.ClientHost;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.Cluster;
@@ -11,6 +12,7 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.workload.ClientGroup;
+import dev.longhaul.chaos.workload.CpuTicks;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.chaos.workload.Probes;
@@ -18,6 +20,7 @@ import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialRecord;
@@ -53,6 +56,8 @@ final class VirtualCluster implements Cluster {
     private final Roles roles;
     private final List<Load> loads = new ArrayList<>();
     private final Probes probes;
+    private final List<Measurement> measured = new ArrayList<>();
+    private double hostLoad;
     private Set<String> isolated = Set.of();
     private ClusterView view;
     private ClusterView aimedAt;
@@ -151,6 +156,18 @@ final class VirtualCluster implements Cluster {
     @Override
     public Optional<Probes> probes() {
         return Optional.of(probes);
+    }
+
+    @Override
+    public Optional<ClientHost> clientHost(List<String> operations, long rateCap) {
+        return Optional.of(new ClientHost(site(), this::connect, Runnable::run, "",
+                () -> new CpuTicks(now(), (long) (now() * (1 - hostLoad)), 0, 0), sink::accept, measured));
+    }
+
+    /** See {@link PlantedLimits#plant}. The host's CPUs appear busy for the given share of the time. */
+    void plant(long capacity, long ttl, double busy) {
+        store.limits.plant(capacity, ttl);
+        hostLoad = busy;
     }
 
     private LoadSite site() {

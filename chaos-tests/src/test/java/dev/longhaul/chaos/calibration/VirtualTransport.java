@@ -20,6 +20,8 @@ final class VirtualTransport implements Transport {
     private final int client;
     private final int[] idle;
     private final int[] busy;
+    private int poolSize = POOL_SIZE;
+    private boolean ended;
     private final Set<Request> open = new LinkedHashSet<>();
 
     VirtualTransport(VirtualCluster cluster, CalibrationStore store, Plant plant, int client) {
@@ -43,7 +45,27 @@ final class VirtualTransport implements Transport {
 
     @Override
     public boolean full(int node) {
-        return busy[node] >= POOL_SIZE;
+        return busy[node] >= poolSize;
+    }
+
+    @Override
+    public void prepareForLoad(long lifetime) {
+        poolSize = Integer.MAX_VALUE;
+    }
+
+    @Override
+    public void stream(int node, Call call, Exchange exchange) {
+        follow(((Call.Named) call).values().get("key"), 0, exchange);
+    }
+
+    private void follow(String key, long seen, Exchange exchange) {
+        CalibrationStore.Entry entry = store.latest(key);
+        if (entry.version() > seen && !cluster.isolates(client)) {
+            exchange.answered(new Answer(Answer.Kind.DONE, 0, -1, entry.version(), entry.value()));
+        }
+        if (!ended) {
+            schedule(POLL, () -> follow(key, entry.version(), exchange));
+        }
     }
 
     @Override
@@ -62,6 +84,7 @@ final class VirtualTransport implements Transport {
 
     @Override
     public void end() {
+        ended = true;
         List.copyOf(open).forEach(Request::cancel);
     }
 
@@ -88,8 +111,29 @@ final class VirtualTransport implements Transport {
             busy[node]++;
             timeout = schedule(patience, this::cancel);
             next = schedule((fresh ? 3 : 1) * oneWay + (call instanceof Call.Status ? 0 : plant.latency()),
-                    this::arrive);
+                    this::enqueue);
             return this;
+        }
+
+        private void enqueue() {
+            long wait = call instanceof Call.Status ? 0 : store.limits.enqueue();
+            if (wait == 0) {
+                arrive();
+            } else if (wait > PlantedLimits.DEADLINE) {
+                next = schedule(PlantedLimits.DEADLINE, () -> respond(Answer.Kind.UNKNOWN, store.latest("")));
+            } else {
+                next = schedule(wait, this::arrive);
+            }
+        }
+
+        /** Serves the operations of etcd's shipped application. */
+        private void lease(Call.Named named) {
+            boolean grants = named.operation().equals("lease");
+            String lease = grants
+                    ? store.limits.grant(Long.parseLong(named.values().get("ttl")))
+                    : named.values().get("lease");
+            respond(store.limits.renew(lease) ? Answer.Kind.DONE : Answer.Kind.ABSENT,
+                    new CalibrationStore.Entry("", lease, 0, 0));
         }
 
         private void arrive() {
@@ -100,6 +144,8 @@ final class VirtualTransport implements Transport {
                 keepAlive &= !fresh || plant.behavior() != Behavior.NEW_CONNECTIONS_DOWN
                         || !store.fails("", false, true);
                 respond(Answer.Kind.DONE, store.latest(""));
+            } else if (call instanceof Call.Named named && !store.fails("", true, fresh)) {
+                lease(named);
             } else if (call instanceof Call.Get get && !store.fails(get.key(), false, fresh)) {
                 CalibrationStore.Entry found = store.read(get.key());
                 respond(found.version() == 0 ? Answer.Kind.ABSENT : Answer.Kind.DONE, found);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.workload.CpuTicks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

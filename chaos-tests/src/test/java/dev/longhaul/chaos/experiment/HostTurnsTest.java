@@ -113,4 +113,18 @@ class HostTurnsTest {
         now += HostTurns.RESUME_GAP;
         assertThat(others.get(1).mustPause(TIME, false)).isFalse();
     }
+
+    @Test
+    void aTrialWaitsUntilAnotherClusterRests() {
+        HostTurns narrow = new HostTurns(ClusterLimit.fixed(3).plus(ExtraClusters.none().withMaxTrials(1)), () -> now,
+                () -> {});
+        Turn first = narrow.enter(queue("longhaul"), 0).orElseThrow();
+        assertThat(narrow.enter(queue("longhaul"), 0)).isEmpty();
+        first.rest();
+        Turn second = narrow.enter(queue("longhaul"), 0).orElseThrow();
+        assertThat(first.mustPause(TIME, false)).isTrue();
+        assertThat(second.mustPause(TIME, false)).isFalse();
+        second.rest();
+        assertThat(first.mustPause(TIME, false)).isFalse();
+    }
 }

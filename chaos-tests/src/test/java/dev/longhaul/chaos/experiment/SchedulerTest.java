@@ -10,6 +10,7 @@ import dev.longhaul.chaos.experiment.TrialQueue.Entry;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.workload.CpuTicks;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.TrialKind;

@@ -32,9 +32,10 @@ class TrialTypesTest {
         assertThat(TrialTypes.all()).flatMap(TrialType::suites).contains(Suite.values());
     }
 
-    /** The simulation has no tokens or secrets to revoke, and no data to move. */
+    /** The simulation has no tokens or secrets to revoke, no data to move and no application. */
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"WITHDRAWAL", "CATCH_UP", "REPLACE", "RESTORE"})
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"WITHDRAWAL", "CATCH_UP", "REPLACE", "RESTORE",
+            "OPERATIONS", "THROUGHPUT"})
     void eachTypeCreatesATrialThatRunsAndHealsTheCluster(TrialKind kind) {
         Trials trials = new Trials(TIMEOUTS, WORLD, true);
         Schedule schedule = new ScheduleChoice.Named("pause").schedule(WORLD, TIMEOUTS, new Streams(1), "simulated");

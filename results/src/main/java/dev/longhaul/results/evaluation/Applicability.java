@@ -4,6 +4,7 @@ import dev.longhaul.results.decision.ScheduleOutages;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,6 +23,12 @@ public final class Applicability {
     public boolean isAddedControl(Cell cell) {
         return cell.protection().equals("none")
                 && cells().anyMatch(other -> other.own() && !other.protection().equals("none"));
+    }
+
+    /** Returns whether the run has only the Operations or Throughput suite. */
+    public boolean onlyMeasuresApplication() {
+        List<TrialKind> kinds = run.cells().stream().flatMap(planned -> planned.trials().keySet().stream()).toList();
+        return !kinds.isEmpty() && kinds.stream().allMatch(TrialKind::measuresApplication);
     }
 
     /** Returns whether this is the built-in node beside products. */
@@ -53,8 +60,11 @@ public final class Applicability {
             case RPO -> needs(cell, kind -> kind.takesTheLeader() || ScheduleOutages.measures(kind),
                     "a failover or a schedule");
             case REVOCATION -> needs(cell, TrialKind.WITHDRAWAL::equals, "the Revocation suite");
-            case SPURIOUS_ELECTIONS -> needs(cell, kind -> kind != TrialKind.COLD_START && !kind.movesData(),
-                    "the ElectionFrequency suite").filter(any -> !isSimulatedToo(cell));
+            case SPURIOUS_ELECTIONS ->
+                needs(cell, kind -> kind != TrialKind.COLD_START && !kind.movesData() && !kind.measuresApplication(),
+                        "the ElectionFrequency suite").filter(any -> !isSimulatedToo(cell));
+            case THROUGHPUT -> needs(cell, TrialKind.THROUGHPUT::equals, "the Throughput suite");
+            case LATENCY -> needs(cell, TrialKind.OPERATIONS::equals, "the Operations or Throughput suite");
             case TIME_TO_LEADER -> failovers(cell);
             case TIME_TO_FIRST_WRITE -> failovers(cell).or(this::idle);
             case WRITE_FACTOR -> run.compose(cell) || run.backendDescription().existingCluster()

@@ -42,7 +42,8 @@ final class Criteria {
         goals = Goals.of(run.objectives());
         plan = new Applicability(run);
         scenario = ScenarioFigures.onlySchedules(analysis);
-        tuning = !scenario && analysis.cells().stream().allMatch(result -> result.cell().own());
+        tuning = !scenario && !plan.onlyMeasuresApplication()
+                && analysis.cells().stream().allMatch(result -> result.cell().own());
     }
 
     Evaluation evaluate(Choice choice, Confidence confidence) {
@@ -62,6 +63,7 @@ final class Criteria {
                 results.add(applied(service(objective, confidence, cell, chosen), cell));
             } else if (objective.role() == Role.TUNING_OBJECTIVE && chosen) {
                 results.add(applied(tuning(measured, objective, choice)
+                        .or(() -> ApplicationObjectives.judge(analysis.run(), cell, objective))
                         .orElse(CriterionResult.of(objective, Outcome.NOT_MEASURED))
                         .with(new Limit(run.objectives().get(objective.key()), true, true)), cell));
             } else if (objective.role() == Role.TUNING_OBJECTIVE && tuning) {
@@ -104,8 +106,9 @@ final class Criteria {
     /** {@code -Dobjective.enforce} and {@code --until-confident} refer to these objectives in every kind of run. */
     private boolean isServiceDefault(Criterion objective, Cell cell) {
         boolean wanted = !tuning || goals.enforced() || plan.isOn("until-confident").orElse(false);
-        return wanted && !plan.isAddedControl(cell) && (objective != Criterion.REVOCATION || !tuning && !scenario
-                || plan.plans(cell, TrialKind.WITHDRAWAL));
+        return wanted && !plan.isAddedControl(cell) && !plan.onlyMeasuresApplication()
+                && (objective != Criterion.REVOCATION || !tuning && !scenario
+                        || plan.plans(cell, TrialKind.WITHDRAWAL));
     }
 
     private CriterionResult safety(Evaluation measured) {

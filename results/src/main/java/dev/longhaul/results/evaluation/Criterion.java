@@ -27,7 +27,9 @@ public enum Criterion {
     SPURIOUS_ELECTIONS("spuriousPerDay", Role.TUNING_OBJECTIVE, Metric.SPURIOUS_PER_DAY),
     TIME_TO_FIRST_WRITE("timeToFirstWrite", Role.TUNING_OBJECTIVE, Metric.TIME_TO_FIRST_WRITE),
     WRITE_FACTOR("writeFactor", Role.TUNING_OBJECTIVE, Metric.WRITE_FACTOR),
-    TIME_TO_LEADER("timeToLeader", Role.TUNING_OBJECTIVE, Metric.TIME_TO_LEADER);
+    TIME_TO_LEADER("timeToLeader", Role.TUNING_OBJECTIVE, Metric.TIME_TO_LEADER),
+    THROUGHPUT("throughput", Role.TUNING_OBJECTIVE, Metric.THROUGHPUT),
+    LATENCY("latency", Role.TUNING_OBJECTIVE, Metric.OPERATION_LATENCY);
 
     /** What a miss means. */
     public enum Role {

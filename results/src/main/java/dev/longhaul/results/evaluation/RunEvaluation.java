@@ -95,7 +95,9 @@ public final class RunEvaluation {
         }
         boolean open = results.stream()
                 .anyMatch(one -> one.leavesRunOpen() || one.criterion() == Criterion.SCHEDULES && !one.met());
-        return open || safety == CheckResult.Answer.UNKNOWN ? 2 : 0;
+        return open || ApplicationObjectives.lacksTrials(analysis.run()) || safety == CheckResult.Answer.UNKNOWN
+                ? 2
+                : 0;
     }
 
     private Stream<Evaluation> evaluations() {

@@ -21,7 +21,8 @@ public record Figure(String key, String label, String definition, Statistic stat
         NANOSECONDS,
         COUNT,
         /** From 0 to 1. */
-        SHARE
+        SHARE,
+        PER_SECOND
     }
 
     /** How the observations of a {@link FigureValue} become one number. */
@@ -33,7 +34,9 @@ public record Figure(String key, String label, String definition, Statistic stat
         /** How many in the time that was observed. */
         EVENTS(Unit.COUNT),
         /** Which share of the items that were checked. */
-        PROPORTION(Unit.SHARE);
+        PROPORTION(Unit.SHARE),
+        /** The highest rate that was sustained. */
+        RATE(Unit.PER_SECOND);
 
         private final Unit unit;
 
@@ -71,7 +74,7 @@ public record Figure(String key, String label, String definition, Statistic stat
         }
         return switch (statistic) {
             case MEDIAN -> Estimate.of(value.times().median());
-            case MAXIMUM -> plain(value.times().longest(), value, value.total());
+            case MAXIMUM, RATE -> plain(value.times().longest(), value, value.total());
             case TOTAL -> plain(value.count(), value, value.total());
             case EVENTS -> plain(value.count(), value, value.count());
             case PROPORTION -> plain((double) value.count() / value.total(), value, value.total());

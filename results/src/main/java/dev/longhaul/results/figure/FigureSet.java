@@ -64,6 +64,7 @@ public final class FigureSet {
     private final Map<String, FigureValue> values = new HashMap<>();
     private final List<RecoveryTimes> recoveries;
     private final List<TransferTimes> transfers;
+    private final ApplicationFigures application;
     private Function<TrialRecord, ServiceLog> logs;
     private List<ProbedTrial> probed;
 
@@ -95,6 +96,8 @@ public final class FigureSet {
         recoveries = analysis.filter(any -> result.project().isEmpty())
                 .map(run -> RecoveryTimes.of(run, result.cell())).orElse(List.of());
         transfers = analysis.map(run -> TransferTimes.of(run.run(), result.cell())).orElse(List.of());
+        application = analysis.map(run -> ApplicationFigures.of(run.run(), result.cell()))
+                .orElse(ApplicationFigures.NONE);
     }
 
     public static FigureSet of(Analysis analysis, Choice choice) {
@@ -279,6 +282,10 @@ public final class FigureSet {
     /** Returns the recovery times that stand for the configuration: see {@link RecoveryTimes#headline}. */
     public Optional<RecoveryTimes> recovery(RecoveryTimes.Stage stage) {
         return RecoveryTimes.headline(recoveries, stage);
+    }
+
+    public ApplicationFigures application() {
+        return application;
     }
 
     /** Returns the catch-ups, node replacements and restores. */

@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
 /**
  * What one configuration showed for one {@link Figure}.
  *
- * @param times the observations of a time, with their censoring and clusters
+ * @param times the observations of a time or a rate, with their censoring and clusters
  * @param count the items or events that were found
  * @param total the trials or items that were checked; for events, the nanoseconds observed
  * @param note narrows the scope, as "worst target: db" does; without a value, why the figure does not apply

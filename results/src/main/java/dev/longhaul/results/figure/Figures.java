@@ -73,6 +73,31 @@ public final class Figures {
     public static final Figure PARTIAL_OUTAGE = detail(new Figure("partial-outage", "Partial outage",
             "longest time for which some probes kept failing while others succeeded; it counts as downtime",
             Statistic.MAXIMUM, Scope.ALL, FigureSet::partialOutage));
+    public static final Figure THROUGHPUT = headline(new Figure("throughput", "Throughput",
+            "highest rate of the application's mix within the latency and error limits", Statistic.RATE, Scope.ALL,
+            set -> set.application().throughput()));
+    public static final Figure OPERATION_LATENCY = headline(new Figure("operation-latency", "Operation p99",
+            "p99 latency of the slowest operation from the slowest region, under a light load", Statistic.MAXIMUM,
+            Scope.ALL, set -> set.application().slowestP99()));
+    public static final Figure FAILED_DESPITE_RETRIES = detail(
+            new Figure("failed-despite-retries", "Failed despite retries",
+                    "the application's requests that failed with all their retries", Statistic.TOTAL,
+                    Scope.ALL, set -> set.application().impacts().failed()));
+    public static final Figure EXPIRED_LEASES = detail(new Figure("expired-leases", "Expired leases",
+            "leases and tokens that expired although the application renewed them", Statistic.TOTAL,
+            Scope.ALL, set -> set.application().impacts().expired()));
+    public static final Figure WATCH_SILENCE = detail(new Figure("watch-silence", "Watch silence",
+            "longest time between two events of a watch", Statistic.MAXIMUM,
+            Scope.ALL, set -> set.application().impacts().watchSilence()));
+    public static final Figure BACKLOG = detail(new Figure("backlog", "Backlog cleared after",
+            "longest time for which the application's requests kept failing or waiting", Statistic.MAXIMUM,
+            Scope.ALL, set -> set.application().impacts().backlog()));
+    public static final Figure RETRY_BUDGET = detail(new Figure("retry-budget", "Retry budget",
+            "longest time for which an operation had to be retried", Statistic.MAXIMUM,
+            Scope.ALL, set -> set.application().impacts().retryBudget()));
+    public static final Figure MINIMUM_TTL = detail(new Figure("minimum-ttl", "Minimum TTL",
+            "TTL with which every lease would have survived every fault", Statistic.MAXIMUM,
+            Scope.ALL, set -> set.application().impacts().minimumTtl()));
 
     private Figures() {
     }

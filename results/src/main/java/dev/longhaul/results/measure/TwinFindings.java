@@ -1,12 +1,11 @@
 package dev.longhaul.results.measure;
 
-import java.util.Comparator;
-import java.util.List;
-
 import dev.longhaul.results.measure.Verdict.Finding;
 import dev.longhaul.results.measure.Verdict.Metric;
 import dev.longhaul.results.measure.Verdict.Status;
 import dev.longhaul.results.record.TrialKind;
+import java.util.Comparator;
+import java.util.List;
 
 /** What a twin says where the real trials cannot; its findings are about {@link Finding#SIMULATED}. */
 final class TwinFindings {
@@ -30,7 +29,7 @@ final class TwinFindings {
                     Finding.SIMULATED);
             case TIME_TO_FIRST_WRITE -> firstWrite(real);
             case VIOLATIONS, LEADERLESS_SHARE, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, WRITE_FACTOR, QUIET_TIME,
-                    SINGLE_POINTS ->
+                    SINGLE_POINTS, THROUGHPUT, OPERATION_LATENCY ->
                 real;
         };
         return Double.isNaN(simulated.value()) ? real : simulated;

@@ -66,7 +66,11 @@ public record Verdict(Kind kind, Finding deciding, List<Finding> findings) {
         /** Fault-free time observed, ns. */
         QUIET_TIME,
         /** Services and regions of a Compose project whose failure stopped writes until the heal. A count; limit 0. */
-        SINGLE_POINTS
+        SINGLE_POINTS,
+        /** Requests per second of the application's mix. The limit is a minimum. */
+        THROUGHPUT,
+        /** The p99 of the slowest operation from the slowest region, in nanoseconds. */
+        OPERATION_LATENCY
     }
 
     /**

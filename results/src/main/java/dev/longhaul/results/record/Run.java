@@ -19,7 +19,7 @@ import org.apiguardian.api.API;
 public record Run(Path directory, RunHeader header, List<TrialRecord> trials, List<RunEvent> events,
         List<FaultRecord> faults, List<DelayChange> links, List<Operation> operations, List<Integer> operationLines,
         List<TwinRecord> twins, List<Access> accesses, List<ManualStep> steps, List<LateStretch> late,
-        List<String> remarks, List<Probe> probes) {
+        List<String> remarks, List<Probe> probes, List<Measurement> measurements) {
     private static final Path NOWHERE = Path.of("");
 
     public Run {
@@ -35,6 +35,7 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
         late = List.copyOf(late);
         remarks = List.copyOf(remarks);
         probes = List.copyOf(probes);
+        measurements = List.copyOf(measurements);
     }
 
     /** A run without probes. */
@@ -43,7 +44,7 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
             List<TwinRecord> twins, List<Access> accesses, List<ManualStep> steps, List<LateStretch> late,
             List<String> remarks) {
         this(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses, steps, late,
-                remarks, List.of());
+                remarks, List.of(), List.of());
     }
 
     /** A run with nothing in it; each {@code with...} is the same run with something else in one place. */
@@ -61,27 +62,27 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
 
     public Run withHeader(RunHeader other) {
         return new Run(directory, other, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes);
+                steps, late, remarks, probes, measurements);
     }
 
     public Run withTrials(List<TrialRecord> others) {
         return new Run(directory, header, others, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes);
+                steps, late, remarks, probes, measurements);
     }
 
     public Run withEvents(List<RunEvent> others) {
         return new Run(directory, header, trials, others, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes);
+                steps, late, remarks, probes, measurements);
     }
 
     public Run withFaults(List<FaultRecord> others) {
         return new Run(directory, header, trials, events, others, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes);
+                steps, late, remarks, probes, measurements);
     }
 
     public Run withLinks(List<DelayChange> others) {
         return new Run(directory, header, trials, events, faults, others, operations, operationLines, twins, accesses,
-                steps, late, remarks, probes);
+                steps, late, remarks, probes, measurements);
     }
 
     /** These operations, which come from no file. */
@@ -92,38 +93,44 @@ public record Run(Path directory, RunHeader header, List<TrialRecord> trials, Li
     /** These operations, with the {@link #operationLines} of each. */
     public Run withOperations(List<Operation> others, List<Integer> lines) {
         return new Run(directory, header, trials, events, faults, links, others, lines, twins, accesses, steps, late,
-                remarks, probes);
+                remarks, probes, measurements);
     }
 
     public Run withTwins(List<TwinRecord> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, others, accesses,
-                steps, late, remarks, probes);
+                steps, late, remarks, probes, measurements);
     }
 
     public Run withAccesses(List<Access> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, others,
-                steps, late, remarks, probes);
+                steps, late, remarks, probes, measurements);
     }
 
     public Run withSteps(List<ManualStep> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                others, late, remarks, probes);
+                others, late, remarks, probes, measurements);
     }
 
     public Run withLate(List<LateStretch> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, others, remarks, probes);
+                steps, others, remarks, probes, measurements);
     }
 
     public Run withRemarks(List<String> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, others, probes);
+                steps, late, others, probes, measurements);
     }
 
     @API(status = API.Status.INTERNAL)
     public Run withProbes(List<Probe> others) {
         return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
-                steps, late, remarks, others);
+                steps, late, remarks, others, measurements);
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public Run withMeasurements(List<Measurement> others) {
+        return new Run(directory, header, trials, events, faults, links, operations, operationLines, twins, accesses,
+                steps, late, remarks, probes, others);
     }
 
     /** Where in {@code history.ndjson} the operation of this index stands; its number where it comes from no file. */

@@ -67,7 +67,8 @@ final class RunFormat {
         ACCESSES("accesses.ndjson",
                 Access.class),
         STEPS("steps.ndjson", ManualStep.class),
-        PROBES("probes.ndjson", Probe.class);
+        PROBES("probes.ndjson", Probe.class),
+        MEASUREMENTS("measurements.ndjson", Measurement.class);
 
         final String file;
         final Class<? extends RunLine> type;

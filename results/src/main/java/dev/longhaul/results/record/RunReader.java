@@ -66,6 +66,7 @@ public final class RunReader {
                 .withAccesses(ends.readNewer(Lines.ACCESSES, Access.class))
                 .withSteps(ends.readNewer(Lines.STEPS, ManualStep.class))
                 .withProbes(ends.readNewer(Lines.PROBES, Probe.class))
+                .withMeasurements(ends.readNewer(Lines.MEASUREMENTS, Measurement.class))
                 .withRemarks(ends.remarks());
     }
 

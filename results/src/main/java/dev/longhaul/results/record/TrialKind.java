@@ -43,7 +43,11 @@ public enum TrialKind {
     /** A follower is lost with its data, and an empty node takes its place. */
     REPLACE("node replacement"),
     /** All nodes are lost with their data, and a backup is restored into an empty cluster. */
-    RESTORE("restore");
+    RESTORE("restore"),
+    /** Each named operation runs alone at a low rate. */
+    OPERATIONS("operation latency"),
+    /** The load rises in steps until the cluster cannot sustain it. */
+    THROUGHPUT("throughput");
 
     private final String label;
 
@@ -64,6 +68,11 @@ public enum TrialKind {
     /** Returns whether such a trial transfers a fill, and has a {@link TransferRecord}. */
     public boolean movesData() {
         return this == CATCH_UP || this == REPLACE || this == RESTORE;
+    }
+
+    /** Returns whether such a trial measures an application's operations, without a fault. */
+    public boolean measuresApplication() {
+        return this == OPERATIONS || this == THROUGHPUT;
     }
 
     /** Whether it takes the leader away for certain, so that there is a time to the next one. */

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.cluster.real;
 
+import dev.longhaul.chaos.application.ClientHost;
 import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
@@ -12,6 +13,7 @@ import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.Withdrawable;
 import dev.longhaul.chaos.cluster.Withdrawals;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.workload.CpuTicks;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.LoadSite;
 import dev.longhaul.chaos.workload.LoadSite.ClientSite;
@@ -21,6 +23,7 @@ import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunEvent.Stall;
 import io.netty.channel.EventLoop;
@@ -28,12 +31,14 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What clusters in real time have in common: a clock that is waited for, what is known of the nodes, and clients that reach them by addresses. */
 public abstract class RealTimeCluster implements Cluster {
@@ -44,6 +49,8 @@ public abstract class RealTimeCluster implements Cluster {
     private final Journal journal;
     private final HarnessWatch watch;
     private final List<Load> loads = new ArrayList<>();
+    private final List<Measurement> measured = new ArrayList<>();
+    private EventLoop applicationThread;
     private EventLoop probeThread;
     private Probes probes;
     private boolean settled;
@@ -171,16 +178,37 @@ public abstract class RealTimeCluster implements Cluster {
     public synchronized Optional<Probes> probes() {
         if (probes == null && !closed) {
             probeThread = OpenLoopLoad.thread(id + "-probes").next();
-            probes = new Probes(this::site, () -> reached(new Wires(probeThread, backend::now, addresses(),
-                    clients().stream().map(ClientSite::region).toList())), this::onProbeThread, backend.mark(),
+            probes = new Probes(this::site, () -> transports(probeThread), task -> runOn(probeThread, task),
+                    backend.mark(),
                     journal::publish);
         }
         return Optional.ofNullable(probes);
     }
 
-    private void onProbeThread(Runnable task) {
+    @Override
+    public Optional<ClientHost> clientHost(List<String> operations, long rateCap) {
+        return ClusterFailure.whileDoing("setting up the application", () -> {
+            deployment().prepare(operations, rateCap);
+            return applicationThread().map(thread -> new ClientHost(site(), transports(thread),
+                    task -> runOn(thread, task), backend.mark(), CpuTicks::read, journal::publish, measured));
+        });
+    }
+
+    private synchronized Optional<EventLoop> applicationThread() {
+        if (applicationThread == null && !closed) {
+            applicationThread = OpenLoopLoad.thread(id + "-application").next();
+        }
+        return Optional.ofNullable(applicationThread);
+    }
+
+    private Transport.Maker transports(EventLoop thread) {
+        return reached(
+                new Wires(thread, backend::now, addresses(), clients().stream().map(ClientSite::region).toList()));
+    }
+
+    private void runOn(EventLoop thread, Runnable task) {
         try {
-            probeThread.execute(task);
+            thread.execute(task);
         } catch (RejectedExecutionException stopped) {
             journal.fail(new ClusterFailure("the cluster was closed", stopped));
         }
@@ -232,8 +260,9 @@ public abstract class RealTimeCluster implements Cluster {
         loads.forEach(Load::close);
         if (probes != null) {
             probes.close();
-            probeThread.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
         }
+        Stream.of(probeThread, applicationThread).filter(Objects::nonNull).forEach(
+                thread -> thread.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS));
         try {
             closeNodes();
         } finally {

@@ -6,6 +6,7 @@ import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Document;
@@ -90,6 +91,7 @@ public final class DecisionPage {
         LeaderRegions.write(downtime, facts, products, references);
         recovery(page.section("recovery", "Recovery"));
         new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
+        new ApplicationSection(facts).addTo(page);
         page.section("safety", "Safety").grid(figures("safety")).details("", DEFINITIONS)
                 .text("Revocation delay is how long any region still "
                         + "accepted a revoked token or served the old value of a rotated secret. A local read is "

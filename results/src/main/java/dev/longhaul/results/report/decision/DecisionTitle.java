@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ServiceText;
@@ -38,6 +39,10 @@ public final class DecisionTitle {
             List<Assessment> all = facts.evaluation().assessments();
             List<Assessment> passing = all.stream().filter(Assessment::passes).toList();
             return passing.isEmpty() ? title.none(all) : title.names(passing) + met(passing) + " in this scenario";
+        }
+        Optional<String> application = new ApplicationText(facts).title();
+        if (application.isPresent()) {
+            return application.get();
         }
         Optional<ServiceFaults> sole = facts.soleProject().flatMap(CellResult::project);
         if (sole.isPresent() && facts.analysis.safety().violations().isEmpty()) {

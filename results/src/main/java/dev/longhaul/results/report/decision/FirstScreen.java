@@ -14,6 +14,7 @@ import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.ObjectiveText;
@@ -59,6 +60,9 @@ final class FirstScreen {
     /** @param more the number of products that only the sections show */
     void write(Section top, int more, List<Documented> documented) {
         RunNotes.addWarnings(top, facts);
+        if (new ApplicationSection(facts).summarize(top)) {
+            return;
+        }
         ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), RecordPage.ID);
         top.warning(confidence());
         if (ScenarioFigures.onlySchedules(facts.analysis)) {

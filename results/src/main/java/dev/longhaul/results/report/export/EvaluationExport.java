@@ -37,7 +37,7 @@ final class EvaluationExport {
             row.add(!value.measured() || estimate.beyond() ? "" : switch (figure.unit()) {
                 case NANOSECONDS -> SummaryCsv.milliseconds(estimate.value());
                 case COUNT -> Long.toString(value.count());
-                case SHARE -> SummaryCsv.number(estimate.value());
+                case SHARE, PER_SECOND -> SummaryCsv.number(estimate.value());
             });
             row.add(figure.statistic() == Figure.Statistic.EVENTS
                     ? SummaryCsv.number(value.total() / 1e9)

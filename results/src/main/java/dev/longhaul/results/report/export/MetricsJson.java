@@ -115,6 +115,7 @@ public final class MetricsJson {
         cell.project().ifPresent(project -> MetricsProject.add(node, project));
         RecoveryExport.addTo(node, facts, cell.cell());
         DataSizeExport.addTo(node, facts, cell.cell());
+        ApplicationExport.addTo(node, facts.figures(cell.cell()).application());
         if (facts.products()) {
             facts.evaluation().assessments().stream().filter(one -> one.cell().equals(cell.cell()))
                     .forEach(one -> MetricsDecision.add(node, one.choice()));

@@ -44,13 +44,14 @@ public final class FigureText {
                     : (estimate.beyond() ? "over " : "") + Numbers.duration(estimate.value());
             case COUNT -> Numbers.count(value.count());
             case SHARE -> Numbers.percent(estimate.value());
+            case PER_SECOND -> (estimate.beyond() ? "over " : "") + Numbers.count((long) estimate.value()) + "/s";
         };
     }
 
     /** Returns what a value rests on: "n = 9", "of 1,200" or "in 4 d, simulated". */
     public static String basis(Figure figure, FigureValue value) {
         return switch (figure.statistic()) {
-            case MEDIAN -> "n = " + Numbers.count(value.total());
+            case MEDIAN, RATE -> "n = " + Numbers.count(value.total());
             case MAXIMUM -> value.times().longest() == 0 ? "" : "longest";
             case TOTAL, PROPORTION -> "of " + Numbers.count(value.total());
             case EVENTS -> "in " + Numbers.duration(value.total());
@@ -84,7 +85,7 @@ public final class FigureText {
             case MEDIAN -> " n=" + value.total();
             case TOTAL -> "/" + Numbers.count(value.total());
             case EVENTS -> " in " + Numbers.duration(value.total());
-            case MAXIMUM, PROPORTION -> "";
+            case MAXIMUM, PROPORTION, RATE -> "";
         } + (value.simulated() ? "*" : "");
     }
 

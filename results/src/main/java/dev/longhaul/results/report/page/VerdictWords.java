@@ -46,6 +46,8 @@ public final class VerdictWords {
             case WRITE_FACTOR -> "write latency relative to its network and disk minimum";
             case QUIET_TIME -> "steady state observed";
             case SINGLE_POINTS -> "single points of failure";
+            case THROUGHPUT -> "throughput";
+            case OPERATION_LATENCY -> "p99 latency";
         };
     }
 
@@ -53,7 +55,8 @@ public final class VerdictWords {
         return switch (metric) {
             case VIOLATIONS, SINGLE_POINTS -> Numbers.count(Math.round(value));
             case LEADERLESS_SHARE, LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN -> Numbers.percent(value);
-            case TIME_TO_LEADER, TIME_TO_FIRST_WRITE, QUIET_TIME -> Numbers.duration(value);
+            case TIME_TO_LEADER, TIME_TO_FIRST_WRITE, QUIET_TIME, OPERATION_LATENCY -> Numbers.duration(value);
+            case THROUGHPUT -> Numbers.count(Math.round(value)) + "/s";
             case SPURIOUS_PER_DAY -> Numbers.significant(value) + " per day";
             case WRITE_FACTOR -> Numbers.times(value);
         };
@@ -64,7 +67,8 @@ public final class VerdictWords {
         return switch (metric) {
             case VIOLATIONS -> "no safety violation";
             case SINGLE_POINTS -> "no single point of failure";
-            case LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, QUIET_TIME -> metric(metric) + " ≥ " + value(metric, limit);
+            case LEADER_FOUND, WRITES_GO_ON, SERVED_AGAIN, QUIET_TIME, THROUGHPUT ->
+                metric(metric) + " ≥ " + value(metric, limit);
             case SPURIOUS_PER_DAY -> "fewer than " + Numbers.significant(limit)
                     + (limit == 1 ? " spurious election per day" : " spurious elections per day");
             case WRITE_FACTOR ->

@@ -4,6 +4,7 @@ import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.decision.DecisionTitle;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
@@ -60,7 +61,7 @@ public final class Headline {
         if (facts.products()) {
             return DecisionTitle.of(facts);
         }
-        return RecoveryText.title(facts).or(() -> DataSizeText.title(facts))
+        return RecoveryText.title(facts).or(new ApplicationText(facts)::title).or(() -> DataSizeText.title(facts))
                 .orElseGet(() -> DataSizeText.append(SlowRecovery.append(settings(facts), facts,
                         facts.analysis.cells().stream().map(CellResult::cell).filter(facts::isRecommended)), facts));
     }

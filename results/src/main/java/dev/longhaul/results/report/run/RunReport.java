@@ -5,6 +5,8 @@ import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FailedTest;
 import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.application.ApplicationSection;
+import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
@@ -67,12 +69,16 @@ public final class RunReport {
                 "Longhaul " + (scenario ? "scenario" : "latency-impact") + " report · " + subject(scenario)
                         + RunNotes.context(facts),
                 Headline.of(facts));
-        boolean advice = !scenario && facts.analysis.safety().violations().isEmpty()
+        boolean advice = !scenario && !new ApplicationText(facts).isWholeRun()
+                && facts.analysis.safety().violations().isEmpty()
                 && HarnessNotes.title(facts.header()).isEmpty();
         page.top().text(advice ? Headline.reason(facts) : "");
         RunNotes.addWarnings(page.top(), facts);
         SafetySummary.addViolations(page.top(), facts);
         new DataSizeSection(facts).addAlerts(page.top(), false);
+        if (new ApplicationSection(facts).summarize(page.top())) {
+            return page;
+        }
         if (scenario) {
             new ScenarioSummary(facts).addTo(page.top());
         } else {

@@ -1,5 +1,6 @@
 package dev.longhaul.results.report.section;
 
+import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ProbeText;
@@ -27,6 +28,7 @@ public final class ReportSections {
         }
         new RecoverySection(facts).write(page.section("recovery", "Recovery"));
         new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
+        new ApplicationSection(facts).addTo(page);
         new LatencySection(run).write(page.section("latency", "Write latency"));
         new ElectionsSection(run).write(page.section("elections", "Elections"));
         new SplitBrainSection(run).write(page.section("split-brain", "Split-brain"));

@@ -1,0 +1,70 @@
+package dev.longhaul.chaos.application;
+
+import dev.longhaul.text.Nearest;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * What applications ask of a system: its named operations, their mix, and how a client library sends them.
+ *
+ * @param operations by name, each after those whose values it uses
+ * @param mix the weight of each operation
+ * @param renewal the operation that renews a lease; the last of its sources grants one
+ * @param watch the operation that streams the changes of a key
+ */
+@API(status = API.Status.INTERNAL)
+public record Application(Map<String, Declared> operations, Map<String, Double> mix, ClientPolicy policy,
+        Optional<String> renewal, Optional<String> watch) {
+
+    /** Every system has these two operations. Unless it declares them, they are its plain get and put. */
+    public static final String READ = "read";
+    public static final String WRITE = "write";
+    public static final Application PLAIN = new Application(Map.of(), Map.of(READ, 4.0, WRITE, 1.0),
+            ClientPolicy.DEFAULT, Optional.empty(), Optional.empty());
+    /** The plain get, even if the system declares a read. No declared operation can have this name. */
+    static final String GET = "plain get";
+
+    /**
+     * A declared operation.
+     *
+     * @param place its file and line, for errors
+     * @param keeps the variables that it takes from its response
+     * @param sources the operations whose variables it uses, in the order of their declaration
+     */
+    public record Declared(String place, List<String> keeps, List<String> sources) {}
+
+    /** Returns the error for a name that is not among the valid ones. */
+    public static String unknown(String name, List<String> valid) {
+        return "unknown operation '" + name + "'" + Nearest.hint(name, valid) + " (valid operations: "
+                + String.join(", ", valid) + ")";
+    }
+
+    public List<String> names() {
+        return Stream.concat(Stream.of(READ, WRITE).filter(this::isPlain), operations.keySet().stream()).toList();
+    }
+
+    public boolean isWatch(String operation) {
+        return watch.filter(operation::equals).isPresent();
+    }
+
+    /** Returns some operations and all that they depend on, sources first. */
+    public List<String> withSources(Collection<String> wanted) {
+        Set<String> needed = new HashSet<>(wanted);
+        wanted.forEach(name -> needed.addAll(withSources(declared(name).sources())));
+        return names().stream().filter(needed::contains).toList();
+    }
+
+    boolean isPlain(String operation) {
+        return !operations.containsKey(operation);
+    }
+
+    Declared declared(String operation) {
+        return isPlain(operation) ? new Declared(operation, List.of(), List.of()) : operations.get(operation);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.longhaul.chaos.application;
+
+import dev.longhaul.results.record.Measurement;
+import dev.longhaul.results.record.Measurement.Requests;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** An application's clients in all regions during one trial. Each method passes its work to the clients' thread. */
+@API(status = API.Status.INTERNAL)
+public final class Session implements AutoCloseable {
+
+    /** For the requests that prepare a measurement. */
+    static final ClientPolicy PATIENT = ClientPolicy.of(TimeUnit.MINUTES.toNanos(1), 15);
+    private static final int MAX_POOL = 32;
+    private static final long CAP_BURST = 200_000_000;
+
+    private final ClientHost host;
+    private final Application application;
+    private final List<RegionClient> clients = new ArrayList<>();
+    private final long capInterval;
+    private long nextPermit;
+
+    /** An operation does not work on a healthy cluster, which is no finding about the product. */
+    public static final class Unusable extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        public Unusable(String message) {
+            super(message);
+        }
+    }
+
+    /** @param cap the most attempts per second of all regions together */
+    public Session(ClientHost host, Application application, long cap) {
+        this.host = host;
+        this.application = application;
+        capInterval = TimeUnit.SECONDS.toNanos(1) / cap;
+        for (int number = 0; number < host.site().clients().size(); number++) {
+            Variables variables = new Variables(application, host.keyPrefix() + "app" + number + "-",
+                    (int) Math.min(MAX_POOL, cap));
+            clients.add(new RegionClient(host, number, application, variables, this::takePermit));
+        }
+        host.thread().execute(() -> clients.forEach(RegionClient::start));
+    }
+
+    private boolean takePermit() {
+        long now = host.site().now().getAsLong();
+        if (nextPermit > now + CAP_BURST) {
+            return false;
+        }
+        nextPermit = Math.max(nextPermit, now) + capInterval;
+        return true;
+    }
+
+    /** Runs a task on the clients' thread. */
+    public <T> CompletableFuture<T> call(Supplier<T> task) {
+        return CompletableFuture.supplyAsync(task, host.thread());
+    }
+
+    /** Starts a longer task on the clients' thread. */
+    public <T> CompletableFuture<T> begin(Supplier<CompletableFuture<T>> task) {
+        return call(task).thenCompose(Function.identity());
+    }
+
+    /** Shows that an operation works from every region, and collects the values that others need from it. */
+    public CompletableFuture<Void> prime(String operation) {
+        return begin(() -> all(clients.stream().map(client -> {
+            boolean readsKeys = operation.equals(Application.READ) && application.isPlain(operation);
+            boolean pooled = readsKeys || !application.declared(operation).keeps().isEmpty();
+            return required(client.request(operation, PATIENT)).thenCompose(works -> all(IntStream
+                    .range(0, pooled ? client.variables().poolSize() : 0)
+                    .mapToObj(index -> readsKeys
+                            ? client.request(Application.WRITE, PATIENT)
+                                    .with(Map.of(Variables.KEY, client.variables().readKey(index)))
+                            : client.request(operation, PATIENT))
+                    .map(request -> required(request).thenAccept(client.variables()::share))));
+        })));
+    }
+
+    /** Returns whether the cluster serves these operations again after an overload. */
+    public CompletableFuture<Boolean> recover(Collection<String> operations) {
+        return begin(() -> all(operations.stream()
+                .flatMap(name -> clients.stream().map(client -> required(client.request(name, PATIENT))))))
+                .handle((any, failure) -> failure == null);
+    }
+
+    public CompletableFuture<LoadWindow> load(LoadWindow.Plan plan) {
+        return begin(() -> new LoadWindow(host, clients, plan).done());
+    }
+
+    /** Returns each region's delay from a write to its event. */
+    public CompletableFuture<List<Requests>> watch(long interval, long length) {
+        return begin(() -> {
+            List<Watcher> watchers = clients.stream()
+                    .map(client -> new Watcher(client, client.variables().nextValue(), interval)).toList();
+            CompletableFuture<List<Requests>> delays = new CompletableFuture<>();
+            clients.get(0).schedule(length, () -> delays.complete(watchers.stream().map(Watcher::stop).toList()));
+            return delays;
+        });
+    }
+
+    public CompletableFuture<Measurement.Expiry> expiry(long ttl) {
+        // Each lease takes three requests.
+        return begin(() -> new ExpiryCheck(host.site(), clients.get(0), ttl).run(4 * capInterval));
+    }
+
+    public CompletableFuture<FaultLoad> faultLoad(FaultLoad.Plan plan) {
+        return begin(() -> new FaultLoad(host, clients, plan).start());
+    }
+
+    /** Starts a request whose failure fails the future with {@link Unusable}. */
+    static CompletableFuture<Request> required(Request request) {
+        CompletableFuture<Request> result = new CompletableFuture<>();
+        request.start(ended -> {
+            if (ended.succeeded()) {
+                result.complete(ended);
+            } else {
+                result.completeExceptionally(new Unusable(ended.client.application().declared(ended.operation).place()
+                        + ": the operation failed before the measurement"
+                        + (ended.answer().body().isEmpty() ? "" : " with " + ended.answer().body())));
+            }
+        });
+        return result;
+    }
+
+    static CompletableFuture<Void> all(Stream<? extends CompletableFuture<?>> tasks) {
+        return CompletableFuture.allOf(tasks.toArray(CompletableFuture<?>[]::new));
+    }
+
+    @Override
+    public void close() {
+        host.thread().execute(() -> clients.forEach(RegionClient::close));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.longhaul.chaos.application;
+
+import dev.longhaul.chaos.workload.Transport.Call;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Supplies the variables of one region's requests: keys, values, and what earlier operations have returned. */
+final class Variables {
+
+    static final String KEY = "key";
+    static final String VALUE = "value";
+    static final String TTL = "ttl";
+    /** In seconds. Leases that expired during a trial would add a load of their own. */
+    private static final String LONG_TTL = "3600";
+    /** Few concurrent writes share a key, and an existing cluster is left with little data. */
+    private static final int WRITTEN_KEYS = 1000;
+
+    private final Application application;
+    private final String prefix;
+    private final int poolSize;
+    private final Map<String, Deque<Map<String, String>>> pools = new HashMap<>();
+    private long requests;
+    private long writes;
+    private long values;
+
+    /** @param poolSize how many results of each operation are in use, and how many keys are read */
+    Variables(Application application, String prefix, int poolSize) {
+        this.application = application;
+        this.prefix = prefix;
+        this.poolSize = poolSize;
+    }
+
+    int poolSize() {
+        return poolSize;
+    }
+
+    Map<String, String> next(String operation) {
+        Map<String, String> next = new HashMap<>();
+        // A result has its own inputs too. Later sources win, so that a chain of operations stays consistent.
+        for (String source : application.declared(operation).sources()) {
+            Deque<Map<String, String>> pool = pools.get(source);
+            pool.addLast(pool.removeFirst());
+            next.putAll(pool.getLast());
+        }
+        next.put(KEY, operation.equals(Application.READ)
+                ? readKey(requests++)
+                : prefix + "w" + writes++ % WRITTEN_KEYS);
+        next.put(VALUE, nextValue());
+        next.put(TTL, LONG_TTL);
+        return next;
+    }
+
+    String readKey(long number) {
+        return prefix + "r" + number % poolSize;
+    }
+
+    String nextValue() {
+        return prefix + values++;
+    }
+
+    /** Adds what a successful request has returned to its variables. */
+    void keep(Request request, String body) {
+        List<String> names = application.declared(request.operation).keeps();
+        if (!names.isEmpty()) {
+            String[] kept = body.split(Call.Named.SEPARATOR, names.size());
+            IntStream.range(0, kept.length).forEach(index -> request.values.put(names.get(index), kept[index]));
+        }
+    }
+
+    /** Lets later requests use the result of a successful one. */
+    void share(Request request) {
+        if (request.answer().done() && !application.declared(request.operation).keeps().isEmpty()) {
+            Deque<Map<String, String>> pool = pools.computeIfAbsent(request.operation, any -> new ArrayDeque<>());
+            pool.addLast(request.values);
+            if (pool.size() > poolSize) {
+                pool.removeFirst();
+            }
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.application.Application;
+import dev.longhaul.chaos.application.CapacitySearch;
+import dev.longhaul.chaos.application.ClientHost;
+import dev.longhaul.chaos.application.LoadWindow;
+import dev.longhaul.chaos.application.Session;
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.regions.LinkId;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.Measurement;
+import dev.longhaul.results.record.Measurement.LoadStep;
+import dev.longhaul.results.record.Measurement.Requests;
+import dev.longhaul.results.record.RunEvent;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+
+/** Drives an application's clients from a trial's thread. The methods may throw {@link Session.Unusable}. */
+final class ApplicationRun implements AutoCloseable {
+
+    /** The requests per second of each region while latency is measured. */
+    static final double LIGHT_RATE = 10;
+    /** A p99 needs this many requests. */
+    static final int MIN_REQUESTS = 100;
+    private static final long MAX_STRETCHED_STEP = 15 * Trials.SECOND;
+    /** Under a light load, only a timeout ends the measurement early. */
+    private static final LoadWindow.Limits NO_LIMITS = new LoadWindow.Limits(10 * Trials.SECOND, 1);
+    private static final long POLL = 20_000_000;
+    /** Longer than any task. It keeps a bug from hanging the run. */
+    private static final long MAX_WAIT = 1800 * Trials.SECOND;
+
+    final Application application;
+    final ClientHost host;
+    final Session session;
+    private final Cluster cluster;
+    private final SettingValues settings;
+
+    /** Sets the operations up, and sends each of them once. */
+    ApplicationRun(Cluster cluster, SettingValues settings, Collection<String> operations) {
+        this.cluster = cluster;
+        this.settings = settings;
+        application = settings.get(ApplicationChoices.APPLICATION);
+        List<String> needed = application.withSources(operations.stream()
+                .flatMap(name -> application.isWatch(name) ? Stream.of(name, Application.WRITE) : Stream.of(name))
+                .toList());
+        host = cluster.clientHost(needed, ApplicationChoices.cap(settings))
+                .orElseThrow(() -> new Session.Unusable("an application needs real nodes"));
+        session = new Session(host, application, ApplicationChoices.cap(settings));
+        try {
+            needed.stream().filter(name -> !application.isWatch(name)).forEach(name -> await(session.prime(name)));
+        } catch (RuntimeException unusable) {
+            session.close();
+            throw unusable;
+        }
+    }
+
+    /** Returns the weights of a load, which is an operation or the mix. */
+    static Map<String, Double> mix(Application application, String load) {
+        return load.equals(Measurement.MIX) ? application.mix() : Map.of(load, 1.0);
+    }
+
+    void measureLatency(String operation, boolean newConnections) {
+        World world = cluster.world();
+        int regions = world.clients().size();
+        double rate = Math.min(LIGHT_RATE, (double) ApplicationChoices.cap(settings) / regions);
+        long length = Math.round(MIN_REQUESTS * Trials.SECOND / rate);
+        long begun = cluster.now();
+        int leader = cluster.view().leader();
+        List<Requests> requests = application.isWatch(operation)
+                ? await(session.watch(length / MIN_REQUESTS, length + Trials.SECOND))
+                : await(session.load(new LoadWindow.Plan(mix(application, operation), rate * regions, length, NO_LIMITS,
+                        newConnections))).byRegion();
+        // The topology of an existing cluster has no RTTs.
+        boolean led = leader != RunEvent.NO_LEADER && leader == cluster.view().leader() && cluster.faultsAreCheap();
+        for (int client = 0; client < regions; client++) {
+            host.record(new Measurement.Latency(begun, cluster.id(), host.site().trial().get(), operation,
+                    world.clients().get(client), newConnections, led ? world.nodes().get(leader) : "",
+                    led ? world.roundTrip(LinkId.client(client, leader)) : 0, led ? quorumRtt(world, leader) : 0,
+                    requests.get(client)));
+        }
+    }
+
+    private static long quorumRtt(World world, int leader) {
+        return world.votingNodes().stream()
+                .mapToLong(peer -> peer == leader ? 0 : world.roundTrip(LinkId.nodes(leader, peer))).sorted()
+                .toArray()[world.votingNodes().size() / 2];
+    }
+
+    /** Returns the highest sustained rate of a load, and records each step. */
+    long measureCapacity(String load) {
+        Map<String, Double> mix = mix(application, load);
+        LoadWindow.Limits limits = new LoadWindow.Limits(settings.get(ApplicationSettings.P99),
+                settings.get(ApplicationSettings.ERRORS));
+        return CapacitySearch.run(ApplicationChoices.cap(settings), rate -> {
+            long length = Math.max(settings.get(ApplicationSettings.STEP),
+                    Math.min(MAX_STRETCHED_STEP, MIN_REQUESTS * Trials.SECOND / rate));
+            LoadStep step = await(session.load(new LoadWindow.Plan(mix, rate, length, limits, false))).asStep(load);
+            host.record(step);
+            if (!step.passed() && !await(session.recover(mix.keySet()))) {
+                throw new Session.Unusable("the cluster did not recover from " + rate + " requests per second");
+            }
+            return step.passed();
+        });
+    }
+
+    /** Returns the capacity for the mix, which is measured once for each cluster. */
+    long capacity() {
+        return measured(LoadStep.class).filter(step -> step.load().equals(Measurement.MIX) && step.passed())
+                .mapToLong(LoadStep::rate).max().orElseGet(() -> measureCapacity(Measurement.MIX));
+    }
+
+    /** Returns the TTL that leases really get, which is measured once for each cluster. */
+    long grantedTtl() {
+        long ttl = settings.get(ApplicationSettings.TTL);
+        if (application.renewal().isPresent() && measured(Measurement.Expiry.class).findAny().isEmpty()) {
+            host.record(await(session.expiry(ttl)));
+        }
+        return measured(Measurement.Expiry.class).filter(life -> life.expired() > 0 && life.expired() < ttl * 0.95)
+                .mapToLong(life -> Math.max(life.alive(), life.expired() / 2)).findFirst().orElse(ttl);
+    }
+
+    private <T> Stream<T> measured(Class<T> type) {
+        return host.measured().stream().filter(type::isInstance).map(type::cast);
+    }
+
+    <T> T await(CompletableFuture<T> task) {
+        long deadline = cluster.now() + MAX_WAIT;
+        while (!task.isDone()) {
+            if (cluster.now() > deadline) {
+                throw new ClusterFailure("the application's clients did not finish");
+            }
+            cluster.advanceTo(cluster.now() + POLL);
+        }
+        try {
+            return task.join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}

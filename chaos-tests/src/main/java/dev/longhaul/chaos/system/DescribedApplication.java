@@ -1,0 +1,28 @@
+package dev.longhaul.chaos.system;
+
+import dev.longhaul.chaos.application.Application;
+import java.util.Map;
+import org.apiguardian.api.API;
+
+/** The key {@code application} of a descriptor or a Compose project's file. */
+@API(status = API.Status.INTERNAL)
+public final class DescribedApplication {
+
+    static final DescribedApplication PLAIN = new DescribedApplication(Application.PLAIN, Map.of(), Map.of());
+
+    final Application application;
+    final Map<String, NamedOperation> operations;
+    /** Replacements in the nodes' files that lower the log level. */
+    final Map<String, String> quietLogs;
+
+    DescribedApplication(Application application, Map<String, NamedOperation> operations,
+            Map<String, String> quietLogs) {
+        this.application = application;
+        this.operations = operations;
+        this.quietLogs = quietLogs;
+    }
+
+    public Application application() {
+        return application;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.longhaul.chaos.calibration;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** The capacity and the leases of a {@link CalibrationStore}. Like the store, it uses only the JDK. */
+final class PlantedLimits {
+
+    /** A request that waits longer fails, but has still used its share of the capacity. So retries can pile up. */
+    static final long DEADLINE = 3 * Plant.SECOND / 2;
+
+    private final LongSupplier clock;
+    private final Map<String, long[]> leases = new HashMap<>();
+    private long cost;
+    private long maxTtl = Long.MAX_VALUE;
+    private long busyUntil = Long.MIN_VALUE;
+    private int granted;
+
+    PlantedLimits(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** Sets the requests per second (0 for no limit), and the longest TTL in seconds. */
+    synchronized void plant(long capacity, long ttl) {
+        cost = capacity == 0 ? 0 : Plant.SECOND / capacity;
+        maxTtl = ttl;
+    }
+
+    /** Queues a request, and returns the nanoseconds until its answer. */
+    synchronized long enqueue() {
+        long now = clock.getAsLong();
+        busyUntil = Math.min(Math.max(busyUntil, now) + cost, now + 2 * DEADLINE);
+        return busyUntil - now;
+    }
+
+    synchronized String grant(long ttl) {
+        leases.put("lease" + ++granted, new long[]{clock.getAsLong(), Math.min(ttl, maxTtl) * Plant.SECOND});
+        return "lease" + granted;
+    }
+
+    synchronized boolean renew(String lease) {
+        if (!leases.containsKey(lease) || hasExpired(leases.get(lease))) {
+            return false;
+        }
+        leases.get(lease)[0] = clock.getAsLong();
+        return true;
+    }
+
+    synchronized boolean revoke(String lease) {
+        return leases.remove(lease) != null;
+    }
+
+    /** Returns the leases that were not revoked. */
+    synchronized int held() {
+        return leases.size();
+    }
+
+    private boolean hasExpired(long[] renewedAndTtl) {
+        return clock.getAsLong() - renewedAndTtl[0] > renewedAndTtl[1];
+    }
+}

@@ -1,0 +1,11 @@
+# OpenBao with TLS between clients and nodes. Keys: docs/reference/descriptor.md.
+like: openbao
+title: OpenBao on Raft storage, with TLS
+change:
+  - {from: tls_disable = true, to: "tls_cert_file = \"/tls.crt\"\n          tls_key_file = \"/tls.key\""}
+  - {from: "http://", to: "https://"}
+  - {from: "retry_join { ", to: 'retry_join { leader_ca_cert_file = "/tls.crt", '}
+processes:
+  openbao:
+    files: {/tls.crt: "${tls.certificate}", /tls.key: "${tls.key}"}
+clients: {tls: yes}

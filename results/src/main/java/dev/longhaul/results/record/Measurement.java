@@ -1,0 +1,99 @@
+package dev.longhaul.results.record;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.apiguardian.api.API;
+
+/**
+ * A summary of an application's requests, which are too many to record one by one. {@code t} is when the measurement
+ * began. All other times are durations in nanoseconds, and rates are requests per second of all regions together.
+ */
+@API(status = API.Status.INTERNAL)
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+@JsonSubTypes({@JsonSubTypes.Type(value = Measurement.Latency.class, name = "latency"),
+        @JsonSubTypes.Type(value = Measurement.LoadStep.class, name = "load_step"),
+        @JsonSubTypes.Type(value = Measurement.Expiry.class, name = "expiry"),
+        @JsonSubTypes.Type(value = Measurement.Impact.class, name = "impact")})
+public sealed interface Measurement extends RunLine {
+
+    /** The name of the load that has all operations of the mix. */
+    String MIX = "mix";
+
+    /** The percentiles are those of the successful requests, from their intended send time. */
+    record Requests(long succeeded, long failed, long p50, long p99) {
+
+        public long total() {
+            return succeeded + failed;
+        }
+    }
+
+    /**
+     * One operation from one region, under a light load.
+     *
+     * @param leader the leader's region; empty if none is known
+     * @param leaderRtt between the client and the leader
+     * @param quorumRtt between the leader and its nearest quorum; 0 if unknown
+     */
+    record Latency(long t, String cluster, String trial, String operation, String client, boolean newConnection,
+            String leader, long leaderRtt, long quorumRtt, Requests requests) implements Measurement {}
+
+    /**
+     * One step of a search for the highest rate.
+     *
+     * @param load an operation, or {@link #MIX}
+     * @param hostCpu the busy share of the host's CPUs; -1 if unknown
+     */
+    record LoadStep(long t, String cluster, String trial, String load, long rate, long length, Requests requests,
+            long p99Limit, double errorLimit, double hostCpu, Result result) implements Measurement {
+
+        /** Above this share, requests mostly wait for a core. */
+        public static final double SATURATED = 0.8;
+
+        /** Whether the rate was sustained, and if not, why. */
+        public enum Result {
+            PASSED,
+            ERRORS,
+            LATENCY,
+            /** Latency kept rising, so a longer step would have exceeded the limit. */
+            BACKLOG,
+            /** Longhaul's client did not send the requests on time. */
+            CLIENT
+        }
+
+        public boolean passed() {
+            return result == Result.PASSED;
+        }
+    }
+
+    /**
+     * The life of leases that were not renewed.
+     *
+     * @param ttl as requested
+     * @param alive the greatest age at which a lease was still valid
+     * @param expired the least age at which one was not; 0 if none expired
+     */
+    record Expiry(long t, String cluster, String trial, long ttl, long alive, long expired) implements Measurement {}
+
+    /** A period, which is a lower bound if it was still {@code open} when the trial ended. */
+    record Period(long nanos, boolean open) {}
+
+    /** The leases of one region. {@code minimumTtl} would have kept all of them alive. */
+    record Leases(long ttl, int checked, int expired, Period minimumTtl) {}
+
+    /**
+     * What the application in one region saw from a trial's first fault on.
+     *
+     * @param isolated whether a fault cut this region off
+     * @param failed requests that failed despite their retries
+     * @param hung those of them whose timeout ran out in one attempt
+     * @param retryBudget the longest time for which an operation did not succeed
+     * @param retriesNeeded how many retries span that time with the policy's shortest backoff
+     * @param backlog the longest time for which requests kept failing, retrying or waiting
+     * @param watchSilence the longest time between two events; 0 without a watch
+     * @param storm for how long retries kept the cluster overloaded after the heal; 0 if they did not
+     * @param limited whether Longhaul's client or the host's CPUs were at their limit
+     */
+    record Impact(long t, String cluster, String trial, String client, boolean isolated, long rate, String policy,
+            long requests, long failed, long hung, long retries, Period retryBudget, long retriesNeeded, Period backlog,
+            Leases leases, Period watchSilence, long storm, boolean limited) implements Measurement {}
+}
