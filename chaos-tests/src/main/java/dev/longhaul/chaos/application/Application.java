@@ -1,12 +1,11 @@
 package dev.longhaul.chaos.application;
 
 import dev.longhaul.text.Nearest;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -37,7 +36,7 @@ public record Application(Map<String, Declared> operations, Map<String, Double> 
      * @param keeps the variables that it takes from its response
      * @param sources the operations whose variables it uses, in the order of their declaration
      */
-    public record Declared(String place, List<String> keeps, List<String> sources) {}
+    public record Declared(String place, List<String> keeps, List<String> sources, boolean usesKey) {}
 
     /** Returns the error for a name that is not among the valid ones. */
     public static String unknown(String name, List<String> valid) {
@@ -53,11 +52,20 @@ public record Application(Map<String, Declared> operations, Map<String, Double> 
         return watch.filter(operation::equals).isPresent();
     }
 
-    /** Returns some operations and all that they depend on, sources first. */
+    /** Returns some operations and all that they depend on, each after those. */
     public List<String> withSources(Collection<String> wanted) {
-        Set<String> needed = new HashSet<>(wanted);
-        wanted.forEach(name -> needed.addAll(withSources(declared(name).sources())));
-        return names().stream().filter(needed::contains).toList();
+        return wanted.stream().flatMap(name -> {
+            List<String> before = new ArrayList<>(declared(name).sources());
+            if (needsWrites(name)) {
+                before.add(WRITE);
+            }
+            return Stream.concat(withSources(before).stream(), Stream.of(name));
+        }).distinct().toList();
+    }
+
+    /** Returns whether an operation reads keys that Longhaul must write. One that keeps values may precede the write. */
+    boolean needsWrites(String name) {
+        return (isWatch(name) || name.equals(READ)) && declared(name).usesKey() && declared(name).keeps().isEmpty();
     }
 
     boolean isPlain(String operation) {
@@ -65,6 +73,6 @@ public record Application(Map<String, Declared> operations, Map<String, Double> 
     }
 
     Declared declared(String operation) {
-        return isPlain(operation) ? new Declared(operation, List.of(), List.of()) : operations.get(operation);
+        return isPlain(operation) ? new Declared(operation, List.of(), List.of(), true) : operations.get(operation);
     }
 }

@@ -14,7 +14,7 @@ final class ExpiryCheck {
     private static final double STEP = 1.07;
     private static final int LEASES = 46;
     private static final long GRANT_INTERVAL = 50_000_000;
-    private static final ClientPolicy ONCE = ClientPolicy.of(ClientPolicy.DEFAULT.timeout(), 0);
+    
 
     private final LoadSite site;
     private final RegionClient client;
@@ -54,7 +54,7 @@ final class ExpiryCheck {
 
     private void check(Lease lease) {
         long renewed = client.now() - lease.age();
-        lease.renew(ONCE).thenAccept(request -> {
+        lease.renew(ClientPolicy.ONCE).thenAccept(request -> {
             long age = request.sent() - renewed;
             alive = request.succeeded() ? Math.max(alive, age) : alive;
             if (++checked == LEASES || lease.hasExpired()) {

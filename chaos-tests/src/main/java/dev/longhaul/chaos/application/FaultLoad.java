@@ -113,6 +113,10 @@ public final class FaultLoad {
 
     /** Returns why a fault now would show nothing about the product. */
     public Optional<String> obstacle() {
+        if (clients.stream().anyMatch(RegionClient::isAtLimit)) {
+            return Optional.of("the rate cap or the connection limit of Longhaul's client has no room for " + plan.rate
+                    + " requests per second beside the leases and the watch. Lower -Dapp.rate");
+        }
         if (saturated || !isCalm(any -> true)) {
             return Optional.of("the " + (saturated ? "host" : "cluster") + " could not sustain " + plan.rate
                     + " requests per second without a fault. Lower -Dapp.rate, or give it as a share of capacity");

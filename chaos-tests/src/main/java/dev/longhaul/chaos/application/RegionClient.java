@@ -20,7 +20,9 @@ final class RegionClient {
     /** Bounds the memory in an outage. */
     private static final int MAX_OPEN = 50_000;
     private static final long CHECK_INTERVAL = 50_000_000;
-    private static final long QUEUE_POLL = 2_000_000;
+    /** A node that has served nothing for this long is unhealthy, whatever the timeout of its requests. */
+private static final long HANGING = 2_000_000_000;
+private static final long QUEUE_POLL = 2_000_000;
 
     /** Sees every attempt. */
     interface Observer {
@@ -47,6 +49,7 @@ final class RegionClient {
     private Observer observer = new Observer() {
     };
     private int open;
+private long lastHeld = Long.MIN_VALUE;
     private int node;
     private long unansweredSince = Long.MAX_VALUE;
     private long nodelessSince = Long.MAX_VALUE;
@@ -73,7 +76,11 @@ final class RegionClient {
     void start() {
         chooser.start();
         every(CHECK_INTERVAL, () -> {
-            if (now() - CHECK_INTERVAL - 4 * site.distances().get(node) > unansweredSince) {
+            long overdue = now() - 4 * site.distances().get(node);
+            if (overdue - HANGING > unansweredSince) {
+                unansweredSince = Long.MAX_VALUE;
+                chooser.lost(node);
+            } else if (overdue - CHECK_INTERVAL > unansweredSince) {
                 chooser.doubt();
             }
         });
@@ -102,6 +109,7 @@ final class RegionClient {
     void submit(Request request) {
         if (!queue.isEmpty() || !trySend(request)) {
             request.hold();
+lastHeld = now();
             if (queue.isEmpty()) {
                 schedule(QUEUE_POLL, this::drain);
             }
@@ -132,6 +140,11 @@ final class RegionClient {
             request.send(node);
         }
         return true;
+    }
+
+    /** Returns whether the connection limit or the rate cap has delayed a request lately. */
+    boolean isAtLimit() {
+        return lastHeld > now() - HANGING;
     }
 
     boolean lacksNode(long forNanos) {
@@ -180,8 +193,8 @@ final class RegionClient {
         retrying = false;
     }
 
-    boolean allowsRetries() {
-        return retrying;
+    boolean allowsRetries(ClientPolicy policy) {
+return retrying || policy != application.policy();
     }
 
     void close() {

@@ -31,6 +31,7 @@ final class Request implements Transport.Exchange {
     private boolean redirected;
     private boolean held;
     private boolean hung;
+private boolean dropped;
 
     Request(RegionClient client, String operation, ClientPolicy policy, long due, Map<String, String> values) {
         this.client = client;
@@ -146,7 +147,7 @@ final class Request implements Transport.Exchange {
             return;
         }
         client.schedule(pause, () -> {
-            if (client.allowsRetries() && remaining() > 0) {
+            if (client.allowsRetries(policy) && remaining() > 0) {
                 client.submit(this);
             } else {
                 end();
@@ -157,10 +158,11 @@ final class Request implements Transport.Exchange {
     /** Ends a request that Longhaul's client could not send in time. */
     void drop() {
         hold();
+dropped = true;
         end();
     }
 
-    /** Notes that the request waits for Longhaul's client, so that its failure says nothing about the system. */
+    /** Notes that the request waits for Longhaul's client. */
     void hold() {
         held = true;
     }
@@ -187,7 +189,7 @@ final class Request implements Transport.Exchange {
     }
 
     boolean unsent() {
-        return held && !succeeded();
+        return dropped;
     }
 
     boolean isRetry() {

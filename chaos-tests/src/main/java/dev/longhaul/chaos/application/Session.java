@@ -21,7 +21,9 @@ public final class Session implements AutoCloseable {
     /** For the requests that prepare a measurement. */
     static final ClientPolicy PATIENT = ClientPolicy.of(TimeUnit.MINUTES.toNanos(1), 15);
     private static final int MAX_POOL = 32;
-    private static final long CAP_BURST = 200_000_000;
+private static final long REFRESH = TimeUnit.SECONDS.toNanos(10);
+    private static final long MAX_PAUSE = 100_000_000;
+private static final long CAP_BURST = 200_000_000;
 
     private final ClientHost host;
     private final Application application;
@@ -49,7 +51,25 @@ public final class Session implements AutoCloseable {
                     (int) Math.min(MAX_POOL, cap));
             clients.add(new RegionClient(host, number, application, variables, this::takePermit));
         }
-        host.thread().execute(() -> clients.forEach(RegionClient::start));
+        host.thread().execute(() -> clients.forEach(client -> {
+            client.start();
+            client.every(REFRESH, () -> refresh(client));
+        }));
+    }
+
+    /** Replaces one result of each operation, so that no request fails for Longhaul's use of an expired token. */
+    private static CompletableFuture<Void> refresh(RegionClient client) {
+        return all(client.variables().pooled().stream()
+                .map(name -> required(client.request(name, ClientPolicy.ONCE)).thenAccept(client.variables()::share)));
+    }
+
+    /** Replaces the results faster, for a system that grants no more than this TTL. */
+    public CompletableFuture<Void> refreshWithin(long ttl) {
+        return begin(() -> all(clients.stream().map(client -> {
+            client.variables().expireAfter(ttl / 4);
+            client.every(ttl / 4, () -> refresh(client));
+            return refresh(client);
+        })));
     }
 
     private boolean takePermit() {
@@ -73,17 +93,21 @@ public final class Session implements AutoCloseable {
 
     /** Shows that an operation works from every region, and collects the values that others need from it. */
     public CompletableFuture<Void> prime(String operation) {
+        Application.Declared declared = application.declared(operation);
         return begin(() -> all(clients.stream().map(client -> {
-            boolean readsKeys = operation.equals(Application.READ) && application.isPlain(operation);
-            boolean pooled = readsKeys || !application.declared(operation).keeps().isEmpty();
-            return required(client.request(operation, PATIENT)).thenCompose(works -> all(IntStream
-                    .range(0, pooled ? client.variables().poolSize() : 0)
-                    .mapToObj(index -> readsKeys
-                            ? client.request(Application.WRITE, PATIENT)
-                                    .with(Map.of(Variables.KEY, client.variables().readKey(index)))
-                            : client.request(operation, PATIENT))
-                    .map(request -> required(request).thenAccept(client.variables()::share))));
+            Variables variables = client.variables();
+            int keys = application.needsWrites(operation) ? variables.poolSize() : 0;
+            return all(IntStream.range(0, keys).mapToObj(key -> required(
+                    client.request(Application.WRITE, PATIENT).with(Map.of(Variables.KEY, variables.readKey(key))))))
+                    .thenCompose(written -> required(client.request(operation, PATIENT)))
+                    .thenCompose(works -> all(IntStream.range(0, declared.keeps().isEmpty() ? 0 : variables.poolSize())
+                            .mapToObj(any -> required(client.request(operation, PATIENT)).thenAccept(variables::share))));
         })));
+    }
+
+    /** Returns whether a request can be made to open a connection. */
+    public boolean controlsConnections() {
+        return clients.get(0).transport().controlsConnections();
     }
 
     /** Returns whether the cluster serves these operations again after an overload. */
@@ -95,6 +119,26 @@ public final class Session implements AutoCloseable {
 
     public CompletableFuture<LoadWindow> load(LoadWindow.Plan plan) {
         return begin(() -> new LoadWindow(host, clients, plan).done());
+    }
+
+    /** Sends requests from one region, each after the previous one has ended. */
+    public CompletableFuture<Requests> oneByOne(int client, String operation, int count) {
+        CompletableFuture<Requests> result = new CompletableFuture<>();
+        host.thread().execute(() -> sendNext(clients.get(client), operation, count, new Tally(), result));
+        return result;
+    }
+
+    private void sendNext(RegionClient client, String operation, int left, Tally tally,
+            CompletableFuture<Requests> result) {
+        if (left == 0) {
+            result.complete(tally.summary());
+            return;
+        }
+        client.schedule(capInterval, () -> client.request(operation, ClientPolicy.ONCE).start(ended -> {
+            tally.add(ended);
+            // The next request must not meet the commit notice of this one.
+            client.schedule(Math.min(ended.age(), MAX_PAUSE), () -> sendNext(client, operation, left - 1, tally, result));
+        }));
     }
 
     /** Returns each region's delay from a write to its event. */

@@ -1,8 +1,7 @@
 package dev.longhaul.chaos.application;
 
 import dev.longhaul.chaos.workload.Transport.Call;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +21,11 @@ final class Variables {
     private final Application application;
     private final String prefix;
     private final int poolSize;
-    private final Map<String, Deque<Map<String, String>>> pools = new HashMap<>();
+    private final Map<String, List<Request>> pools = new HashMap<>();
     private long requests;
     private long writes;
     private long values;
+private long maxAge = Long.MAX_VALUE;
 
     /** @param poolSize how many results of each operation are in use, and how many keys are read */
     Variables(Application application, String prefix, int poolSize) {
@@ -42,9 +42,8 @@ final class Variables {
         Map<String, String> next = new HashMap<>();
         // A result has its own inputs too. Later sources win, so that a chain of operations stays consistent.
         for (String source : application.declared(operation).sources()) {
-            Deque<Map<String, String>> pool = pools.get(source);
-            pool.addLast(pool.removeFirst());
-            next.putAll(pool.getLast());
+            List<Request> pool = pools.get(source);
+next.putAll(pool.get((int) (values % pool.size())).values);
         }
         next.put(KEY, operation.equals(Application.READ)
                 ? readKey(requests++)
@@ -74,11 +73,21 @@ final class Variables {
     /** Lets later requests use the result of a successful one. */
     void share(Request request) {
         if (request.answer().done() && !application.declared(request.operation).keeps().isEmpty()) {
-            Deque<Map<String, String>> pool = pools.computeIfAbsent(request.operation, any -> new ArrayDeque<>());
-            pool.addLast(request.values);
-            if (pool.size() > poolSize) {
-                pool.removeFirst();
+            List<Request> pool = pools.computeIfAbsent(request.operation, any -> new ArrayList<>());
+            pool.add(request);
+            while (pool.size() > poolSize || pool.size() > 1 && pool.get(0).age() > maxAge) {
+                pool.remove(0);
             }
         }
+    }
+
+    /** Returns the operations whose results are in use. */
+    List<String> pooled() {
+        return List.copyOf(pools.keySet());
+    }
+
+    /** A new result then replaces all that are older than this. */
+    void expireAfter(long nanos) {
+        maxAge = nanos;
     }
 }

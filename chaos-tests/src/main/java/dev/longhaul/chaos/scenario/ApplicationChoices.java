@@ -19,9 +19,11 @@ import dev.longhaul.chaos.application.ClientPolicy;
 import dev.longhaul.results.record.Measurement;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks the {@link ApplicationSettings} against the run, and applies them to each system's application. */
@@ -32,6 +34,8 @@ final class ApplicationChoices {
             (name, text) -> Application.PLAIN);
 
     private static final String DEFAULT_RATE = "30";
+private static final Set<Suite> WITH_FAULTS = Set.of(Suite.TIME_TO_LEADER, Suite.SPLIT_BRAIN, Suite.SAFETY,
+Suite.REGION_LOSS, Suite.RECOVERY);
 
     private ApplicationChoices() {
     }
@@ -87,7 +91,7 @@ final class ApplicationChoices {
 
     private static void checkSuites(SettingValues values) {
         List<Setting<?>> ofFaults = List.of(RATE, TIMEOUT, ATTEMPT_TIMEOUT, RETRIES, BACKOFF);
-        if (!hasOtherSuites(values)) {
+        if (Collections.disjoint(values.get(Settings.SUITES), WITH_FAULTS)) {
             ofFaults.forEach(setting -> values.refuse(setting, "this property applies only during faults. Add"
                     + " TimeToLeader to -Dsuites."));
         } else if (Stream.concat(ofFaults.stream(), measures(values) ? Stream.empty() : Stream.of(MIX, TTL, LIFETIME))

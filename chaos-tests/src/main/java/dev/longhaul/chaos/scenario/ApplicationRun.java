@@ -9,15 +9,21 @@ import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.record.Measurement;
+import dev.longhaul.results.record.Measurement.Latency;
 import dev.longhaul.results.record.Measurement.LoadStep;
 import dev.longhaul.results.record.Measurement.Requests;
 import dev.longhaul.results.record.RunEvent;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Drives an application's clients from a trial's thread. The methods may throw {@link Session.Unusable}. */
@@ -27,6 +33,7 @@ final class ApplicationRun implements AutoCloseable {
     static final double LIGHT_RATE = 10;
     /** A p99 needs this many requests. */
     static final int MIN_REQUESTS = 100;
+private static final int SINGLE_REQUESTS = 21;
     private static final long MAX_STRETCHED_STEP = 15 * Trials.SECOND;
     /** Under a light load, only a timeout ends the measurement early. */
     private static final LoadWindow.Limits NO_LIMITS = new LoadWindow.Limits(10 * Trials.SECOND, 1);
@@ -37,6 +44,8 @@ final class ApplicationRun implements AutoCloseable {
     final Application application;
     final ClientHost host;
     final Session session;
+/** The TTL that leases really get; 0 if no operation renews one. */
+final long grantedTtl;
     private final Cluster cluster;
     private final SettingValues settings;
 
@@ -45,14 +54,13 @@ final class ApplicationRun implements AutoCloseable {
         this.cluster = cluster;
         this.settings = settings;
         application = settings.get(ApplicationChoices.APPLICATION);
-        List<String> needed = application.withSources(operations.stream()
-                .flatMap(name -> application.isWatch(name) ? Stream.of(name, Application.WRITE) : Stream.of(name))
-                .toList());
+        List<String> needed = application.withSources(operations);
         host = cluster.clientHost(needed, ApplicationChoices.cap(settings))
                 .orElseThrow(() -> new Session.Unusable("an application needs real nodes"));
         session = new Session(host, application, ApplicationChoices.cap(settings));
         try {
             needed.stream().filter(name -> !application.isWatch(name)).forEach(name -> await(session.prime(name)));
+            grantedTtl = application.renewal().filter(needed::contains).isPresent() ? measureTtl() : 0;
         } catch (RuntimeException unusable) {
             session.close();
             throw unusable;
@@ -65,8 +73,7 @@ final class ApplicationRun implements AutoCloseable {
     }
 
     void measureLatency(String operation, boolean newConnections) {
-        World world = cluster.world();
-        int regions = world.clients().size();
+        int regions = cluster.world().clients().size();
         double rate = Math.min(LIGHT_RATE, (double) ApplicationChoices.cap(settings) / regions);
         long length = Math.round(MIN_REQUESTS * Trials.SECOND / rate);
         long begun = cluster.now();
@@ -75,14 +82,23 @@ final class ApplicationRun implements AutoCloseable {
                 ? await(session.watch(length / MIN_REQUESTS, length + Trials.SECOND))
                 : await(session.load(new LoadWindow.Plan(mix(application, operation), rate * regions, length, NO_LIMITS,
                         newConnections))).byRegion();
-        // The topology of an existing cluster has no RTTs.
-        boolean led = leader != RunEvent.NO_LEADER && leader == cluster.view().leader() && cluster.faultsAreCheap();
-        for (int client = 0; client < regions; client++) {
-            host.record(new Measurement.Latency(begun, cluster.id(), host.site().trial().get(), operation,
-                    world.clients().get(client), newConnections, led ? world.nodes().get(leader) : "",
-                    led ? world.roundTrip(LinkId.client(client, leader)) : 0, led ? quorumRtt(world, leader) : 0,
-                    requests.get(client)));
+        Latency.Mode mode = newConnections ? Latency.Mode.NEW_CONNECTION : Latency.Mode.LIGHT_LOAD;
+        IntStream.range(0, regions).forEach(client -> record(begun, leader, operation, client, mode, requests.get(client)));
+        if (!newConnections && !application.isWatch(operation)) {
+            IntStream.range(0, regions).boxed().filter(client -> requests.get(client).succeeded() > 0)
+                    .min(Comparator.comparingLong(client -> requests.get(client).p50()))
+                    .ifPresent(fastest -> record(cluster.now(), leader, operation, fastest, Latency.Mode.ALONE,
+                            await(session.oneByOne(fastest, operation, SINGLE_REQUESTS))));
         }
+    }
+
+    private void record(long begun, int leader, String operation, int client, Latency.Mode mode, Requests requests) {
+        World world = cluster.world();
+        // The clients of an existing cluster all run on this host, and its topology has no RTTs.
+        boolean led = leader != RunEvent.NO_LEADER && leader == cluster.view().leader() && cluster.faultsAreCheap();
+        host.record(new Latency(begun, cluster.id(), host.site().trial().get(), operation, cluster.faultsAreCheap() ? world.clients().get(client) : FigureSet.TEST_HOST, mode,
+                led ? world.nodes().get(leader) : "", led ? world.roundTrip(LinkId.client(client, leader)) : 0,
+                led ? quorumRtt(world, leader) : 0, requests));
     }
 
     private static long quorumRtt(World world, int leader) {
@@ -102,7 +118,8 @@ final class ApplicationRun implements AutoCloseable {
             LoadStep step = await(session.load(new LoadWindow.Plan(mix, rate, length, limits, false))).asStep(load);
             host.record(step);
             if (!step.passed() && !await(session.recover(mix.keySet()))) {
-                throw new Session.Unusable("the cluster did not recover from " + rate + " requests per second");
+                throw new Session.Unusable("the cluster did not recover from " + rate + " requests per second of "
++ load + ", so the search ended early");
             }
             return step.passed();
         });
@@ -110,18 +127,27 @@ final class ApplicationRun implements AutoCloseable {
 
     /** Returns the capacity for the mix, which is measured once for each cluster. */
     long capacity() {
-        return measured(LoadStep.class).filter(step -> step.load().equals(Measurement.MIX) && step.passed())
-                .mapToLong(LoadStep::rate).max().orElseGet(() -> measureCapacity(Measurement.MIX));
+        LongSummaryStatistics earlier = measured(LoadStep.class).filter(step -> step.load().equals(Measurement.MIX))
+                .mapToLong(step -> step.passed() ? step.rate() : 0).summaryStatistics();
+        long capacity = earlier.getCount() > 0 ? earlier.getMax() : measureCapacity(Measurement.MIX);
+        if (capacity == 0) {
+            throw new Session.Unusable("no rate met the limits, so there is no capacity to take a share of. Increase"
+                    + " -Dapp.p99 or -Dapp.errors");
+        }
+        return capacity;
     }
 
-    /** Returns the TTL that leases really get, which is measured once for each cluster. */
-    long grantedTtl() {
+    /** Measures once for each cluster. */
+    private long measureTtl() {
         long ttl = settings.get(ApplicationSettings.TTL);
-        if (application.renewal().isPresent() && measured(Measurement.Expiry.class).findAny().isEmpty()) {
+        if (measured(Measurement.Expiry.class).findAny().isEmpty()) {
             host.record(await(session.expiry(ttl)));
         }
-        return measured(Measurement.Expiry.class).filter(life -> life.expired() > 0 && life.expired() < ttl * 0.95)
-                .mapToLong(life -> Math.max(life.alive(), life.expired() / 2)).findFirst().orElse(ttl);
+        OptionalLong shorter = measured(Measurement.Expiry.class)
+                .filter(life -> life.expired() > 0 && life.expired() < ttl * 0.95)
+                .mapToLong(life -> Math.max(life.alive(), life.expired() / 2)).findFirst();
+        shorter.ifPresent(granted -> await(session.refreshWithin(granted)));
+        return shorter.orElse(ttl);
     }
 
     private <T> Stream<T> measured(Class<T> type) {

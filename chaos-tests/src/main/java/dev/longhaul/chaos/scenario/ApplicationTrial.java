@@ -68,7 +68,7 @@ record ApplicationTrial(TrialKind kind, Trials trials, HostReservation host) imp
         try (ApplicationRun run = new ApplicationRun(cluster, trials.settings(), operations())) {
             WritesTrial.awaitIdleHost(cluster, host, steps, estimate());
             steps.begin();
-            measure(run);
+            measure(run, steps);
             steps.end();
         } catch (Session.Unusable unusable) {
             steps.invalid(TrialCause.OPERATION_FAILED, unusable.getMessage());
@@ -89,17 +89,19 @@ record ApplicationTrial(TrialKind kind, Trials trials, HostReservation host) imp
         return true;
     }
 
-    private void measure(ApplicationRun run) {
+    private void measure(ApplicationRun run, TrialSteps steps) {
         if (kind == TrialKind.THROUGHPUT) {
-            loads().forEach(run::measureCapacity);
+            try {
+loads().forEach(run::measureCapacity);
+} catch (Session.Unusable collapsed) {
+steps.collapsed(collapsed.getMessage());
+}
             return;
         }
         operations().forEach(name -> run.measureLatency(name, false));
-        operations().stream().filter(name -> !run.application.isWatch(name))
+        operations().stream().filter(name -> !run.application.isWatch(name) && run.session.controlsConnections())
                 .min(Comparator.comparing(name -> !name.equals(Application.READ)))
                 .ifPresent(name -> run.measureLatency(name, true));
-        if (run.application.renewal().filter(operations()::contains).isPresent()) {
-            run.grantedTtl();
-        }
+        
     }
 }

@@ -46,7 +46,7 @@ final class ApplicationWatch {
             load = run.await(run.session.faultLoad(new FaultLoad.Plan(
                     rate.share() == 0 ? rate.perSecond() : Math.max(1, Math.round(rate.share() * run.capacity())),
                     Math.max(Trials.SECOND, settings.get(ApplicationSettings.P99)),
-                    settings.get(ApplicationSettings.TTL), run.grantedTtl())));
+                    settings.get(ApplicationSettings.TTL), run.grantedTtl)));
         } catch (Session.Unusable unusable) {
             return Optional.of(unusable.getMessage());
         }
@@ -66,16 +66,16 @@ final class ApplicationWatch {
     /** Holds the fault until its requests are decided, because a heal would rescue those that hang. */
     void awaitCalm() {
         if (!faults.isEmpty()) {
-            await(run.application.policy().timeout() + PATIENCE, () -> load.isCalm(this::connected));
-            await(WATCH_PATIENCE, () -> load.hasEvents(this::connected));
+            await(run.application.policy().timeout() + PATIENCE, () -> load.isCalm(this::awaited));
+            await(WATCH_PATIENCE, () -> load.hasEvents(this::awaited));
         }
     }
 
     /** Lets the backlog clear, and records what the application saw. {@code healed} is 0 if the heal failed. */
     void finish(long healed) {
         if (!faults.isEmpty()) {
-            if (healed > 0 && !await(PATIENCE, () -> load.isCalm(this::connected))) {
-                run.host.thread().execute(() -> load.stopRetrying(this::connected));
+            if (healed > 0 && !await(PATIENCE, () -> load.isCalm(this::awaited))) {
+                run.host.thread().execute(() -> load.stopRetrying(this::awaited));
             }
             awaitCalm();
             run.await(run.session.begin(() -> load.finish(this::connected, healed))).forEach(run.host::record);
@@ -83,6 +83,11 @@ final class ApplicationWatch {
         if (run != null) {
             run.close();
         }
+    }
+
+    /** A schedule may isolate every region in turn. */
+    private boolean awaited(String region) {
+        return connected(region) || cluster.world().clients().stream().noneMatch(this::connected);
     }
 
     private boolean connected(String region) {

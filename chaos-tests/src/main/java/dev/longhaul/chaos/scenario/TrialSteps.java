@@ -478,6 +478,12 @@ final class TrialSteps implements SchedulePlayer.Hands {
         reason(why);
     }
 
+    /** The cluster has not recovered from a load, which is a result. Further trials need a new one. */
+    void collapsed(String why) {
+        unfinished(why);
+        reusable = false;
+    }
+
     void invalid(TrialCause type, String why) {
         cause = cause.then(type);
         reason(why);

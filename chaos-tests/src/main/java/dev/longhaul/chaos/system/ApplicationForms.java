@@ -90,8 +90,9 @@ final class ApplicationForms {
         }));
         Optional<String> watch = Forms.optional(fields, "watch", this::operationName);
         Optional<String> renewal = Forms.optional(fields, "renewal", this::operationName);
-        if (watch.isPresent() && !protocol.overTls()) {
-            throw fields.error("watch", "a watch needs HTTP. Remove this key.");
+        if (watch.filter(name -> !protocol.overTls() || !declared.get(name).usesKey()
+|| !declared.get(name).keeps().isEmpty()).isPresent()) {
+            throw fields.error("watch", "a watch must be an HTTP request that uses ${key} and keeps nothing.");
         }
         if (renewal.filter(name -> declared.get(name).sources().isEmpty() || operations.get(name).answers().stream()
                 .noneMatch(answer -> answer.is() == Answer.Kind.ABSENT)).isPresent()) {
@@ -132,7 +133,7 @@ final class ApplicationForms {
             ofRevoke.add(variable);
         }));
         known.removeIf(variable -> keepers.containsKey(variable) && !used.contains(variable));
-        declared.put(name, new Application.Declared(place, List.copyOf(keep.keySet()), sources));
+        declared.put(name, new Application.Declared(place, List.copyOf(keep.keySet()), sources, used.contains("key")));
         operations.put(name, new NamedOperation(ask, answers(own, known), keep, setup, teardown,
                 Forms.optional(own, "revoke", key -> step(own.fields(key, STEP.toArray(String[]::new)), ofRevoke))));
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -24,6 +25,8 @@ final class ApplicationSetup {
 
     private static final int RANDOM_DIGITS = 8;
     private static final int REVOKING_THREADS = 8;
+/** A request may take its whole time, but a refusal is repeated only for these nanoseconds. */
+private static final long CLEANUP_RETRIES = 2_000_000_000;
     /** Bounds the memory. Further leases are left to expire. */
     private static final int MAX_REVOCATIONS = 500_000;
 
@@ -55,7 +58,8 @@ final class ApplicationSetup {
                     teardown.push(operation.teardown().get(step));
                 }
                 for (SetUpStep step : operation.setup()) {
-                    send(step, Map.of(), "setup failed at " + described.application.operations().get(name).place());
+                    send(step, Map.of(), "setup failed at " + described.application.operations().get(name).place(),
+() -> true);
                 }
             }
         }
@@ -87,7 +91,8 @@ final class ApplicationSetup {
     /** Returns a warning if something could not be removed. */
     Optional<String> cleanUp() {
         if (!revocations.isEmpty() || !teardown.isEmpty()) {
-            // On threads of their own, these requests also finish after an interrupt.
+            System.err.println("Removing the application's leases, and its objects named " + prefix + "...");
+// On threads of their own, these requests also finish after an interrupt.
             Executor threads = task -> ComposeDeployment.inBackground("longhaul-teardown", task);
             CompletableFuture.allOf(LongStream.range(0, Math.min(cap, REVOKING_THREADS))
                     .mapToObj(any -> CompletableFuture.runAsync(this::revokeAll, threads))
@@ -110,19 +115,20 @@ final class ApplicationSetup {
     }
 
     private boolean tryToSend(SetUpStep step, Map<String, String> values) {
-        try {
-            send(step, values, "cleanup failed");
+        long deadline = System.nanoTime() + CLEANUP_RETRIES;
+try {
+send(step, values, "cleanup failed", () -> System.nanoTime() < deadline);
             return true;
         } catch (SystemFailure | IllegalStateException | InterruptedException failed) {
-            problems.add(new Redaction(values.values()).apply(String.valueOf(failed.getMessage())));
+            problems.add("the cleanup failed at " + step.ask().method() + " " + step.ask().path().text());
             return false;
         }
     }
 
-    private void send(SetUpStep step, Map<String, String> own, String trouble) throws InterruptedException {
+    private void send(SetUpStep step, Map<String, String> own, String trouble, BooleanSupplier goesOn) throws InterruptedException {
         List<Integer> all = IntStream.range(0, cluster.nodes.size()).boxed().toList();
         Map<String, String> values = variables();
         values.putAll(own);
-        cluster.setUp.ask(step, cluster.endpoints(0, all).orElse(all), node -> values, trouble, () -> true);
+        cluster.setUp.ask(step, cluster.endpoints(0, all).orElse(all), node -> values, trouble, goesOn);
     }
 }

@@ -35,6 +35,12 @@ public interface Transport {
         return send(node, call, patience, exchange);
     }
 
+    /** Returns whether {@link #sendOnNewConnection} differs from {@link #send}. */
+    @API(status = API.Status.INTERNAL)
+    default boolean controlsConnections() {
+        return false;
+    }
+
     /** Raises the connection limit for a high rate, and closes connections older than {@code lifetime} nanoseconds. */
     @API(status = API.Status.INTERNAL)
     default void prepareForLoad(long lifetime) {

@@ -128,9 +128,9 @@ class ApplicationCalibrationTest {
         long rtt = World.load("us-eu-ap").roundTrip(LinkId.nodes(0, 1));
         ApplicationFigures figures = run(new Plant(Behavior.FIXED_LATENCY, Plant.Symptom.ERROR, 3 * rtt, 0, 0),
                 TrialKind.OPERATIONS, "app.operations=lease");
-        assertThat(figures.latencies()).hasSize(6).allSatisfy(one -> {
-            assertThat(one.requests().succeeded()).isCloseTo(100, within(1L));
-            assertThat(one.requests().p50()).isCloseTo(3 * rtt + (one.newConnection() ? 2 : 1) * one.leaderRtt(),
+        assertThat(figures.latencies()).hasSize(7).allSatisfy(one -> {
+            assertThat(one.requests().succeeded()).isCloseTo(one.mode() == Measurement.Latency.Mode.ALONE ? 21 : 100, within(1L));
+            assertThat(one.requests().p50()).isCloseTo(3 * rtt + (one.mode() == Measurement.Latency.Mode.NEW_CONNECTION ? 2 : 1) * one.leaderRtt(),
                     withinPercentage(1));
         });
         assertThat(figures.roundTrips(figures.nearest().get(0))).contains(new ApplicationFigures.RoundTrips(3, true));
@@ -140,7 +140,9 @@ class ApplicationCalibrationTest {
     @ValueSource(longs = {2, 7, 10})
     void aPlantedTtlIsFound(long planted) throws IOException {
         maxTtl = planted;
-        assertThat(run(HEALTHY, TrialKind.OPERATIONS, "app.operations=keep-alive").lines(Measurement.Expiry.class))
+        ApplicationFigures figures = run(HEALTHY, TrialKind.OPERATIONS, "app.ttl=12s app.operations=keep-alive");
+        assertThat(figures.latencies()).allMatch(one -> one.requests().failed() == 0);
+        assertThat(figures.lines(Measurement.Expiry.class))
                 .singleElement().satisfies(life -> {
                     assertThat(planted * SECOND).isBetween(life.alive(), life.expired());
                     assertThat(life.expired()).isCloseTo(life.alive(), withinPercentage(10));
@@ -226,5 +228,12 @@ class ApplicationCalibrationTest {
         assertThat(fault(HEALTHY, "app.rate=120").trials()).isZero();
         assertThat(analysis.run().faults()).isEmpty();
         assertThat(analysis.run().trials().get(0).reason()).contains("could not sustain 120 requests per second");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app.max-rate=62, the rate cap", "app.rate=50% app.p99=50ms, no rate met the limits"})
+    void theUsersLimitsAreNotBlamedOnTheCluster(String properties, String reason) throws IOException {
+        assertThat(fault(HEALTHY, properties).trials()).isZero();
+        assertThat(analysis.run().trials().get(0).reason()).contains(reason);
     }
 }

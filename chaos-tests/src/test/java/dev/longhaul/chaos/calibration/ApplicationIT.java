@@ -36,7 +36,7 @@ class ApplicationIT {
 
     private ApplicationFigures run(RunConfig config) throws IOException {
         Analysis analysis = new Experiment(config, System.out).run(folder.resolve("runs")).analysis();
-        assertThat(analysis.safety().violations()).isEmpty();
+        assertThat(analysis.exitCode()).isZero();
         return ApplicationFigures.of(analysis.run(), analysis.cells().get(0).cell());
     }
 

@@ -95,9 +95,13 @@ public final class RunEvaluation {
         }
         boolean open = results.stream()
                 .anyMatch(one -> one.leavesRunOpen() || one.criterion() == Criterion.SCHEDULES && !one.met());
-        return open || ApplicationObjectives.lacksTrials(analysis.run()) || safety == CheckResult.Answer.UNKNOWN
-                ? 2
-                : 0;
+        return open || ApplicationObjectives.lacksTrials(analysis.run()) || isSafetyInconclusive() ? 2 : 0;
+    }
+
+    /** The suites that measure an application record no history, so they leave no check open. */
+    public boolean isSafetyInconclusive() {
+        return analysis.safety().answer() == CheckResult.Answer.UNKNOWN
+                && !new Applicability(analysis.run().header()).onlyMeasuresApplication();
     }
 
     private Stream<Evaluation> evaluations() {

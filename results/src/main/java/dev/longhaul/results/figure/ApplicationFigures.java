@@ -102,21 +102,21 @@ public final class ApplicationFigures {
 
     /** Returns the latency of each operation from each region. */
     public List<Latency> latencies() {
-        return groups(lines(Latency.class), one -> List.of(one.operation(), one.newConnection(), one.client()))
+        return groups(lines(Latency.class), one -> List.of(one.operation(), one.mode(), one.client()))
                 .map(same -> median(same, one -> one.requests().p50())).toList();
     }
 
-    /** Returns each operation's latency from the region where it is fastest. */
+    /** Returns each operation's latency from the region where it is fastest, without a load if that was measured. */
     public List<Latency> nearest() {
-        return groups(latencies().stream().filter(one -> !one.newConnection() && one.requests().succeeded() > 0),
-                Latency::operation)
-                .map(regions -> Collections.min(regions, Comparator.comparingLong(one -> one.requests().p50())))
-                .toList();
+        Comparator<Latency> best = Comparator.comparing((Latency one) -> one.mode() != Latency.Mode.ALONE)
+                .thenComparingLong(one -> one.requests().p50());
+        return groups(latencies().stream().filter(one -> one.requests().succeeded() > 0), Latency::operation)
+                .map(regions -> Collections.min(regions, best)).toList();
     }
 
     /** Returns the operation and region with the highest p99. One whose p99 is a failure comes before all others. */
     public Optional<Latency> slowest() {
-        return latencies().stream().filter(one -> !one.newConnection())
+        return latencies().stream().filter(one -> one.mode() == Latency.Mode.LIGHT_LOAD)
                 .max(Comparator.comparing(ApplicationFigures::failsOften)
                         .thenComparingLong(one -> one.requests().p99()));
     }

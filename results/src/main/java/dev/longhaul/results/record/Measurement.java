@@ -28,14 +28,25 @@ public sealed interface Measurement extends RunLine {
     }
 
     /**
-     * One operation from one region, under a light load.
+     * One operation from one region.
      *
      * @param leader the leader's region; empty if none is known
      * @param leaderRtt between the client and the leader
      * @param quorumRtt between the leader and its nearest quorum; 0 if unknown
      */
-    record Latency(long t, String cluster, String trial, String operation, String client, boolean newConnection,
-            String leader, long leaderRtt, long quorumRtt, Requests requests) implements Measurement {}
+    record Latency(long t, String cluster, String trial, String operation, String client, Mode mode,
+            String leader, long leaderRtt, long quorumRtt, Requests requests) implements Measurement {
+
+        /** How the requests were sent. */
+        public enum Mode {
+            /** From all regions at a low rate. */
+            LIGHT_LOAD,
+            /** The same, with a connection for each request. */
+            NEW_CONNECTION,
+            /** One at a time from the fastest region, so that no commit waits for another. */
+            ALONE
+        }
+    }
 
     /**
      * One step of a search for the highest rate.

@@ -34,7 +34,7 @@ public record ApplicationTables(ApplicationText text) {
                     tables.add(byTopology(system + "\nmedian latency", cells, ApplicationTables::latencies));
                     tables.add(byTopology(system + "\nthroughput", cells, ApplicationTables::capacities));
                 });
-        text.cells().forEach(cell -> tables.add(faults(cell, false)));
+        text.cells().forEach(cell -> tables.add(faults(cell, text.figures(cell).impacts().trials() == 0)));
         return tables.stream().filter(table -> table.size() > 1).toList();
     }
 

@@ -46,7 +46,7 @@ public record ApplicationText(Facts facts) {
     }
 
     String name(Cell cell) {
-        return system(cell) + " in " + cell.world();
+        return system(cell) + (facts.backend().existingCluster() ? "" : " in " + cell.world());
     }
 
     /** Returns the title of a run that measured nothing else: its most costly operation. */
@@ -92,7 +92,7 @@ public record ApplicationText(Facts facts) {
     /** Explains the terms of the tables that the run has. */
     public String legend() {
         boolean latencies = cells().stream().anyMatch(cell -> !figures(cell).nearest().isEmpty());
-        return ((latencies ? "Medians are from the fastest client region. Round trips are between regions. " : "")
+        return ((latencies ? "Medians are of single requests from the fastest region. Round trips are between regions. " : "")
                 + cells().stream().flatMap(cell -> figures(cell).lines(LoadStep.class))
                         .map(step -> "Throughput is the highest rate from all regions with a p99 within "
                                 + Numbers.duration(step.p99Limit()) + " and at most "
@@ -138,7 +138,8 @@ public record ApplicationText(Facts facts) {
             }
             if (impacts.trials(Impact::limited) > 0) {
                 warnings.add(name(cell) + ": the host, Longhaul's client or the rate cap limited the application in "
-                        + impacts.trials(Impact::limited) + of + ", so its times may be too long. Lower -Dapp.rate.");
+                        + impacts.trials(Impact::limited) + of + ", so its times may be too long and its counts too low."
++ " Lower -Dapp.rate.");
             }
             figures(cell).lines(Measurement.Expiry.class).filter(life -> life.expired() == 0).limit(1)
                     .forEach(life -> warnings.add(expiry(cell, life) + " So no expiry may show during faults."));
@@ -147,8 +148,8 @@ public record ApplicationText(Facts facts) {
                             + one.operation() + " from " + one.client() + " failed under a light load ("
                             + one.requests().succeeded() + " of " + one.requests().total() + " succeeded)."));
         }
-        facts.analysis.run().trials().stream().filter(trial -> trial.kind().measuresApplication() && !trial.valid())
-                .map(trial -> name(trial.cell()) + ": a trial was discarded: " + trial.reason() + ".").distinct()
+        facts.analysis.run().trials().stream().filter(trial -> trial.kind().measuresApplication() && !trial.reason().isEmpty())
+                .map(trial -> name(trial.cell()) + (trial.valid() ? ": " : ": a trial was discarded: ") + trial.reason() + ".").distinct()
                 .forEach(warnings::add);
         return warnings;
     }

@@ -14,7 +14,7 @@ final class ApplicationExport {
     static void addTo(ObjectNode configuration, ApplicationFigures figures) {
         for (Latency one : figures.latencies()) {
             ObjectNode node = configuration.withArray("operationLatency").addObject().put("operation", one.operation())
-                    .put("client", one.client()).put("newConnection", one.newConnection())
+                    .put("client", one.client()).put("mode", one.mode().name().toLowerCase(Locale.ROOT))
                     .put("n", one.requests().succeeded()).put("failed", one.requests().failed())
                     .put("p50", one.requests().p50()).put("p99", one.requests().p99());
             figures.roundTrips(one).filter(any -> figures.nearest().contains(one))

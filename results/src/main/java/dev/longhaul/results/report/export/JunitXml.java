@@ -62,7 +62,7 @@ public final class JunitXml {
                             .add(one.with(facts.status(cell))));
         }
         List<Case> checks = new ArrayList<>();
-        facts.analysis.safety().checks().forEach(check -> checks.add(check(check, facts.analysis.safety())));
+        facts.analysis.safety().checks().forEach(check -> checks.add(check(check, facts)));
         suites.computeIfAbsent("Safety", s -> new ArrayList<>()).addAll(checks);
         List<Case> errors = runErrors(facts, suites.values().stream().flatMap(List::stream).toList());
         if (!errors.isEmpty()) {
@@ -176,9 +176,10 @@ public final class JunitXml {
         return Stream.concat(Stream.of(end), errors.stream()).toList();
     }
 
-    private static Case check(CheckResult check, Safety all) {
+    private static Case check(CheckResult check, Facts facts) {
+Safety all = facts.analysis.safety();
         // A check with nothing to examine matters only if no other check explains the open answer.
-        boolean leavesRunOpen = all.answer() == CheckResult.Answer.UNKNOWN && (check.examined() > 0 || all.checks()
+        boolean leavesRunOpen = facts.evaluation().isSafetyInconclusive() && (check.examined() > 0 || all.checks()
                 .stream().noneMatch(other -> other.answer() == CheckResult.Answer.UNKNOWN && other.examined() > 0));
         return switch (check.answer()) {
             case OK -> new Case("Safety", check.name(), 0, "", "");

@@ -1,7 +1,6 @@
 package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
-import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.evaluation.Applicability;
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion;
@@ -116,7 +115,7 @@ public final class ObjectiveText {
         facts.evaluation().unmet().stream().filter(one -> one.result().limit().enforced() || all == 1)
                 .collect(Collectors.groupingBy(one -> result(one.result()), LinkedHashMap::new, Collectors.counting()))
                 .forEach((result, n) -> parts.add(result + (all == 1 ? "" : " in " + share(n, all))));
-        if (facts.analysis.safety().answer() == CheckResult.Answer.UNKNOWN && !facts.analysis.trials().isEmpty()
+        if (facts.evaluation().isSafetyInconclusive() && !facts.analysis.trials().isEmpty()
                 && !ScenarioFigures.onlySchedules(facts.analysis)) {
             parts.add("a safety check was inconclusive");
         }
