@@ -26,6 +26,9 @@ record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
     private static final double MAX_SHARE = 0.1;
     /** A long partition or a slow restart must not dilute an overload. */
     private static final long MAX_OVERLOAD = 6_000_000_000L;
+    /** With the seconds that precede a backlog, this is enough to make probes time out. */
+    private static final long MAX_BACKLOG = 2_000_000_000L;
+    private static final double MOSTLY = 0.5;
     private static final long MIN_WINDOW = 10_000_000_000L;
     /** One election, and the two timeouts for which a trial lets the cluster settle. */
     private static final int WINDOW_TIMEOUTS = 3;
@@ -42,13 +45,18 @@ record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
         TrialResult judged = apply(limits, result, Totals::starved, TrialCause.HOST_BUSY);
         // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
         ToLongFunction<Totals> crowded = stage == Stage.WRITE_LATENCY ? Totals::saturated : Totals::backlogged;
-        return shared && judged.valid() ? apply(limits, result, crowded, TrialCause.CROWDED) : judged;
+        return shared && judged.valid() ? apply(limits.stream().map(Limit::forCrowding).toList(), result, crowded, TrialCause.CROWDED) : judged;
     }
 
     /** The most nanoseconds of overload that a period may contain. */
     private record Limit(Span period, double nanos) {
         static Limit share(long from, long to, double share) {
             return new Limit(new Span(from, to), share * (to - from));
+        }
+
+        /** Only a limit for a part of a trial is lowered, so that a long outage runs no greater risk. */
+        Limit forCrowding() {
+            return nanos < MOSTLY * period.length() ? new Limit(period, Math.min(nanos, MAX_BACKLOG)) : this;
         }
 
         static Limit capped(long from, long to) {
@@ -63,7 +71,7 @@ record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
             return List.of(Limit.capped(begun, phases.end()));
         }
         long window = Math.max(MIN_WINDOW, WINDOW_TIMEOUTS * timeouts.max());
-        Limit mostly = Limit.share(begun, phases.end(), 0.5);
+        Limit mostly = Limit.share(begun, phases.end(), MOSTLY);
         return switch (stage) {
             case START, FAILOVER, ASYMMETRIC -> List.of(
                     Limit.capped(Math.max(earliest, phases.to() - window), phases.end()), mostly);

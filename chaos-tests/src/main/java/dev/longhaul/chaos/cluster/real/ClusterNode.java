@@ -232,7 +232,7 @@ public final class ClusterNode implements Life.Listener {
         return lastWords;
     }
 
-    /** Whether it has exited by itself since its last start, so that waiting for it is in vain. */
+    /** Whether it has exited by itself since its last start, so that nothing should wait for it. */
     boolean crashed() {
         return crashed;
     }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The parts of a group whose members stand in for each other, and so belong in different regions.
+ * The parts of a group whose members can replace each other, and so belong in different regions.
  *
  * @param doubt what the user must check
  */

@@ -62,7 +62,7 @@ public final class ServiceText {
         }
         return project.worst().isEmpty()
                 ? "no fault was measured"
-                : "no single point of failure found"
+                : "no single point of failure found" + (readOutage(project).isEmpty() ? "" : " for writes")
                         + (untested(project).isEmpty() ? "" : ", but " + untested(project));
     }
 
