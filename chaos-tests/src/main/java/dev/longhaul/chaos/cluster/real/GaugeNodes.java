@@ -140,8 +140,9 @@ final class GaugeNodes implements OverheadGauge.Bench {
 
     private void stop() throws InterruptedException {
         try {
-            bodies.stream().filter(NodeProcess::alive).forEach(NodeProcess::kill);
-            for (NodeProcess body : bodies) {
+            List<NodeProcess> running = bodies.stream().filter(NodeProcess::alive).toList();
+            running.forEach(NodeProcess::kill);
+            for (NodeProcess body : running) {
                 body.awaitDeath();
             }
         } finally {
