@@ -63,7 +63,7 @@ public record Application(Map<String, Declared> operations, Map<String, Double> 
         }).distinct().toList();
     }
 
-    /** Returns whether an operation reads keys that Longhaul must write. One that keeps values may precede the write. */
+    /** Returns whether an operation reads keys that Longhaul must write. The write may use what a read keeps. */
     boolean needsWrites(String name) {
         return (isWatch(name) || name.equals(READ)) && declared(name).usesKey() && declared(name).keeps().isEmpty();
     }

@@ -30,7 +30,7 @@ public record ClientPolicy(long timeout, long attemptTimeout, int retries, Backo
     public static final ClientPolicy DEFAULT = new ClientPolicy(10_000_000_000L, UNLIMITED, 2, Backoff.parse("1s"),
             UNLIMITED,
             Set.of(), false, 0.5);
-static final ClientPolicy ONCE = of(DEFAULT.timeout, 0);
+    static final ClientPolicy ONCE = of(DEFAULT.timeout, 0);
 
     /** How the pause changes from one retry to the next. */
     public enum Growth {

@@ -64,8 +64,8 @@ final class Disruption implements RegionClient.Observer {
         recentSuccesses += request.succeeded() ? 1 : 0;
         recentFailures += request.succeeded() ? 0 : 1;
         // Without its retries, the application is no longer the one under test.
-if (fault > 0 && client.allowsRetries(client.application().policy())) {
-limited |= request.wasHeld();
+        if (fault > 0 && client.allowsRetries(client.application().policy())) {
+            limited |= request.wasHeld();
             hung += request.hung() && !request.unsent() ? 1 : 0;
             requests += request.unsent() ? 0 : 1;
             failed += request.unsent() || request.succeeded() ? 0 : 1;

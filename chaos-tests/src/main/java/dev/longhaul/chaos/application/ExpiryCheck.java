@@ -14,7 +14,6 @@ final class ExpiryCheck {
     private static final double STEP = 1.07;
     private static final int LEASES = 46;
     private static final long GRANT_INTERVAL = 50_000_000;
-    
 
     private final LoadSite site;
     private final RegionClient client;

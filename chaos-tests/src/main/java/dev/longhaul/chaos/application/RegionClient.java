@@ -21,8 +21,8 @@ final class RegionClient {
     private static final int MAX_OPEN = 50_000;
     private static final long CHECK_INTERVAL = 50_000_000;
     /** A node that has served nothing for this long is unhealthy, whatever the timeout of its requests. */
-private static final long HANGING = 2_000_000_000;
-private static final long QUEUE_POLL = 2_000_000;
+    private static final long HANGING = 2_000_000_000;
+    private static final long QUEUE_POLL = 2_000_000;
 
     /** Sees every attempt. */
     interface Observer {
@@ -49,7 +49,7 @@ private static final long QUEUE_POLL = 2_000_000;
     private Observer observer = new Observer() {
     };
     private int open;
-private long lastHeld = Long.MIN_VALUE;
+    private long lastHeld = Long.MIN_VALUE;
     private int node;
     private long unansweredSince = Long.MAX_VALUE;
     private long nodelessSince = Long.MAX_VALUE;
@@ -109,7 +109,7 @@ private long lastHeld = Long.MIN_VALUE;
     void submit(Request request) {
         if (!queue.isEmpty() || !trySend(request)) {
             request.hold();
-lastHeld = now();
+            lastHeld = now();
             if (queue.isEmpty()) {
                 schedule(QUEUE_POLL, this::drain);
             }
@@ -194,7 +194,7 @@ lastHeld = now();
     }
 
     boolean allowsRetries(ClientPolicy policy) {
-return retrying || policy != application.policy();
+        return retrying || policy != application.policy();
     }
 
     void close() {

@@ -31,7 +31,7 @@ final class Request implements Transport.Exchange {
     private boolean redirected;
     private boolean held;
     private boolean hung;
-private boolean dropped;
+    private boolean dropped;
 
     Request(RegionClient client, String operation, ClientPolicy policy, long due, Map<String, String> values) {
         this.client = client;
@@ -158,7 +158,7 @@ private boolean dropped;
     /** Ends a request that Longhaul's client could not send in time. */
     void drop() {
         hold();
-dropped = true;
+        dropped = true;
         end();
     }
 

@@ -21,9 +21,9 @@ public final class Session implements AutoCloseable {
     /** For the requests that prepare a measurement. */
     static final ClientPolicy PATIENT = ClientPolicy.of(TimeUnit.MINUTES.toNanos(1), 15);
     private static final int MAX_POOL = 32;
-private static final long REFRESH = TimeUnit.SECONDS.toNanos(10);
+    private static final long REFRESH = TimeUnit.SECONDS.toNanos(10);
     private static final long MAX_PAUSE = 100_000_000;
-private static final long CAP_BURST = 200_000_000;
+    private static final long CAP_BURST = 200_000_000;
 
     private final ClientHost host;
     private final Application application;
@@ -101,7 +101,8 @@ private static final long CAP_BURST = 200_000_000;
                     client.request(Application.WRITE, PATIENT).with(Map.of(Variables.KEY, variables.readKey(key))))))
                     .thenCompose(written -> required(client.request(operation, PATIENT)))
                     .thenCompose(works -> all(IntStream.range(0, declared.keeps().isEmpty() ? 0 : variables.poolSize())
-                            .mapToObj(any -> required(client.request(operation, PATIENT)).thenAccept(variables::share))));
+                            .mapToObj(
+                                    any -> required(client.request(operation, PATIENT)).thenAccept(variables::share))));
         })));
     }
 
@@ -137,7 +138,8 @@ private static final long CAP_BURST = 200_000_000;
         client.schedule(capInterval, () -> client.request(operation, ClientPolicy.ONCE).start(ended -> {
             tally.add(ended);
             // The next request must not meet the commit notice of this one.
-            client.schedule(Math.min(ended.age(), MAX_PAUSE), () -> sendNext(client, operation, left - 1, tally, result));
+            client.schedule(Math.min(ended.age(), MAX_PAUSE),
+                    () -> sendNext(client, operation, left - 1, tally, result));
         }));
     }
 

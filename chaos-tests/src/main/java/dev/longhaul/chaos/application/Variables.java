@@ -25,7 +25,7 @@ final class Variables {
     private long requests;
     private long writes;
     private long values;
-private long maxAge = Long.MAX_VALUE;
+    private long maxAge = Long.MAX_VALUE;
 
     /** @param poolSize how many results of each operation are in use, and how many keys are read */
     Variables(Application application, String prefix, int poolSize) {
@@ -43,7 +43,7 @@ private long maxAge = Long.MAX_VALUE;
         // A result has its own inputs too. Later sources win, so that a chain of operations stays consistent.
         for (String source : application.declared(operation).sources()) {
             List<Request> pool = pools.get(source);
-next.putAll(pool.get((int) (values % pool.size())).values);
+            next.putAll(pool.get((int) (values % pool.size())).values);
         }
         next.put(KEY, operation.equals(Application.READ)
                 ? readKey(requests++)

@@ -45,7 +45,9 @@ record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
         TrialResult judged = apply(limits, result, Totals::starved, TrialCause.HOST_BUSY);
         // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
         ToLongFunction<Totals> crowded = stage == Stage.WRITE_LATENCY ? Totals::saturated : Totals::backlogged;
-        return shared && judged.valid() ? apply(limits.stream().map(Limit::forCrowding).toList(), result, crowded, TrialCause.CROWDED) : judged;
+        return shared && judged.valid()
+                ? apply(limits.stream().map(Limit::forCrowding).toList(), result, crowded, TrialCause.CROWDED)
+                : judged;
     }
 
     /** The most nanoseconds of overload that a period may contain. */

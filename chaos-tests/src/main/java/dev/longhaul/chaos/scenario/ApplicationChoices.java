@@ -34,8 +34,8 @@ final class ApplicationChoices {
             (name, text) -> Application.PLAIN);
 
     private static final String DEFAULT_RATE = "30";
-private static final Set<Suite> WITH_FAULTS = Set.of(Suite.TIME_TO_LEADER, Suite.SPLIT_BRAIN, Suite.SAFETY,
-Suite.REGION_LOSS, Suite.RECOVERY);
+    private static final Set<Suite> WITH_FAULTS = Set.of(Suite.TIME_TO_LEADER, Suite.SPLIT_BRAIN, Suite.SAFETY,
+            Suite.REGION_LOSS, Suite.RECOVERY);
 
     private ApplicationChoices() {
     }

@@ -33,7 +33,7 @@ final class ApplicationRun implements AutoCloseable {
     static final double LIGHT_RATE = 10;
     /** A p99 needs this many requests. */
     static final int MIN_REQUESTS = 100;
-private static final int SINGLE_REQUESTS = 21;
+    private static final int SINGLE_REQUESTS = 21;
     private static final long MAX_STRETCHED_STEP = 15 * Trials.SECOND;
     /** Under a light load, only a timeout ends the measurement early. */
     private static final LoadWindow.Limits NO_LIMITS = new LoadWindow.Limits(10 * Trials.SECOND, 1);
@@ -44,8 +44,8 @@ private static final int SINGLE_REQUESTS = 21;
     final Application application;
     final ClientHost host;
     final Session session;
-/** The TTL that leases really get; 0 if no operation renews one. */
-final long grantedTtl;
+    /** The TTL that leases really get; 0 if no operation renews one. */
+    final long grantedTtl;
     private final Cluster cluster;
     private final SettingValues settings;
 
@@ -83,7 +83,8 @@ final long grantedTtl;
                 : await(session.load(new LoadWindow.Plan(mix(application, operation), rate * regions, length, NO_LIMITS,
                         newConnections))).byRegion();
         Latency.Mode mode = newConnections ? Latency.Mode.NEW_CONNECTION : Latency.Mode.LIGHT_LOAD;
-        IntStream.range(0, regions).forEach(client -> record(begun, leader, operation, client, mode, requests.get(client)));
+        IntStream.range(0, regions)
+                .forEach(client -> record(begun, leader, operation, client, mode, requests.get(client)));
         if (!newConnections && !application.isWatch(operation)) {
             IntStream.range(0, regions).boxed().filter(client -> requests.get(client).succeeded() > 0)
                     .min(Comparator.comparingLong(client -> requests.get(client).p50()))
@@ -96,7 +97,8 @@ final long grantedTtl;
         World world = cluster.world();
         // The clients of an existing cluster all run on this host, and its topology has no RTTs.
         boolean led = leader != RunEvent.NO_LEADER && leader == cluster.view().leader() && cluster.faultsAreCheap();
-        host.record(new Latency(begun, cluster.id(), host.site().trial().get(), operation, cluster.faultsAreCheap() ? world.clients().get(client) : FigureSet.TEST_HOST, mode,
+        host.record(new Latency(begun, cluster.id(), host.site().trial().get(), operation,
+                cluster.faultsAreCheap() ? world.clients().get(client) : FigureSet.TEST_HOST, mode,
                 led ? world.nodes().get(leader) : "", led ? world.roundTrip(LinkId.client(client, leader)) : 0,
                 led ? quorumRtt(world, leader) : 0, requests));
     }
@@ -119,7 +121,7 @@ final long grantedTtl;
             host.record(step);
             if (!step.passed() && !await(session.recover(mix.keySet()))) {
                 throw new Session.Unusable("the cluster did not recover from " + rate + " requests per second of "
-+ load + ", so the search ended early");
+                        + load + ", so the search ended early");
             }
             return step.passed();
         });

@@ -20,7 +20,7 @@ final class ApplicationSettings {
             .shownDefault(FROM_SYSTEM).help("The weight of each operation, such as `read=9,login=1`.");
     static final Setting<Rate> RATE = of("rate", "RATE", ApplicationSettings::rate)
             .help("Runs failovers, partitions and schedules "
-+ "[under the application's load](../guides/measure-applications.md): requests per"
+                    + "[under the application's load](../guides/measure-applications.md): requests per"
                     + " second from all regions together, or a share of the measured capacity, such as `50%`.");
     static final Setting<Long> MAX_RATE = of("max-rate", "N", Parsers.whole(1, MAX))
             .help("The most requests per second that the application sends, retries included. An existing cluster"

@@ -92,16 +92,16 @@ record ApplicationTrial(TrialKind kind, Trials trials, HostReservation host) imp
     private void measure(ApplicationRun run, TrialSteps steps) {
         if (kind == TrialKind.THROUGHPUT) {
             try {
-loads().forEach(run::measureCapacity);
-} catch (Session.Unusable collapsed) {
-steps.collapsed(collapsed.getMessage());
-}
+                loads().forEach(run::measureCapacity);
+            } catch (Session.Unusable collapsed) {
+                steps.collapsed(collapsed.getMessage());
+            }
             return;
         }
         operations().forEach(name -> run.measureLatency(name, false));
         operations().stream().filter(name -> !run.application.isWatch(name) && run.session.controlsConnections())
                 .min(Comparator.comparing(name -> !name.equals(Application.READ)))
                 .ifPresent(name -> run.measureLatency(name, true));
-        
+
     }
 }

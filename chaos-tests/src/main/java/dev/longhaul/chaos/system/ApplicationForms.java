@@ -91,7 +91,7 @@ final class ApplicationForms {
         Optional<String> watch = Forms.optional(fields, "watch", this::operationName);
         Optional<String> renewal = Forms.optional(fields, "renewal", this::operationName);
         if (watch.filter(name -> !protocol.overTls() || !declared.get(name).usesKey()
-|| !declared.get(name).keeps().isEmpty()).isPresent()) {
+                || !declared.get(name).keeps().isEmpty()).isPresent()) {
             throw fields.error("watch", "a watch must be an HTTP request that uses ${key} and keeps nothing.");
         }
         if (renewal.filter(name -> declared.get(name).sources().isEmpty() || operations.get(name).answers().stream()

@@ -25,8 +25,8 @@ final class ApplicationSetup {
 
     private static final int RANDOM_DIGITS = 8;
     private static final int REVOKING_THREADS = 8;
-/** A request may take its whole time, but a refusal is repeated only for these nanoseconds. */
-private static final long CLEANUP_RETRIES = 2_000_000_000;
+    /** A request may take its whole time, but a refusal is repeated only for these nanoseconds. */
+    private static final long CLEANUP_RETRIES = 2_000_000_000;
     /** Bounds the memory. Further leases are left to expire. */
     private static final int MAX_REVOCATIONS = 500_000;
 
@@ -59,7 +59,7 @@ private static final long CLEANUP_RETRIES = 2_000_000_000;
                 }
                 for (SetUpStep step : operation.setup()) {
                     send(step, Map.of(), "setup failed at " + described.application.operations().get(name).place(),
-() -> true);
+                            () -> true);
                 }
             }
         }
@@ -92,7 +92,7 @@ private static final long CLEANUP_RETRIES = 2_000_000_000;
     Optional<String> cleanUp() {
         if (!revocations.isEmpty() || !teardown.isEmpty()) {
             System.err.println("Removing the application's leases, and its objects named " + prefix + "...");
-// On threads of their own, these requests also finish after an interrupt.
+            // On threads of their own, these requests also finish after an interrupt.
             Executor threads = task -> ComposeDeployment.inBackground("longhaul-teardown", task);
             CompletableFuture.allOf(LongStream.range(0, Math.min(cap, REVOKING_THREADS))
                     .mapToObj(any -> CompletableFuture.runAsync(this::revokeAll, threads))
@@ -116,8 +116,8 @@ private static final long CLEANUP_RETRIES = 2_000_000_000;
 
     private boolean tryToSend(SetUpStep step, Map<String, String> values) {
         long deadline = System.nanoTime() + CLEANUP_RETRIES;
-try {
-send(step, values, "cleanup failed", () -> System.nanoTime() < deadline);
+        try {
+            send(step, values, "cleanup failed", () -> System.nanoTime() < deadline);
             return true;
         } catch (SystemFailure | IllegalStateException | InterruptedException failed) {
             problems.add("the cleanup failed at " + step.ask().method() + " " + step.ask().path().text());
@@ -125,7 +125,8 @@ send(step, values, "cleanup failed", () -> System.nanoTime() < deadline);
         }
     }
 
-    private void send(SetUpStep step, Map<String, String> own, String trouble, BooleanSupplier goesOn) throws InterruptedException {
+    private void send(SetUpStep step, Map<String, String> own, String trouble, BooleanSupplier goesOn)
+            throws InterruptedException {
         List<Integer> all = IntStream.range(0, cluster.nodes.size()).boxed().toList();
         Map<String, String> values = variables();
         values.putAll(own);

@@ -49,11 +49,11 @@ final class SocketTransport extends EventLoopTransport {
     }
 
     @Override
-public boolean controlsConnections() {
-return true;
-}
+    public boolean controlsConnections() {
+        return true;
+    }
 
-@Override
+    @Override
     public Handle sendOnNewConnection(int node, Call call, long patience, Exchange exchange) {
         HttpConnection connection = pools.get(node).sendOnce(new Asked(call, patience, exchange));
         return connection::close;

@@ -129,8 +129,10 @@ class ApplicationCalibrationTest {
         ApplicationFigures figures = run(new Plant(Behavior.FIXED_LATENCY, Plant.Symptom.ERROR, 3 * rtt, 0, 0),
                 TrialKind.OPERATIONS, "app.operations=lease");
         assertThat(figures.latencies()).hasSize(7).allSatisfy(one -> {
-            assertThat(one.requests().succeeded()).isCloseTo(one.mode() == Measurement.Latency.Mode.ALONE ? 21 : 100, within(1L));
-            assertThat(one.requests().p50()).isCloseTo(3 * rtt + (one.mode() == Measurement.Latency.Mode.NEW_CONNECTION ? 2 : 1) * one.leaderRtt(),
+            assertThat(one.requests().succeeded()).isCloseTo(one.mode() == Measurement.Latency.Mode.ALONE ? 21 : 100,
+                    within(1L));
+            assertThat(one.requests().p50()).isCloseTo(
+                    3 * rtt + (one.mode() == Measurement.Latency.Mode.NEW_CONNECTION ? 2 : 1) * one.leaderRtt(),
                     withinPercentage(1));
         });
         assertThat(figures.roundTrips(figures.nearest().get(0))).contains(new ApplicationFigures.RoundTrips(3, true));
@@ -162,7 +164,8 @@ class ApplicationCalibrationTest {
 
     @Test
     void anOutageFailsTheRequestsAndLeasesThatCannotOutlastIt() throws IOException {
-        assertThat(fault(OUTAGE, "systems=consul app.retries=0").failed().count()).isCloseTo(8 * 60, withinPercentage(2));
+        assertThat(fault(OUTAGE, "systems=consul app.retries=0").failed().count()).isCloseTo(8 * 60,
+                withinPercentage(2));
         Impacts seen = fault(OUTAGE, "app.retries=0 app.ttl=5s");
         assertThat(seen.expired().count()).isEqualTo(30);
         assertThat(List.of(seen.retryBudget(), seen.backlog(), seen.watchSilence()))

@@ -76,11 +76,11 @@ final class VirtualTransport implements Transport {
     }
 
     @Override
-public boolean controlsConnections() {
-return true;
-}
+    public boolean controlsConnections() {
+        return true;
+    }
 
-@Override
+    @Override
     public Handle sendOnNewConnection(int node, Call call, long patience, Exchange exchange) {
         Request request = new Request(node, call, true, exchange);
         request.keepAlive = false;

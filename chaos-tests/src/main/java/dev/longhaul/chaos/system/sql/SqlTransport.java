@@ -78,11 +78,11 @@ final class SqlTransport extends EventLoopTransport {
     }
 
     @Override
-public boolean controlsConnections() {
-return true;
-}
+    public boolean controlsConnections() {
+        return true;
+    }
 
-@Override
+    @Override
     public Handle sendOnNewConnection(int node, Call call, long patience, Exchange exchange) {
         Request request = new Request(nodes.get(node), call, exchange, null);
         request.singleUse = true;

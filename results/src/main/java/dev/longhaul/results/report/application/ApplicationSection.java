@@ -69,9 +69,9 @@ public record ApplicationSection(ApplicationText text) {
         for (Cell cell : text.cells()) {
             ApplicationFigures figures = text.figures(cell);
             section.grid(grid(byRegion(cell)));
-if (figures.impacts().trials() > 0) {
-section.grid(grid(new ApplicationTables(text).faults(cell, true)));
-}
+            if (figures.impacts().trials() > 0) {
+                section.grid(grid(new ApplicationTables(text).faults(cell, true)));
+            }
             figures.lines(Measurement.Expiry.class).limit(1).forEach(life -> section.note(text.expiry(cell, life)));
             figures.lines(Impact.class).map(Impact::policy).distinct()
                     .forEach(policy -> section.note(text.name(cell) + ": the client policy was " + policy + "."));
@@ -93,12 +93,14 @@ section.grid(grid(new ApplicationTables(text).faults(cell, true)));
     }
 
     private List<List<String>> byRegion(Cell cell) {
-        List<Latency> all = text.figures(cell).latencies().stream().filter(one -> one.mode() != Latency.Mode.ALONE).toList();
+        List<Latency> all = text.figures(cell).latencies().stream().filter(one -> one.mode() != Latency.Mode.ALONE)
+                .toList();
         Map<String, List<String>> rows = new LinkedHashMap<>();
         rows.put(text.name(cell) + "\np50 under a light load", all.stream().map(Latency::client).distinct()
                 .map(region -> region + (all.stream().allMatch(one -> one.leader().equals(region)) ? "\nleader" : ""))
                 .toList());
-        all.forEach(one -> rows.computeIfAbsent(one.operation() + (one.mode() == Latency.Mode.NEW_CONNECTION ? "\nnew connection" : ""),
+        all.forEach(one -> rows.computeIfAbsent(
+                one.operation() + (one.mode() == Latency.Mode.NEW_CONNECTION ? "\nnew connection" : ""),
                 any -> new ArrayList<>()).add(latency(one.requests())));
         return rows.entrySet().stream()
                 .map(row -> Stream.concat(Stream.of(row.getKey()), row.getValue().stream()).toList()).toList();

@@ -4,6 +4,7 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Applicability;
 import dev.longhaul.results.figure.ApplicationFigures;
 import dev.longhaul.results.figure.Capacity;
+import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.figure.Impacts;
 import dev.longhaul.results.measure.CellResult;
@@ -92,7 +93,9 @@ public record ApplicationText(Facts facts) {
     /** Explains the terms of the tables that the run has. */
     public String legend() {
         boolean latencies = cells().stream().anyMatch(cell -> !figures(cell).nearest().isEmpty());
-        return ((latencies ? "Medians are of single requests from the fastest region. Round trips are between regions. " : "")
+        return ((latencies
+                ? "Medians are of single requests from the fastest region. Round trips are between regions. "
+                : "")
                 + cells().stream().flatMap(cell -> figures(cell).lines(LoadStep.class))
                         .map(step -> "Throughput is the highest rate from all regions with a p99 within "
                                 + Numbers.duration(step.p99Limit()) + " and at most "
@@ -112,16 +115,26 @@ public record ApplicationText(Facts facts) {
         long retries = impacts.of(Impact::retriesNeeded).getMax();
         long hung = impacts.of(Impact::hung).getSum();
         boolean open = impacts.retryBudget().times().censoredCount() > 0;
-        return name(cell) + ": to survive every measured fault (n = " + impacts.trials() + "), clients need a retry"
-                + " budget of " + Words.longest(impacts.retryBudget().times())
-                + (retries == 0 || open ? "" : " (" + Words.count(retries, "retry", "retries") + " with this backoff)")
-                + (impacts.minimumTtl().measured()
-                        ? " and a TTL of " + FigureText.value(Figures.MINIMUM_TTL, impacts.minimumTtl())
-                        : "")
-                + "." + (hung == 0
-                        ? ""
-                        : " They also need a timeout per attempt: " + Words.count(hung, "request", "requests")
-                                + " hung.");
+        List<String> enough = new ArrayList<>(
+                List.of("a retry budget of " + Words.longest(impacts.retryBudget().times())
+                        + (retries == 0 || open ? "" : " (" + Words.count(retries, "retry", "retries") + ")")));
+        if (hung > 0) {
+            enough.add("a timeout per attempt (" + Words.count(hung, "request", "requests") + " hung)");
+        }
+        if (impacts.minimumTtl().measured()) {
+            enough.add("a TTL of " + FigureText.value(Figures.MINIMUM_TTL, impacts.minimumTtl()));
+        }
+        return name(cell) + ": " + share(impacts.failed()) + " requests failed"
+                + (impacts.expired().measured() ? " and " + share(impacts.expired()) + " leases expired" : "")
+                + " in the connected regions. "
+                + (open
+                        ? "Not every outage ended, so clients need " + Words.list(enough)
+                        : Words.sentence(Words.list(enough)) + " would cover every measured fault")
+                + " (n = " + impacts.trials() + ").";
+    }
+
+    private static String share(FigureValue value) {
+        return Numbers.count(value.count()) + " of " + Numbers.count(value.total());
     }
 
     /** Returns retry storms, doubtful figures, and why trials did not count. */
@@ -138,8 +151,9 @@ public record ApplicationText(Facts facts) {
             }
             if (impacts.trials(Impact::limited) > 0) {
                 warnings.add(name(cell) + ": the host, Longhaul's client or the rate cap limited the application in "
-                        + impacts.trials(Impact::limited) + of + ", so its times may be too long and its counts too low."
-+ " Lower -Dapp.rate.");
+                        + impacts.trials(Impact::limited) + of
+                        + ", so its times may be too long and its counts too low."
+                        + " Lower -Dapp.rate.");
             }
             figures(cell).lines(Measurement.Expiry.class).filter(life -> life.expired() == 0).limit(1)
                     .forEach(life -> warnings.add(expiry(cell, life) + " So no expiry may show during faults."));
@@ -148,8 +162,11 @@ public record ApplicationText(Facts facts) {
                             + one.operation() + " from " + one.client() + " failed under a light load ("
                             + one.requests().succeeded() + " of " + one.requests().total() + " succeeded)."));
         }
-        facts.analysis.run().trials().stream().filter(trial -> trial.kind().measuresApplication() && !trial.reason().isEmpty())
-                .map(trial -> name(trial.cell()) + (trial.valid() ? ": " : ": a trial was discarded: ") + trial.reason() + ".").distinct()
+        facts.analysis.run().trials().stream()
+                .filter(trial -> trial.kind().measuresApplication() && !trial.reason().isEmpty())
+                .map(trial -> name(trial.cell()) + (trial.valid() ? ": " : ": a trial was discarded: ") + trial.reason()
+                        + ".")
+                .distinct()
                 .forEach(warnings::add);
         return warnings;
     }

@@ -177,7 +177,7 @@ public final class JunitXml {
     }
 
     private static Case check(CheckResult check, Facts facts) {
-Safety all = facts.analysis.safety();
+        Safety all = facts.analysis.safety();
         // A check with nothing to examine matters only if no other check explains the open answer.
         boolean leavesRunOpen = facts.evaluation().isSafetyInconclusive() && (check.examined() > 0 || all.checks()
                 .stream().noneMatch(other -> other.answer() == CheckResult.Answer.UNKNOWN && other.examined() > 0));
