@@ -79,7 +79,8 @@ public record ApplicationSection(ApplicationText text) {
         if (!text.advice().isEmpty()) {
             section.note("Counts are totals and times are maxima, from the first fault of each trial. The retry budget"
                     + " is the longest time for which an operation did not succeed. It helps only if the client also"
-                    + " gives up an attempt that hangs. The TTL assumes that a failed renewal is repeated. Both exclude"
+                    + " gives up an attempt that hangs, and can reach the new leader, as through a load balancer."
++ " The TTL assumes that a failed renewal is repeated. Both exclude"
                     + " isolated regions, whose outage lasts as long as the fault.");
         }
     }
