@@ -53,8 +53,8 @@ public record Withdrawn(String thing, String client, Meanwhile meanwhile, Sample
      * @param trials of that cell, by name
      */
     public static List<Withdrawn> of(WorldRecord world, List<Access> accesses, Map<String, TrialResult> trials) {
-        Map<String, List<Access>> things = new LinkedHashMap<>();
-        accesses.forEach(a -> things.computeIfAbsent(a.thing(), t -> new ArrayList<>()).add(a));
+        Map<List<String>, List<Access>> things = new LinkedHashMap<>();
+        accesses.forEach(a -> things.computeIfAbsent(List.of(a.cluster(), a.thing()), t -> new ArrayList<>()).add(a));
         Map<Place, Sample> samples = new HashMap<>();
         things.forEach((thing, all) -> all.stream().filter(a -> a.answer() == Answer.WITHDRAWN).findFirst()
                 .ifPresent(withdrawal -> of(world, withdrawal, all, trials.get(withdrawal.trial()))

@@ -8,6 +8,7 @@ import dev.longhaul.results.decision.ScheduleOutages;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -95,7 +96,9 @@ public final class RunEvaluation {
         }
         boolean open = results.stream()
                 .anyMatch(one -> one.leavesRunOpen() || one.criterion() == Criterion.SCHEDULES && !one.met());
-        return open || ApplicationObjectives.lacksTrials(analysis.run()) || isSafetyInconclusive() ? 2 : 0;
+        boolean incomplete = ApplicationObjectives.lacksTrials(analysis.run())
+                || MergedParts.incomplete(analysis.run().header());
+        return open || incomplete || isSafetyInconclusive() ? 2 : 0;
     }
 
     /** The suites that measure an application record no history, so they leave no check open. */

@@ -1,10 +1,12 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.record.MergedParts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * How much less the trials of a sample tell because they shared clusters. It is estimated from ranks, so that one
@@ -19,8 +21,20 @@ record Dependence(double designEffect, boolean tooStrong) {
     /** Below this estimated number of independent trials, even the whole range misses the median too often. */
     private static final int LEAST_EFFECTIVE = 4;
 
+    /** In a merged run, the trials of one host form a larger group, and the stronger dependence applies. */
     static Dependence of(List<Draw> draws) {
-        List<List<Double>> clusters = centeredRanks(draws);
+        Dependence clusters = of(draws, Draw::cluster);
+        Function<Draw, String> host = draw -> MergedParts.host(draw.cluster());
+        if (draws.stream().map(host).distinct().count() < 2) {
+            return clusters;
+        }
+        Dependence hosts = of(draws, host);
+        return new Dependence(Math.max(clusters.designEffect, hosts.designEffect),
+                clusters.tooStrong || hosts.tooStrong);
+    }
+
+    private static Dependence of(List<Draw> draws, Function<Draw, String> group) {
+        List<List<Double>> clusters = centeredRanks(draws, group);
         int n = draws.size();
         int count = clusters.size();
         if (count == n) {
@@ -62,7 +76,7 @@ record Dependence(double designEffect, boolean tooStrong) {
     }
 
     /** Returns the ranks of each cluster's values in time order. Ties share a rank, and the mean rank is 0. */
-    private static List<List<Double>> centeredRanks(List<Draw> draws) {
+    private static List<List<Double>> centeredRanks(List<Draw> draws, Function<Draw, String> group) {
         long[] sorted = draws.stream().mapToLong(Draw::value).sorted().toArray();
         Map<Long, Double> ranks = new TreeMap<>();
         for (int first = 0, last = 0; first < sorted.length; first = ++last) {
@@ -73,7 +87,7 @@ record Dependence(double designEffect, boolean tooStrong) {
         }
         Map<String, List<Double>> clusters = new TreeMap<>();
         draws.stream().sorted(Comparator.comparingLong(Draw::start)).forEach(
-                draw -> clusters.computeIfAbsent(draw.cluster(), any -> new ArrayList<>())
+                draw -> clusters.computeIfAbsent(group.apply(draw), any -> new ArrayList<>())
                         .add(ranks.get(draw.value())));
         return List.copyOf(clusters.values());
     }

@@ -4,7 +4,7 @@ package dev.longhaul.results.record;
  * An attempt to use something that was valid, from one region at its own node: what an application there does while somebody withdraws it elsewhere.
  *
  * @param t when it was sent, ns since the run's origin
- * @param thing what was used, unique in the run: {@code token-...} or {@code secret-...}
+ * @param thing what was used, unique in its cluster: {@code token-...} or {@code secret-...}
  * @param client region that used it, or withdrew it
  * @param node that was asked
  * @param end when the answer was there, or nobody waited for it any more

@@ -1,5 +1,10 @@
 package dev.longhaul.results.record;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -8,14 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.ObjectReader;
 
 /** Reads one file of JSON lines, plain or packed. */
 final class LineReader<T> {
@@ -25,6 +27,7 @@ final class LineReader<T> {
     private final ObjectReader reader;
     private final Class<T> type;
     private final Map<String, String> imitated;
+    private final String[] recent = new String[1 << 14];
     private int number;
     private long handedOver;
 
@@ -128,7 +131,7 @@ final class LineReader<T> {
         try {
             T value = type.cast(OlderLines.concern(type)
                     ? reader.readValue(OlderLines.line(RunFormat.MAPPER.readTree(line), type, imitated))
-                    : reader.readValue(line));
+                    : withSharedText(line));
             if (value == null) {
                 throw refused("the line is null");
             }
@@ -138,6 +141,23 @@ final class LineReader<T> {
             throw refused("cannot parse the line" + field + ": " + e.getOriginalMessage());
         } catch (IOException e) {
             throw refused("cannot read the line: " + e.getMessage());
+        }
+    }
+
+    /** Names and keys repeat in millions of lines, where their copies would take most of the heap. */
+    private Object withSharedText(byte[] line) throws IOException {
+        try (JsonParser parser = reader.createParser(line)) {
+            return reader.readValue(new JsonParserDelegate(parser) {
+                @Override
+                public String getText() throws IOException {
+                    String text = super.getText();
+                    int slot = Objects.hashCode(text) & recent.length - 1;
+                    if (!Objects.equals(text, recent[slot])) {
+                        recent[slot] = text;
+                    }
+                    return recent[slot];
+                }
+            });
         }
     }
 

@@ -66,6 +66,7 @@ final class OlderLines {
             }
             older.path(CELLS).forEach(cell -> cell.path("left_out").forEach(OlderLines::skipCause));
             older.path(SYSTEMS).forEach(OlderLines::system);
+            older.path(EARLIER_RUNS).forEach(OlderLines::earlierRun);
             for (JsonNode world : older.path("worlds")) {
                 world.path("links").forEach(link -> noLoss(link, "loss"));
                 world.path("client_links").forEach(link -> noLoss(link, "loss_there", "loss_back"));
@@ -88,6 +89,14 @@ final class OlderLines {
             }
         }
         return header;
+    }
+
+    private static void earlierRun(JsonNode run) {
+        if (run instanceof ObjectNode older) {
+            older.putIfAbsent("shard", older.textNode(""));
+            older.putIfAbsent("prefix", older.textNode(""));
+            older.putIfAbsent("machine", older.objectNode());
+        }
     }
 
     private static void trialCause(ObjectNode trial) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The run directories under a base, named after the second (UTC) in which they began: {@code 20260115-142530}, with {@code -2}, {@code -3}
@@ -44,8 +45,16 @@ public record RunDirectories(Path base) {
 
     /** The same, which says in a line what it removed. */
     public Path reserve(Instant now, Optional<Path> kept, Consumer<String> out) throws IOException {
+        Path directory = reserveNamed(now, "");
+        new OldRuns(this, kept).remove(directory, out);
+        return directory;
+    }
+
+    /** Reserves a directory without removing any. If its name has a suffix, later runs never remove it either. */
+    @API(status = API.Status.INTERNAL)
+    public Path reserveNamed(Instant now, String suffix) throws IOException {
         Files.createDirectories(base);
-        String name = NAME.format(now);
+        String name = NAME.format(now) + suffix;
         for (int i = 1; i <= MOST_A_SECOND; i++) {
             Path directory = base.resolve(i == 1 ? name : name + "-" + i);
             Path draft = draft(directory);
@@ -58,7 +67,6 @@ public record RunDirectories(Path base) {
                 Files.delete(draft);
                 continue;
             }
-            new OldRuns(this, kept).remove(directory, out);
             return directory;
         }
         throw new IOException("cannot create a run directory in " + base + ": more than " + MOST_A_SECOND

@@ -157,8 +157,23 @@ public record RunHeader(int format, String id, String startedAt, String command,
         return compose(cell) ? cell.world() + EarlierVariant.note(cell.system()) : cell.label();
     }
 
-    /** A run whose trials a later one has, too; the fields are those of its {@code run.json}. */
-    public record EarlierRun(String id, String startedAt, String command, long seed) {}
+    /**
+     * A run whose trials a later one has, too; the fields are those of its {@code run.json}. Only {@link MergedParts}
+     * have the last three.
+     *
+     * @param shard such as "2/8"; empty for a whole plan
+     * @param prefix what the names of its clusters and trials begin with
+     * @param machine its host, including the container engine
+     */
+    public record EarlierRun(String id, String startedAt, String command, long seed,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String shard,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String prefix,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> machine) {
+        /** A run that a later one continued. */
+        public EarlierRun(String id, String startedAt, String command, long seed) {
+            this(id, startedAt, command, seed, "", "", Map.of());
+        }
+    }
 
     /**
      * How often each kind of trial is planned for a cell.

@@ -6,6 +6,7 @@ import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.EarlierRun;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.finding.RecordInputs;
 import dev.longhaul.results.report.finding.Subject;
@@ -14,6 +15,7 @@ import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
 import dev.longhaul.results.report.page.LinkNotes;
 import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
@@ -25,7 +27,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,14 +47,16 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         rows.put("Author", inputs.author().isEmpty() ? run.settings().getOrDefault("author", "") : inputs.author());
         rows.put("Started", time(run.startedAt(), 0));
         rows.put("Ended", ended(run));
-        rows.put("Includes earlier runs", run.earlierRuns().stream()
+        rows.put("Includes earlier runs", run.earlierRuns().stream().filter(earlier -> earlier.shard().isEmpty())
                 .map(earlier -> started(earlier.id(), earlier.startedAt())).collect(Collectors.joining("; ")));
         rows.put("Baseline", inputs.baseline().map(before -> started(before.run(), before.startedAt())).orElse(""));
         rows.put("Kind of evidence", Words.sentence(Subject.evidence(run)));
         rows.put("Trials", Numbers.count(facts.analysis.trials().size())
                 + (invalid == 0 ? "" : ", of which " + invalid + " invalid"));
         rows.put("Longhaul version", run.versions().getOrDefault("longhaul", NOT_RECORDED));
-        rows.put("Test host", host(run));
+        Map<String, String> hosts = RunNotes.hosts(run);
+        rows.put("Test host", hosts.isEmpty() ? RunNotes.host(run.machine(), run.backendFacts()) : "");
+        rows.putAll(hosts);
         rows.values().removeIf(String::isEmpty);
         return rows;
     }
@@ -78,15 +81,6 @@ record RecordScope(Facts facts, RecordInputs inputs) {
         } catch (DateTimeParseException notATimestamp) {
             return iso;
         }
-    }
-
-    private static String host(RunHeader run) {
-        Map<String, String> host = run.machine();
-        String text = Stream.of(host.get("os"), host.get("architecture"),
-                host.containsKey("cores") ? host.get("cores") + " cores" : null, host.get("memory"),
-                run.backendFacts().get("engine"), host.get("java")).filter(Objects::nonNull)
-                .collect(Collectors.joining(", "));
-        return text.isEmpty() ? NOT_RECORDED : text;
     }
 
     void tested(Section section) {
@@ -118,6 +112,7 @@ record RecordScope(Facts facts, RecordInputs inputs) {
                 .text(run.settings().isEmpty() ? NOT_RECORDED : pairs(run.settings())));
         section.text(new Prose().strong("Command:"))
                 .code(Stream.concat(run.earlierRuns().stream().map(EarlierRun::command), Stream.of(run.command()))
+                        .map(command -> run.earlierRuns().isEmpty() ? command : Shard.removeFrom(command)).distinct()
                         .collect(Collectors.joining("\n")));
     }
 
@@ -178,7 +173,8 @@ record RecordScope(Facts facts, RecordInputs inputs) {
     void evidence(Section section) {
         List<String> limits = new ArrayList<>();
         limits.add(switch (facts.backend().kind()) {
-            case EMULATED -> "The nodes shared one host. The results do not show how production hardware, load, DNS "
+            case EMULATED -> (RunNotes.hosts(facts.header()).size() > 1 ? "Each cluster’s" : "The")
+                    + " nodes shared one host. The results do not show how production hardware, load, DNS "
                     + "or load balancers behave.";
             case SIMULATED -> "No real process, disk or network took part. The results describe a model of the "
                     + "built-in node, and no product.";

@@ -5,10 +5,17 @@ import dev.longhaul.results.measure.MachineLoad;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.RoundTrips;
 import dev.longhaul.results.measure.summary.RunTotals;
+import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.Shard;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** What every page says about a run before its results: its context, and any reason to doubt it. */
@@ -22,6 +29,25 @@ public final class RunNotes {
         long invalid = facts.analysis.trials().stream().filter(trial -> !trial.trial().valid()).count();
         return Words.count(facts.analysis.trials().size(), "trial", "trials") + " " + facts.backend().phrase()
                 + (invalid == 0 ? "" : " (" + invalid + " invalid)") + " · " + date(facts.header());
+    }
+
+    /** Describes each host of a merged run and names its parts. The keys are "Host 1", "Host 2" and so on. */
+    public static Map<String, String> hosts(RunHeader run) {
+        Map<String, String> rows = new LinkedHashMap<>();
+        MergedParts.byHost(run).forEach((number, parts) -> rows.put("Host " + number,
+                host(parts.get(0).machine(), parts.get(0).machine()) + ". Ran " + parts.stream()
+                        .map(part -> part.shard().isEmpty() ? part.id() : "shard " + part.shard())
+                        .collect(Collectors.joining(", ")) + "."));
+        return rows;
+    }
+
+    /** Describes a host in one line. */
+    public static String host(Map<String, String> host, Map<String, String> backendFacts) {
+        String text = Stream.of(host.get(MergedParts.HOST), host.get("os"), host.get("architecture"),
+                host.containsKey("cores") ? host.get("cores") + " cores" : null, host.get("memory"),
+                backendFacts.get("engine"), host.get("java")).filter(Objects::nonNull)
+                .collect(Collectors.joining(", "));
+        return text.isEmpty() ? "not recorded" : text;
     }
 
     /** Returns the day on which the run began, in UTC. */
@@ -47,6 +73,9 @@ public final class RunNotes {
     /** Adds a banner for a run that did not finish, for harness failures, for skipped trials and for a busy host. */
     public static void addWarnings(Section top, Facts facts) {
         top.error(Prose.of(unfinished(facts.header())));
+        MergedParts.missing(facts.header()).ifPresent(note -> top.error(Prose.of(note)));
+        Shard.of(facts.header()).ifPresent(shard -> top.warning(Prose.of("This run is shard " + shard
+                + " of a larger plan. Combine the shards with ").code("longhaul merge").text(".")));
         ImitatedTimers.addTo(top, facts.header());
         LinkNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
         addEarlierSettings(top, facts.header());

@@ -16,6 +16,7 @@ import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ImitatedTimers;
 import dev.longhaul.results.report.page.Prose;
+import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
@@ -188,6 +189,7 @@ record TestSetup(Facts facts, boolean service) {
                 .filter(fact -> run.systems().isEmpty() || !fact.getKey().equals("node_image"))
                 .forEach(fact -> all.put(Words.sentence(Backends.name(fact.getKey())), fact.getValue()));
         new TreeMap<>(run.machine()).forEach((name, value) -> all.put("Host " + Backends.name(name), value));
+        all.putAll(RunNotes.hosts(run));
         new TreeMap<>(run.versions()).forEach((name, value) -> all.put(Words.sentence(name) + " version", value));
         return all;
     }
