@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
@@ -33,7 +34,20 @@ public final class TextFile {
     /** Of a text that was copied with the Markdown round it. */
     private static final Pattern FENCE = Pattern.compile("(?m)^[ \\t]*```[^`\\r\\n]*$");
 
+    private static final ThreadLocal<Consumer<Path>> LISTENER = ThreadLocal.withInitial(() -> file -> {});
+
     private TextFile() {
+    }
+
+    /** Returns the result of some work, and passes each file that it reads on this thread to the listener. */
+    @API(status = API.Status.INTERNAL)
+    public static <T> T tracking(Consumer<Path> listener, Supplier<T> work) {
+        LISTENER.set(listener);
+        try {
+            return work.get();
+        } finally {
+            LISTENER.remove();
+        }
     }
 
     /**
@@ -52,6 +66,7 @@ public final class TextFile {
             if (Files.size(file) > most) {
                 throw new BadFile(file + ": the file exceeds the limit of " + most + " bytes");
             }
+            LISTENER.get().accept(file);
             return decode(file.toString(), Files.readAllBytes(file));
         } catch (IOException e) {
             throw unreadable(file, e);
@@ -66,6 +81,7 @@ public final class TextFile {
     @API(status = API.Status.INTERNAL)
     public static void forEachLine(Path file, Consumer<String> action) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            LISTENER.get().accept(file);
             in.mark(HEAD);
             byte[] head = in.readNBytes(HEAD);
             in.reset();

@@ -26,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
                 "  longhaul decision --objective.rto 5s                   Compare products against an RTO",
                 "", "Run 'longhaul COMMAND --help' for the options of a command."}, subcommands = {
                         RunCommand.class, RunCommand.Decision.class, RunCommand.Chaos.class, ReportCommand.class,
-                        RecheckCommand.class,
+                        MergeCommand.class, RecheckCommand.class,
                         CompareCommand.class, ProtocolsCommand.class, PlayCommand.class,
                         AgreeCommand.class, CheckCommand.class, AdviseCommand.class, DistanceCommand.class,
                         DoctorCommand.class, RegionsCommand.class, SystemsCommand.class, StepsCommand.class,

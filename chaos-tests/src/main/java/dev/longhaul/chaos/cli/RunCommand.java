@@ -8,6 +8,7 @@ import dev.longhaul.chaos.scenario.Settings;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul run}: what {@code mvn verify -Pcross-region} runs, with the same properties; or one scenario from a file. */
@@ -23,6 +24,19 @@ final class RunCommand extends RunOptions {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "A scenario file with a topology, timeouts, a workload and a"
             + " fault schedule, or the file that 'longhaul init' wrote for a Compose project. Properties override the file.")
     private Path scenario;
+
+    @Mixin
+    private SparkRun.Options spark;
+
+    @Override
+    SparkRun.Options spark() {
+        return spark;
+    }
+
+    @Override
+    List<String> words() {
+        return scenario == null ? List.of("run") : List.of("run", scenario.toString());
+    }
 
     @Override
     public List<Setting<?>> properties() {
@@ -42,6 +56,19 @@ final class RunCommand extends RunOptions {
                     "  longhaul decision --deployments all --budget 40m",
                     "  longhaul decision --existing-cluster my-cluster.yaml"})
     static final class Decision extends RunOptions {
+        @Mixin
+        private SparkRun.Options spark;
+
+        @Override
+        SparkRun.Options spark() {
+            return spark;
+        }
+
+        @Override
+        List<String> words() {
+            return List.of("decision");
+        }
+
         @Override
         public List<Setting<?>> properties() {
             return Settings.in(Mode.DECISION);

@@ -6,12 +6,15 @@ import dev.longhaul.chaos.experiment.TopologyText;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.spark.ShardProcess;
+import dev.longhaul.chaos.spark.SparkDriver;
 import dev.longhaul.results.record.FileFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,12 +29,27 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
 
     abstract RunConfig config(RunProperties given, long freshSeed);
 
+    /** The command's name and parameters for a Spark worker; empty if the command cannot be divided. */
+    List<String> words() {
+        return List.of();
+    }
+
+    SparkRun.Options spark() {
+        return new SparkRun.Options();
+    }
+
     @Override
     public Integer call() throws Exception {
         properties.printWarnings();
         if (properties.printHelp()) {
             return 0;
         }
+        if (SparkDriver.isHere() && !words().isEmpty()) {
+            Writable.directory("--runs", runs);
+            return new SparkRun(this, properties.given, spark(), runs).call();
+        }
+        spark().refuseWithoutSpark();
+        ShardProcess.join();
         RunConfig run = config(properties.parsed(), System.nanoTime());
         Writable.directory("--runs", runs);
         TopologyText.print(run, System.out);

@@ -17,6 +17,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.Shard;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -40,7 +41,8 @@ record ClusterWorker(Backend backend, RunSystems systems, RunWriter writer, RunH
         TrialQueue queue = slot.queue();
         Cell cell = queue.plan().cell();
         Streams random = new Streams(header.seed()).named(queue.topology().name())
-                .named(cell.label() + (slot.number() == 1 ? "" : " cluster " + slot.number()));
+                .named(cell.label() + (slot.number() == 1 ? "" : " cluster " + slot.number())
+                        + Shard.of(header).map(shard -> " shard " + shard).orElse(""));
         ClusterRecorder recorder = new ClusterRecorder(writer, header);
         if (!cell.own()) {
             recorder.withhold();

@@ -4,7 +4,6 @@ import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.TrialSettings;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.DelayChange;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.ManualStep;
@@ -15,13 +14,16 @@ import dev.longhaul.results.record.RunHeader.EarlierRun;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
 import dev.longhaul.results.record.RunLine;
+import dev.longhaul.results.record.RunLines;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.record.TwinRecord;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,7 +31,9 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -45,22 +49,26 @@ import java.util.stream.Stream;
  * @param clusters how many names of clusters are taken
  * @param trials how many names of trials are taken
  */
-record EarlierTrials(Path directory, RunHeader header, long end, int clusters, int trials) {
+record EarlierTrials(Path directory, RunHeader header, long end, int clusters, int trials, List<TwinRecord> twins) {
     /** The property that names the directory. */
     static final String PROPERTY = "add";
     private static final Pattern NUMBERED = Pattern.compile("[ct](\\d{1,9})");
-    private static final List<String> BESIDE = List.of("schedules", "logs", "documented.json");
+    private static final List<String> BESIDE = List.of("schedules", "logs", "clients", "documented.json");
 
     /** @throws BadChoice if there is no run that can be read */
     static EarlierTrials read(Path directory) {
         try {
-            Run run = RunReader.read(directory);
-            return new EarlierTrials(directory, run.header(),
-                    Math.max(run.header().wall(), most(run, EarlierTrials::end)) + 1,
-                    (int) most(run, line -> number(line.cluster())), (int) most(run, line -> number(line.trial())));
+            return of(RunReader.read(directory));
         } catch (IOException unreadable) {
             throw new BadChoice(PROPERTY, directory.toString(), unreadable.getMessage());
         }
+    }
+
+    static EarlierTrials of(Run run) {
+        return new EarlierTrials(run.directory(), run.header(),
+                Math.max(run.header().wall(), most(run, EarlierTrials::end)) + 1,
+                (int) most(run, line -> number(line.cluster())), (int) most(run, line -> number(line.trial())),
+                run.twins());
     }
 
     private static long most(Run run, ToLongFunction<RunLine> of) {
@@ -106,34 +114,33 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
      * Copies all lines, in the format that is written today; a line that was torn is left out.
      *
      * @param later the header of the later run alone
-     * @param twins whether those of the earlier run stay: the later one has none
+     * @param prefix for the names of clusters and trials
+     * @param keepsTwin is asked once for each simulated configuration
      */
-    void copyTo(RunWriter writer, RunHeader later, boolean twins) throws IOException {
-        Run run = RunReader.read(directory);
+    void copyTo(RunWriter writer, RunHeader later, String prefix, Predicate<Cell> keepsTwin) throws IOException {
         UnaryOperator<Cell> moved = renaming(later);
-        run.trials().forEach(trial -> writer.accept(trial.withCell(moved.apply(trial.cell()))));
-        Stream.<List<? extends RunLine>>of(run.events(), run.faults(), run.accesses(), run.steps(), run.probes())
-                .flatMap(List::stream).forEach(writer::accept);
-        run.links().stream().filter(link -> twins || !link.cause().equals(DelayChange.MEASURED))
-                .forEach(writer::accept);
-        RunReader.historyLines(directory, writer::accept);
-        if (twins) {
-            run.twins().forEach(twin -> writer.accept(twin.withCell(moved.apply(twin.cell()))));
-        }
+        Set<String> dropped = twins.stream().filter(twin -> !keepsTwin.test(twin.cell())).map(TwinRecord::cluster)
+                .collect(Collectors.toSet());
+        RunLines.forEach(directory, header, line -> {
+            if (!dropped.contains(line.cluster())) {
+                writer.accept(RunLines.renamed(line, prefix, moved));
+            }
+        });
         for (String name : BESIDE) {
-            copy(directory.resolve(name), writer.directory().resolve(name));
+            copy(directory.resolve(name), writer.directory().resolve(name), name.equals("schedules") ? "" : prefix);
         }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
-        if (Files.isDirectory(from)) {
+    /** Skips links, through which a run from another host could pull in this host's files. */
+    private static void copy(Path from, Path to, String prefix) throws IOException {
+        if (Files.isDirectory(from, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectories(to);
             try (Stream<Path> files = Files.list(from)) {
                 for (Path file : files.toList()) {
-                    copy(file, to.resolve(file.getFileName()));
+                    copy(file, to.resolve(prefix + file.getFileName()), "");
                 }
             }
-        } else if (Files.exists(from)) {
+        } else if (Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS) && Files.notExists(to)) {
             Files.copy(from, to);
         }
     }
@@ -182,7 +189,7 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
 
     private UnaryOperator<Cell> renaming(RunHeader later) {
         Map<String, SystemRecord> variants = variants(later);
-        return cell -> cell.withSystem(variants.get(cell.system()).name());
+        return cell -> variants.isEmpty() ? cell : cell.withSystem(variants.get(cell.system()).name());
     }
 
     /** Says which settings of the earlier trials are assumed, and which differ from those of the later run. */
@@ -225,9 +232,12 @@ record EarlierTrials(Path directory, RunHeader header, long end, int clusters, i
         Map<TrialKind, Integer> trials = new EnumMap<>(TrialKind.class);
         trials.putAll(before.trials());
         now.trials().forEach((kind, count) -> trials.merge(kind, count, Integer::sum));
-        List<LeftOut> leftOut = new ArrayList<>(before.leftOut());
-        now.leftOut().stream().filter(left -> !leftOut.contains(left)).forEach(leftOut::add);
-        return new PlannedCell(before.cell(), trials, leftOut);
+        Map<List<Object>, LeftOut> leftOut = new LinkedHashMap<>();
+        for (LeftOut left : Stream.concat(before.leftOut().stream(), now.leftOut().stream()).toList()) {
+            leftOut.merge(List.of(left.kind(), left.why()), left,
+                    (a, b) -> new LeftOut(a.kind(), a.trials() + b.trials(), a.why(), a.cause()));
+        }
+        return new PlannedCell(before.cell(), trials, List.copyOf(leftOut.values()));
     }
 
     /** For people. */

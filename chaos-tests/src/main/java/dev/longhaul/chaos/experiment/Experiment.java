@@ -169,8 +169,7 @@ public final class Experiment {
                 before.refuseOthers(new Header(config, plan, backend, systems.records(), "", started).running());
                 backend.goOn(before.end(), before.clusters());
             });
-            Path directory = new RunDirectories(runs).reserve(started, earlier.map(EarlierTrials::directory),
-                    console::block);
+            Path directory = reserve(new RunDirectories(runs), started);
             Header header = new Header(config, plan, backend, systems.records(), directory.getFileName().toString(),
                     started);
             header.usesImages(systems.digests());
@@ -183,7 +182,8 @@ public final class Experiment {
                 Closeable lines = writer::end;
                 try (lines) {
                     if (earlier.isPresent()) {
-                        earlier.get().copyTo(writer, header.own(), config.get(Settings.TWIN) == 0 || fellBack(backend));
+                        earlier.get().copyTo(writer, header.own(), "",
+                                cell -> config.get(Settings.TWIN) == 0 || fellBack(backend));
                     }
                     failed = trials(backend, host, limit, systems, writer, header,
                             earlier.map(EarlierTrials::trials).orElse(0), stop);
@@ -208,6 +208,13 @@ public final class Experiment {
             refuseUnsupported(backend);
             new RunSystems(config, backend);
         }
+    }
+
+    /** Shards must not be removed as old runs before they are merged. */
+    private Path reserve(RunDirectories runs, Instant started) throws IOException {
+        return config.find(Settings.SHARD).isPresent()
+                ? runs.reserveNamed(started, "-" + config.get(Settings.SHARD).fileName())
+                : runs.reserve(started, config.find(Settings.ADD), console::block);
     }
 
     private boolean sideBySide(Backend backend) {

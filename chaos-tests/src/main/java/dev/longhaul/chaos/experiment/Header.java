@@ -4,12 +4,14 @@ import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.WorldRecords;
 import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunHeader.PlannedCell;
@@ -57,6 +59,7 @@ final class Header {
         this.plan = plan;
         this.backend = backend;
         this.id = id;
+        config.find(Settings.SHARD).ifPresent(shard -> machine.put(MergedParts.HOST, Machine.host()));
         this.startedAt = DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(started.atZone(ZoneId.of("UTC")));
         this.worlds = plan.worlds().stream().map(WorldPlan::world)
                 .map(backend.description().existingCluster() ? WorldRecords::withoutLinks : WorldRecords::of).toList();
@@ -147,6 +150,7 @@ final class Header {
      */
     String told(boolean verbose) {
         List<String> lines = new ArrayList<>(List.of(backendLine(), "Seed: " + config.seed()));
+        config.find(Settings.SHARD).ifPresent(shard -> lines.add("Shard: " + shard));
         long seconds = config.budget() / 1_000_000_000L;
         boolean simulated = backend.description().simulated();
         if (plan.endless()) {

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.scenario.Plan.CellPlan;
+import dev.longhaul.chaos.scenario.Rounds;
 import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.Trials;
@@ -9,6 +11,9 @@ import java.util.stream.IntStream;
 final class Lane {
     final TrialType type;
     private final Trials trials;
+    /** The ordinal of the first trial in the whole plan, and the number of trials that other shards run. */
+    final int first;
+    final int elsewhere;
     int planned;
     /** How many trials are likely to run. If no election can succeed, the first one shows it. */
     final int likely;
@@ -23,9 +28,11 @@ final class Lane {
     /** The expected nanoseconds of the next trial. */
     long duration;
 
-    Lane(TrialType type, int planned, Trials trials) {
+    Lane(TrialType type, CellPlan plan, Trials trials) {
+        this.first = plan.share().first().getOrDefault(type.kind(), 0);
+        this.elsewhere = plan.share().whole().get(type.kind()) - plan.count(type.kind());
         this.type = type;
-        this.planned = planned;
+        this.planned = is(Stage.SCHEDULE) && plan.rounds().endless() ? Rounds.ENDLESS : plan.count(type.kind());
         this.pending = planned;
         // Endless schedules claim a large and equal amount of time in every configuration.
         this.likely = trials.likely(type.kind(), Short.MAX_VALUE);
@@ -36,7 +43,7 @@ final class Lane {
     /** Returns the expected nanoseconds of the next {@code count} trials. */
     long next(int count) {
         return is(Stage.RECOVERY)
-                ? IntStream.range(taken, taken + count).mapToLong(trials::estimateRecovery).sum()
+                ? IntStream.range(first + taken, first + taken + count).mapToLong(trials::estimateRecovery).sum()
                 : count * duration;
     }
 

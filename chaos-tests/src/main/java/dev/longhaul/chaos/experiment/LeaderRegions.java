@@ -36,6 +36,17 @@ final class LeaderRegions {
         counts.merge(new Key(kind, region(leader)), trials, Integer::sum);
     }
 
+    /**
+     * Gives a shard the regions of its trials' ordinals. The rest of its last round belongs to the next shard, so those
+     * trials count as done.
+     */
+    void assign(TrialKind kind, int first, int trials) {
+        List<Integer> rotation = onePerRegion();
+        for (int next = trials; next % rotation.size() != 0; next++) {
+            count(kind, rotation.get((first + next) % rotation.size()), 1);
+        }
+    }
+
     /** Returns whether one of the {@code pending} trials of a kind may fail this leader. */
     boolean hasRoom(TrialKind kind, int pending, int leader) {
         if (!regions.contains(region(leader))) {

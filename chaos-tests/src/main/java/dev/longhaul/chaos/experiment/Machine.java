@@ -1,6 +1,9 @@
 package dev.longhaul.chaos.experiment;
 
+import dev.longhaul.chaos.engine.Host;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -20,6 +23,20 @@ public final class Machine {
         }
         facts.put("java", System.getProperty("java.vm.name") + " " + System.getProperty("java.runtime.version"));
         return facts;
+    }
+
+    /** The host's name. CI runners can share a name, so the start of Linux's boot ID follows. */
+    static String host() {
+        String boot = Host.readProc("sys/kernel/random/boot_id").map(" (boot %.8s)"::formatted).orElse("");
+        return Host.readProc("sys/kernel/hostname").map(String::strip).orElseGet(Machine::resolvedName) + boot;
+    }
+
+    private static String resolvedName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException unresolved) {
+            return String.valueOf(unresolved.getMessage()).split(":")[0];
+        }
     }
 
     /** Of Longhaul and of Java. */

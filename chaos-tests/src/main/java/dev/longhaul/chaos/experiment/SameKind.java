@@ -4,6 +4,7 @@ import dev.longhaul.chaos.system.EarlierText;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.LinkKind;
+import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.ClientLinkRecord;
 import dev.longhaul.results.record.RunHeader.LinkRecord;
@@ -25,12 +26,23 @@ final class SameKind {
     /** Facts that tell what nodes and links were made of, where both runs have them. */
     private static final List<String> IMAGES = List.of(NODE_IMAGE, "toxiproxy_image", "links_image", "packets_image");
     private static final List<String> MACHINE = List.of("architecture", "cores");
+    static final List<Map.Entry<String, Function<SystemRecord, Object>>> SYSTEM = List.of(
+            Map.entry("kind", system -> EarlierText.title(reworded(system.title()))),
+            Map.entry("version", SystemRecord::version),
+            Map.entry("image", SystemRecord::image),
+            Map.entry("sysctl setting", system -> system.sysctls().isEmpty() ? "default" : system.sysctls()),
+            Map.entry("network", system -> reworded(system.links())),
+            Map.entry("default election timeout", system -> system.shipped().label()));
 
     private SameKind() {
     }
 
     /** What the later run would do otherwise, and what helps; empty if nothing. It may do less than the earlier one. */
     static Optional<String> difference(RunHeader before, RunHeader later) {
+        if (!MergedParts.byHost(before).isEmpty()) {
+            return Optional.of("that is a merged run. Run the new trials without -Dadd and with another seed, then"
+                    + " pass all parts to 'longhaul merge'.");
+        }
         if (!before.backend().equals(later.backend())) {
             return Optional.of("the earlier run used the " + before.backend() + " backend, but this run uses "
                     + later.backend() + ". Use -Dcluster=" + before.backend() + ".");
@@ -100,13 +112,7 @@ final class SameKind {
                             .collect(Collectors.joining(","))
                     + sysctls(before, now));
         }
-        return Stream.<Map.Entry<String, Function<SystemRecord, Object>>>of(
-                Map.entry("kind", system -> EarlierText.title(reworded(system.title()))),
-                Map.entry("version", SystemRecord::version),
-                Map.entry("image", SystemRecord::image),
-                Map.entry("sysctl setting", system -> system.sysctls().isEmpty() ? "default" : system.sysctls()),
-                Map.entry("network", system -> reworded(system.links())),
-                Map.entry("default election timeout", system -> system.shipped().label()))
+        return SYSTEM.stream()
                 .flatMap(part -> other(now.name() + "'s " + part.getKey(), part.getValue().apply(there.get()),
                         part.getValue().apply(now)).stream())
                 .findFirst();

@@ -10,6 +10,7 @@ import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
+import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationTables;
@@ -78,6 +79,7 @@ public final class Summary {
         String headline = ascii(Headline.of(facts));
         HarnessFailure.summary(analysis.run().header()).or(() -> Unmeasured.told(analysis))
                 .filter(problem -> !headline.contains(problem)).map(TerminalText::paragraph).ifPresent(lines::add);
+        MergedParts.missing(analysis.run().header()).map(TerminalText::paragraph).ifPresent(lines::add);
         Path decision = report.resolveSibling(Report.DECISION);
         if (Files.exists(decision)) {
             lines.add("decision page: " + decision.toAbsolutePath().normalize());

@@ -64,12 +64,18 @@ final class TrialQueue {
         this.trials = plan.in(topology);
         this.regions = new LeaderRegions(topology);
         this.lanes = TrialTypes.all().stream().filter(type -> plan.trials().containsKey(type.kind()))
-                .map(this::lane).toList();
+                .map(type -> new Lane(type, plan, trials)).toList();
+        lanes.stream().filter(lane -> lane.elsewhere > 0).forEach(this::leaveToOtherShards);
     }
 
-    private Lane lane(TrialType type) {
-        boolean endless = type.stage() == Stage.SCHEDULE && plan.rounds().endless();
-        return new Lane(type, endless ? Rounds.ENDLESS : plan.count(type.kind()), trials);
+    private void leaveToOtherShards(Lane lane) {
+        if (lane.is(Stage.FAILOVER)) {
+            regions.assign(lane.type.kind(), lane.first, lane.planned);
+        } else if (lane.is(Stage.WRITE_LATENCY)) {
+            List<Integer> voters = topology.nodesWith(NodeRole.VOTER);
+            measuredLeaders.addAll(voters);
+            measuredLeaders.removeAll(voters.subList(lane.first, lane.first + lane.planned));
+        }
     }
 
     CellPlan plan() {
@@ -228,7 +234,7 @@ final class TrialQueue {
             return topology.nodesWith(NodeRole.VOTER).stream().filter(node -> !measuredLeaders.contains(node))
                     .findFirst().orElseThrow();
         }
-        return lane.isFault() ? lane.valid + lane.running : lane.taken;
+        return lane.first + (lane.isFault() ? lane.valid + lane.running : lane.taken);
     }
 
     private Optional<Schedule> schedule(Lane lane) {
@@ -236,7 +242,7 @@ final class TrialQueue {
             return Optional.empty();
         }
         int perRound = plan.rounds().choices().size();
-        return Optional.of(plan.rounds().round(lane.taken / perRound).get(lane.taken % perRound));
+        return Optional.of(plan.rounds().round(index(lane) / perRound).get(index(lane) % perRound));
     }
 
     private Entry take(Lane lane, int index, OptionalInt leader) {
@@ -294,7 +300,7 @@ final class TrialQueue {
             // At the head of the lane, the replacement gets the same partition length.
             requeue(lane, entry, true);
         }
-        int wanted = lane.planned >= SAMPLES_FOR_INTERVAL ? lane.planned : 1;
+        int wanted = lane.planned + lane.elsewhere >= SAMPLES_FOR_INTERVAL ? lane.planned : 1;
         boolean needed = !valid || lane.precise + lane.running + lane.pending < wanted;
         if (lane.isFault() && needed && lane.repeats++ < lane.planned) {
             // A type without any result goes first, because the time may end before its next turn.

@@ -81,6 +81,10 @@ final class TrialRunner {
                     + " s. Either no node was elected, or no log line matches the descriptor's 'role: Leader' pattern");
             return;
         }
+        if (trials.rotatesLeader() && !queue.plan().share().first().isEmpty() && !queue.awaitsColdStart()) {
+            // A shard has too few trials to make up for a first failover in the wrong region.
+            cluster.await(cluster.now() + trials.leaderWait(), view -> servingLeader().isPresent());
+        }
         boolean afterElection = true;
         while (true) {
             Optional<Entry> meanwhile = pause();
@@ -194,7 +198,7 @@ final class TrialRunner {
         // Each step of a throughput trial records the load of the host itself.
         if (!cell.yardstick() && cluster.faultsAreCheap() && type.kind() != TrialKind.THROUGHPUT) {
             result = starved.judge(type.stage(), result, !turn.wasAlone() && (shared || turn.sharesHost()),
-                    queue.plan().count(type.kind()) >= TrialQueue.SAMPLES_FOR_INTERVAL);
+                    queue.plan().share().whole().get(type.kind()) >= TrialQueue.SAMPLES_FOR_INTERVAL);
         }
         return conclude(entry, name, streams.seed(), result);
     }

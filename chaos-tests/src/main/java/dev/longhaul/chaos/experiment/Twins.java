@@ -85,7 +85,8 @@ final class Twins {
         List<Callable<Result>> tasks = new ArrayList<>();
         for (WorldPlan world : plan.worlds()) {
             Measured place = places.get(world.world().name());
-            world.cells().stream().filter(cell -> cell.system().isSimulated())
+            world.cells().stream().filter(cell -> cell.system().isSimulated() && cell.share().primary())
+                    .map(cell -> cell.with(cell.share().whole()))
                     .forEach(cell -> tasks.add(() -> measure(world.world(), place, cell)));
         }
         if (tasks.isEmpty()) {

@@ -47,7 +47,14 @@ public record Plan(List<WorldPlan> worlds) {
      * @param settings the settings of the run, for its trials
      */
     public record CellPlan(Cell cell, SystemChoice system, Map<TrialKind, Integer> trials, Rounds rounds,
-            boolean underLoad, Workload workload, List<LeftOut> never, SettingValues settings) {
+            boolean underLoad, Workload workload, List<LeftOut> never, SettingValues settings, Sharding.Share share) {
+        /** A cell of a plan without shards. */
+        public CellPlan(Cell cell, SystemChoice system, Map<TrialKind, Integer> trials, Rounds rounds,
+                boolean underLoad, Workload workload, List<LeftOut> never, SettingValues settings) {
+            this(cell, system, trials, rounds, underLoad, workload, never, settings,
+                    new Sharding.Share(trials, Map.of(), true));
+        }
+
         /** A cell with the default settings. */
         public CellPlan(Cell cell, SystemChoice system, Map<TrialKind, Integer> trials, Rounds rounds,
                 boolean underLoad, Workload workload, List<LeftOut> never) {
@@ -128,7 +135,7 @@ public record Plan(List<WorldPlan> worlds) {
                     "the selected faults and suites leave no trial to run. Select other"
                             + " faults, for example -Dfaults=each for the Safety suite.");
         }
-        return plan;
+        return config.find(Settings.SHARD).map(shard -> Sharding.part(plan, shard)).orElse(plan);
     }
 
     /** What is to be said where the budget has no room for the first trials of all cells. */

@@ -59,8 +59,8 @@ final class RunConfigReader {
         if (values.get(Settings.UNTIL_CONFIDENT)) {
             values.defaultTo(Settings.BUDGET, "2h");
         }
-        if (values.has(Settings.FILL)) {
-            // Loading alone can take longer than the default budget.
+        if (values.has(Settings.FILL) || values.has(Settings.SHARD) && values.has(Settings.TRIALS)) {
+            // Loading alone can take longer than the default budget, and so can a shard of a large plan.
             values.defaultTo(Settings.BUDGET, Setting.UNSET);
         }
         ApplicationChoices.imply(values);
@@ -77,7 +77,7 @@ final class RunConfigReader {
         }
         values.find(Settings.INSTALLATION).ifPresentOrElse(this::readExistingCluster, this::readNewCluster);
         EarlierSettings.takeClientDefaults(values);
-        return config(freshSeed, rounds());
+        return config(defaultSeed(freshSeed), rounds());
     }
 
     private void readExistingCluster(InstalledSystem cluster) {
@@ -183,7 +183,7 @@ final class RunConfigReader {
                         + " 'timeouts: 150-300/50' or pass -Dtimeouts.");
             }
             useOnlySchedules(List.of(new ScheduleChoice.Given(scenario.schedule())));
-            return config(scenario.seed().orElse(freshSeed), rounds());
+            return config(scenario.seed().orElse(defaultSeed(freshSeed)), rounds());
         } catch (BadChoice wrong) {
             Scenario.Given source = fromFile.get(wrong.property());
             throw source == null ? wrong : source.refusal().apply(wrong.cure());
@@ -273,6 +273,10 @@ final class RunConfigReader {
 
     private String backend() {
         return values.get(Settings.CLUSTER);
+    }
+
+    private long defaultSeed(long freshSeed) {
+        return values.has(Settings.SHARD) ? Sharding.DEFAULT_SEED : freshSeed;
     }
 
     private int rounds() {

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import org.apache.spark.SparkConf;
 import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.scheduler.SparkListener;
 import scala.Function2;
 import scala.collection.Iterator;
 import scala.reflect.ClassTag;
@@ -34,11 +36,21 @@ public final class SparkTasks implements AutoCloseable {
 
     /** Connects to the cluster that {@code spark-submit} was told. */
     public static SparkTasks open() {
+        return open(Map.of());
+    }
+
+    /** @param defaults Spark settings that apply unless the user gave others */
+    static SparkTasks open(Map<String, String> defaults) {
         // the web page of an application listens on all interfaces unless Spark is told otherwise
         SparkConf conf = new SparkConf().setIfMissing("spark.app.name", "longhaul")
                 .setIfMissing("spark.ui.enabled", "false").setIfMissing("spark.log.level", "WARN")
                 .set("spark.serializer", "org.apache.spark.serializer.JavaSerializer");
+        defaults.forEach(conf::setIfMissing);
         return new SparkTasks(new JavaSparkContext(conf));
+    }
+
+    void listen(SparkListener listener) {
+        context.sc().addSparkListener(listener);
     }
 
     /** Where it runs, for people. */

@@ -1,0 +1,184 @@
+package dev.longhaul.chaos.experiment;
+
+import dev.longhaul.chaos.scenario.TrialSettings;
+import dev.longhaul.results.check.CheckResult;
+import dev.longhaul.results.check.Safety;
+import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.MergedParts;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunHeader.EarlierRun;
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.Shard;
+import dev.longhaul.results.record.SkipCause;
+import dev.longhaul.results.report.Report;
+import dev.longhaul.results.report.finding.FindingList.Baseline;
+import dev.longhaul.results.report.finding.RecordInputs;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** Combines shards, or whole runs with different seeds, into one run directory. The inputs are only read. */
+@API(status = API.Status.INTERNAL)
+public final class Merge {
+    private static final String COMPLETE = "complete";
+    private static final String FAILED = "failed";
+
+    private final List<EarlierTrials> parts = new ArrayList<>();
+    private final PrintStream out;
+
+    /** @throws RunFormatException if a directory is damaged, or does not match the others */
+    public Merge(List<Path> directories, PrintStream out) throws IOException {
+        this.out = out;
+        List<EarlierTrials> all = new ArrayList<>();
+        for (Path directory : directories) {
+            all.add(EarlierTrials.of(RunReader.read(directory)));
+        }
+        MergeRules rules = new MergeRules(all.get(0));
+        Map<List<Object>, List<EarlierTrials>> attempts = new LinkedHashMap<>();
+        all.sort(Comparator.comparing(EarlierTrials::header, Comparator.comparingLong(RunHeader::seed)
+                .thenComparingInt(run -> Shard.of(run).map(Shard::number).orElse(0))
+                .thenComparing(run -> !run.status().equals(COMPLETE)).thenComparing(RunHeader::startedAt)));
+        for (EarlierTrials part : all) {
+            rules.check(part);
+            attempts.computeIfAbsent(List.of(part.header().seed(), Shard.of(part.header())), key -> new ArrayList<>())
+                    .add(part);
+        }
+        for (List<EarlierTrials> same : attempts.values()) {
+            EarlierTrials kept = same.remove(same.size() == 1 ? 0 : attemptToKeep(same));
+            parts.add(kept);
+            same.forEach(other -> out.println("Skipped " + other.directory() + ": it repeats the trials of "
+                    + kept.directory() + "."));
+            if (!kept.header().status().equals(COMPLETE)) {
+                out.println("Warning: " + kept.directory() + " did not finish (" + kept.header().status() + ").");
+            }
+        }
+    }
+
+    /** Repeating a shard must not hide a safety violation, even one of an attempt that was killed. */
+    private static int attemptToKeep(List<EarlierTrials> attempts) throws IOException {
+        for (int i = 0; i < attempts.size(); i++) {
+            if (Safety.of(RunReader.read(attempts.get(i).directory())).answer() == CheckResult.Answer.ILLEGAL) {
+                return i;
+            }
+        }
+        return 0;
+    }
+
+    /**
+     * Writes the merged run with all its pages, and prints its summary.
+     *
+     * @param baseline replaces the baseline of the parts
+     */
+    public ExitCode writeTo(Path directory, Optional<Baseline> baseline) throws IOException {
+        RunHeader running = header(directory, "running", -1);
+        out.println("Merging " + TrialWords.count(parts.size(), "run") + " from "
+                + TrialWords.count(MergedParts.byHost(running).size(), "host") + ".");
+        running.versions().forEach((key, ids) -> {
+            if (key.startsWith(RunHeader.IMAGE_PREFIX) && ids.contains("; ")) {
+                out.println("Warning: the hosts have different builds of the " + key + ". The record lists their IDs.");
+            }
+        });
+        try (RunWriter writer = new RunWriter(directory, running)) {
+            Set<Cell> simulated = new HashSet<>();
+            for (int i = 0; i < parts.size(); i++) {
+                parts.get(i).copyTo(writer, running, running.earlierRuns().get(i).prefix(), simulated::add);
+            }
+            writer.end();
+            keepRecordInputs(directory, baseline);
+            boolean failed = headers().anyMatch(run -> run.status().equals(FAILED));
+            boolean complete = headers().allMatch(run -> run.status().equals(COMPLETE));
+            String status = failed ? FAILED : complete ? COMPLETE : "interrupted";
+            // If the analysis runs out of memory, 'longhaul report' can still finish the job.
+            writer.header(header(directory, status, ExitCode.UNKNOWN.code()));
+            Analysis analysis = Analysis.of(RunReader.readOwn(directory));
+            ExitCode judged = ExitCode.of(analysis, failed);
+            ExitCode exit = judged == ExitCode.AS_WANTED && headers().anyMatch(Merge::gaveUp)
+                    ? ExitCode.UNKNOWN
+                    : judged;
+            Analysis ended = analysis.with(header(directory, status, exit.code()));
+            Path report = Report.write(ended, directory);
+            writer.header(ended.run().header());
+            out.println(System.lineSeparator() + Summary.ending(ended, report));
+            return exit;
+        }
+    }
+
+    /** A part is inconclusive by itself if it lacks a kind of trial. That only matters if it was meant to have one. */
+    private static boolean gaveUp(RunHeader part) {
+        return part.exitCode() == ExitCode.UNKNOWN.code() && part.cells().stream().anyMatch(cell -> cell.leftOut()
+                .stream().anyMatch(left -> left.cause() == SkipCause.OTHER && cell.trials().containsKey(left.kind())));
+    }
+
+    private void keepRecordInputs(Path directory, Optional<Baseline> baseline) throws IOException {
+        RecordInputs latest = RecordInputs.NONE;
+        for (EarlierTrials part : parts) {
+            RecordInputs own = RecordInputs.read(part.directory());
+            latest = own.endedAt().compareTo(latest.endedAt()) >= 0 ? own : latest;
+        }
+        latest.with(Optional.empty(), baseline).write(directory);
+    }
+
+    private RunHeader header(Path directory, String status, int exitCode) {
+        RunHeader pooled = parts.get(0).header();
+        for (EarlierTrials part : parts.subList(1, parts.size())) {
+            pooled = part.with(pooled);
+        }
+        Map<String, String> settings = distinct(RunHeader::settings);
+        settings.remove(Shard.SETTING);
+        // These have equal values, however they are spelled, and must stay parsable.
+        TrialSettings.of(pooled).values().forEach(settings::replace);
+        Map<String, String> machine = distinct(RunHeader::machine);
+        machine.remove(MergedParts.HOST);
+        long wall = headers().mapToLong(RunHeader::wall).sum();
+        return new RunHeader(RunHeader.FORMAT, directory.getFileName().toString(),
+                headers().map(RunHeader::startedAt).sorted().findFirst().orElseThrow(),
+                Shard.removeFrom(pooled.command()), pooled.seed(), pooled.backend(), pooled.backendReason(),
+                distinct(RunHeader::backendFacts), pooled.worlds(), pooled.systems(), pooled.cells(),
+                pooled.objectives(), machine, distinct(RunHeader::versions), status, exitCode, wall,
+                headers().mapToDouble(run -> run.insideTrials() * run.wall()).sum() / Math.max(1, wall), origins(),
+                headers().flatMap(run -> run.harnessFailures().stream()).toList(), pooled.backendDescription(),
+                settings);
+    }
+
+    private List<EarlierRun> origins() {
+        Map<String, Integer> hosts = new HashMap<>();
+        List<EarlierRun> origins = new ArrayList<>();
+        for (RunHeader run : headers().toList()) {
+            // Only shards name their host. Any other run may have had a host of its own.
+            int host = hosts.computeIfAbsent(run.machine().getOrDefault(MergedParts.HOST, run.startedAt()),
+                    name -> hosts.size() + 1);
+            Map<String, String> machine = new TreeMap<>(run.machine());
+            machine.computeIfAbsent("engine", run.backendFacts()::get);
+            origins.add(new EarlierRun(run.id(), run.startedAt(), run.command(), run.seed(),
+                    Shard.of(run).map(Shard::toString).orElse(""), MergedParts.prefix(host, origins.size() + 1),
+                    machine));
+        }
+        return origins;
+    }
+
+    /** Lists all values of each fact in which the parts differ. */
+    private Map<String, String> distinct(Function<RunHeader, Map<String, String>> facts) {
+        return headers().flatMap(run -> facts.apply(run).entrySet().stream()).distinct().collect(Collectors
+                .toMap(Map.Entry::getKey, Map.Entry::getValue, (first, next) -> first + "; " + next, TreeMap::new));
+    }
+
+    private Stream<RunHeader> headers() {
+        return parts.stream().map(EarlierTrials::header);
+    }
+}

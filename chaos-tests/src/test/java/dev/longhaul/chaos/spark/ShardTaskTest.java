@@ -1,0 +1,66 @@
+package dev.longhaul.chaos.spark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.longhaul.results.record.RunReader;
+import dev.longhaul.results.record.Shard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a worker does, without Spark. */
+class ShardTaskTest {
+    @TempDir
+    private Path folder;
+
+    private static List<PackedFile> run(ShardTask task) throws Exception {
+        return task.run(new Shard(2, 2), System.getProperty("java.class.path"));
+    }
+
+    private ShardTask task(String topology) throws IOException {
+        Path file = Files.writeString(folder.resolve("own.yaml"), topology);
+        ShardTask task = new ShardTask(List.of("dev.longhaul.chaos.cli.Main", "run", "-Dcluster=simulated",
+                "-Dregions=" + Path.of("").toAbsolutePath().relativize(file), "-Dtimeouts=300-600", "-Dfaults=kill",
+                "-Dsuites=TimeToLeader", "-Dtrials=4"), List.of(file), Map.of());
+        Files.delete(file);
+        return task;
+    }
+
+    @Test
+    void inputsAndResultsTravelWithTheTask() throws Exception {
+        PackedFile.unpack(run(task("""
+                title: Two cities
+                nodes: [rome, oslo, oslo]
+                source: assumed
+                roundTrips: {rome: {oslo: 40}}
+                local: {roundTrip: 0.5, source: assumed}
+                """)), folder);
+        assertThat(RunReader.read(folder).trials()).extracting(trial -> trial.cell().world())
+                .containsExactly("own", "own");
+        assertThat(Files.readString(folder.resolve(ShardTask.LOG))).contains("Shard: 2/2");
+    }
+
+    @Test
+    void theOutputOfAFailedShardIsNotInTheMessageThatSparkLogs() {
+        ShardTask.Failure failure = assertThrows(ShardTask.Failure.class, () -> run(task("hunter2: 1")));
+        assertThat(failure.output).contains("hunter2");
+        assertThat(failure.toString()).contains("exit code 2").doesNotContain("hunter2");
+    }
+
+    @Test
+    void scriptsStayExecutableAndNoFileLeavesItsDirectory() throws IOException {
+        Path script = Files.writeString(folder.resolve("client.sh"), "true");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        Path copy = folder.resolve("copy");
+        PackedFile.unpack(PackedFile.pack(folder, List.of(script)), copy);
+        assertThat(copy.resolve("client.sh")).isExecutable().hasContent("true");
+        assertThatThrownBy(() -> PackedFile.unpack(PackedFile.pack(copy, List.of(script)), copy))
+                .hasMessageContaining("outside");
+    }
+}
