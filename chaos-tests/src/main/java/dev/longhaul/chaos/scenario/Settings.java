@@ -24,6 +24,7 @@ import dev.longhaul.regions.World;
 import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FillRecord;
+import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.report.finding.FindingList.Baseline;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -298,6 +299,7 @@ public final class Settings {
             .refusedIn(CHAOS, "chaos mode" + NO_EARLIER_RUN).refusedIn(SCENARIO, "a scenario" + NO_EARLIER_RUN)
             .help("[Merges the results](../guides/compare-systems.md#add-more-trials) of an earlier run into this "
                     + "run's report."));
+    public static final Setting<Shard> SHARD = add(POOLED, Sharding.setting(OUTPUT, UNTIL_CONFIDENT, ADD));
     public static final Setting<List<Documented>> DOCUMENTED = add(POOLED, Setting
             .of(OUTPUT, "documented", "FILE", (name, text) -> DocumentedFile.read(Parsers.path(name, text)))
             .ignoredIn(CHAOS, SCENARIO)
