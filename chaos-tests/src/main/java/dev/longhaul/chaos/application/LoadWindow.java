@@ -14,6 +14,7 @@ import org.apiguardian.api.API;
 public final class LoadWindow {
 
     private static final long WARM_UP = 1_000_000_000;
+    private static final long CPU_INTERVAL = 1_000_000_000;
     private static final long MIN_TIMEOUT = 5_000_000_000L;
     /** Beyond a system's capacity by this share, its latency rises by this share of the elapsed time. */
     private static final double MAX_GROWTH = 0.03;
@@ -36,8 +37,9 @@ public final class LoadWindow {
     private final List<Tally> thirds = List.of(new Tally(), new Tally(), new Tally());
     private final Arrivals arrivals;
     private final long from;
-    private final CpuTicks cpuAtStart;
-    private double cpu;
+    private CpuTicks ticks;
+    private long sampled;
+    private double cpu = -1;
     private long issued;
     private long late;
     private int open;
@@ -48,8 +50,9 @@ public final class LoadWindow {
         this.host = host;
         this.plan = plan;
         clients.forEach(client -> regions.put(client, new Tally()));
-        cpuAtStart = host.cpu().get();
-        from = clients.get(0).now() + WARM_UP;
+        ticks = host.cpu().get();
+        sampled = clients.get(0).now();
+        from = sampled + WARM_UP;
         ClientPolicy once = ClientPolicy.of(Math.max(MIN_TIMEOUT, 3 * plan.limits.p99), 0);
         arrivals = new Arrivals(clients, plan.mix, plan.rate, plan.newConnections ? once.onNewConnections() : once,
                 this::send);
@@ -66,14 +69,24 @@ public final class LoadWindow {
         if (aborted || request.due() >= from + plan.length) {
             arrivals.stop();
             stopped = true;
-            cpu = host.cpuSince(cpuAtStart);
+            sampleCpu(request.client.now(), CPU_INTERVAL / 2);
             completeIfDrained();
             return;
         }
+        sampleCpu(request.client.now(), CPU_INTERVAL);
         boolean behind = request.age() > Math.min(LATE, plan.limits.p99 / 2);
         issued++;
         open++;
         request.start(ended -> count(ended, behind));
+    }
+
+    /** A saturation that begins late in a step can fail it, and would vanish in the step's average. */
+    private void sampleCpu(long now, long interval) {
+        if (now - sampled >= interval || stopped && cpu < 0) {
+            cpu = Math.max(cpu, host.cpuSince(ticks));
+            ticks = host.cpu().get();
+            sampled = now;
+        }
     }
 
     private void count(Request request, boolean behind) {

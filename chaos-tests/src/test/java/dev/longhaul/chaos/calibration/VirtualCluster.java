@@ -35,6 +35,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -57,7 +58,7 @@ final class VirtualCluster implements Cluster {
     private final List<Load> loads = new ArrayList<>();
     private final Probes probes;
     private final List<Measurement> measured = new ArrayList<>();
-    private double hostLoad;
+    private LongUnaryOperator busyUntil = time -> 0;
     private Set<String> isolated = Set.of();
     private ClusterView view;
     private ClusterView aimedAt;
@@ -161,13 +162,14 @@ final class VirtualCluster implements Cluster {
     @Override
     public Optional<ClientHost> clientHost(List<String> operations, long rateCap) {
         return Optional.of(new ClientHost(site(), this::connect, Runnable::run, "",
-                () -> new CpuTicks(now(), (long) (now() * (1 - hostLoad)), 0, 0), sink::accept, measured));
+                () -> new CpuTicks(now(), now() - busyUntil.applyAsLong(now()), 0, 0), sink::accept, measured));
     }
 
-    /** See {@link PlantedLimits#plant}. The host's CPUs appear busy for the given share of the time. */
+    /** See {@link PlantedLimits#plant}. The host's CPUs have the given load for 2 s of every 4 s. */
     void plant(long capacity, long ttl, double busy) {
         store.limits.plant(capacity, ttl);
-        hostLoad = busy;
+        busyUntil = time -> (long) (busy * (time / (4 * Plant.SECOND) * 2 * Plant.SECOND
+                + Math.min(time % (4 * Plant.SECOND), 2 * Plant.SECOND)));
     }
 
     private LoadSite site() {

@@ -52,7 +52,7 @@ public sealed interface Measurement extends RunLine {
      * One step of a search for the highest rate.
      *
      * @param load an operation, or {@link #MIX}
-     * @param hostCpu the busy share of the host's CPUs; -1 if unknown
+     * @param hostCpu the busy share of the host's CPUs in the busiest second; -1 if unknown
      */
     record LoadStep(long t, String cluster, String trial, String load, long rate, long length, Requests requests,
             long p99Limit, double errorLimit, double hostCpu, Result result) implements Measurement {

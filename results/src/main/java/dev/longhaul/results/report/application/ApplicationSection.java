@@ -80,7 +80,7 @@ public record ApplicationSection(ApplicationText text) {
             section.note("Counts are totals and times are maxima, from the first fault of each trial. The retry budget"
                     + " is the longest time for which an operation did not succeed. It helps only if the client also"
                     + " gives up an attempt that hangs, and can reach the new leader, as through a load balancer."
-+ " The TTL assumes that a failed renewal is repeated. Both exclude"
+                    + " The TTL assumes that a failed renewal is repeated. Both exclude"
                     + " isolated regions, whose outage lasts as long as the fault.");
         }
     }
@@ -116,7 +116,8 @@ public record ApplicationSection(ApplicationText text) {
     }
 
     private Optional<Picture> chart(String id, String load) {
-        Table table = new Table("Configuration", "Requests per second", "p50", "p99", "Succeeded", "Failed", "Host CPU",
+        Table table = new Table("Configuration", "Requests per second", "p50", "p99", "Succeeded", "Failed",
+                "Peak host CPU",
                 "Result");
         List<LoadChart.Series> series = new ArrayList<>();
         text.cells().forEach(cell -> text.figures(cell).capacity(load).ifPresent(capacity -> {
