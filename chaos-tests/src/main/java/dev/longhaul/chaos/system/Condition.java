@@ -24,11 +24,17 @@ public record Condition(List<Statuses> statuses, Optional<Pattern> text, List<Js
 
     /** Whether it holds of the answer; the values are those of the names in it. */
     public boolean holds(HttpAnswer answer, Map<String, String> values) {
-        boolean status = statuses.isEmpty()
-                || statuses.stream()
-                        .anyMatch(range -> range.from() <= answer.status() && answer.status() <= range.to());
-        return status && text.map(pattern -> pattern.matcher(answer.body()).find()).orElse(true)
-                && has.stream().noneMatch(place -> isNothing(answer.json().at(place)))
+        boolean status = statuses.isEmpty();
+        for (Statuses range : statuses) {
+            status |= range.from() <= answer.status() && answer.status() <= range.to();
+        }
+        // This runs for every response of a load, and most conditions have only a status.
+        return status && (text.isEmpty() || text.get().matcher(answer.body()).find())
+                && (has.isEmpty() && where.isEmpty() && same.isEmpty() && sizes.isEmpty() || holdsOfJson(answer, values));
+    }
+
+    private boolean holdsOfJson(HttpAnswer answer, Map<String, String> values) {
+        return has.stream().noneMatch(place -> isNothing(answer.json().at(place)))
                 && where.entrySet().stream()
                         .allMatch(one -> answer.text(one.getKey()).equals(one.getValue().with(values)))
                 && same.stream().map(answer::text).distinct().count() <= 1

@@ -88,7 +88,7 @@ public record ApplicationSection(ApplicationText text) {
     private static Grid grid(List<List<String>> table) {
         List<List<Value>> rows = table.stream().map(row -> row.stream().map(cell -> cell.split("\n", 2))
                 .map(lines -> Value.of(lines[0]).note(lines.length == 1 ? "" : lines[1])).toList()).toList();
-        Grid grid = new Grid(rows.get(0)).compact();
+        Grid grid = new Grid(rows.get(0)).compact().styled("even");
         rows.stream().skip(1).forEach(grid::row);
         return grid;
     }

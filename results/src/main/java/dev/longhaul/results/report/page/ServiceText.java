@@ -21,6 +21,8 @@ public final class ServiceText {
     public static final String DOWNTIME = "Downtime is the longest outage during a fault. Isolated clients are "
             + "excluded.";
 
+    private static final long NOTABLE_READ_DOWNTIME = 1_000_000_000;
+
     private ServiceText() {
     }
 
@@ -35,7 +37,7 @@ public final class ServiceText {
     private static String readOutage(ServiceFaults project) {
         long writes = project.worst().orElseThrow().writes().longest();
         return project.faults().stream().max(Comparator.comparingLong(fault -> fault.reads().longest()))
-                .filter(fault -> fault.reads().longest() > 2 * writes)
+                .filter(fault -> fault.reads().longest() > Math.max(2 * writes, NOTABLE_READ_DOWNTIME))
                 .map(fault -> ". Read downtime: " + Words.longest(fault.reads()) + " after the " + fault(fault))
                 .orElse("");
     }
