@@ -163,7 +163,7 @@
         <targetPath>dev/longhaul/chaos/system/systems</targetPath>
         <includes>
           <include>*.yaml</include>
-          <include>applications/*.yaml</include>
+          <include>*/*.yaml</include>
         </includes>
       </resource>
       <resource>
@@ -187,6 +187,11 @@
         <includes>
           <include>*.yaml</include>
         </includes>
+      </resource>
+      <resource>
+        <!-- the scenarios that run by name -->
+        <directory>scenarios</directory>
+        <targetPath>dev/longhaul/chaos/system/scenarios</targetPath>
       </resource>
     </resources>
     <plugins>

@@ -166,3 +166,6 @@ snapshots:
 
 # See applications/etcd.yaml.
 application: etcd
+
+# See procedures/etcd.yaml.
+procedures: etcd

@@ -41,6 +41,7 @@ processes:
         # Non-default: a read waits until the node has applied all earlier commits. Otherwise reads can be stale.
         wsrep_sync_wait = 1
       /start.sh: |
+        trap 'kill $!; wait $!; exit' TERM INT
         new=
         if [ ! -e ${data}/db/mysql ]; then
           mkdir -p ${data}/db

@@ -13,6 +13,7 @@ change:
 nodeRoles: none
 # The inherited procedures assume one cluster of voters.
 snapshots: none
+procedures: none
 
 processes:
   openbao:
@@ -25,6 +26,7 @@ processes:
       START: rm /tmp/held
     files:
       /start.sh: |
+        trap 'kill $!; wait $!; exit' TERM INT
         rm -f /tmp/held
         if [ $((${number} + 1)) = ${nodes} ]; then export BAO_RAFT_RETRY_JOIN_AS_NON_VOTER=true; fi
         bao server -config=/openbao.hcl &

@@ -35,6 +35,7 @@ change:
 nodeRoles: none
 # The inherited procedures assume one cluster of voters.
 snapshots: none
+procedures: none
 
 processes:
   openbao:
@@ -50,6 +51,7 @@ processes:
       START: rm /tmp/held
     files:
       /start.sh: |
+        trap 'kill $!; wait $!; exit' TERM INT
         rm -f /tmp/held
         cp /openbao.hcl /tmp/openbao.hcl
         if [ $((${number} + 1)) = ${nodes} ]; then

@@ -240,3 +240,6 @@ snapshots:
 
 # See applications/openbao.yaml.
 application: openbao
+
+# See procedures/openbao.yaml.
+procedures: openbao

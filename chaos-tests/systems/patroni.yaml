@@ -14,6 +14,7 @@ processes:
     command: [/bin/sh, /start.sh]
     files:
       /start.sh: |
+        trap 'kill $!; wait $!; exit' TERM INT
         install -d -o postgres -g postgres -m 700 ${data}
         install -o postgres -g postgres -m 600 /patroni.yml /tmp/patroni.yml
         setpriv --reuid=postgres --regid=postgres --clear-groups python3 -m patroni /tmp/patroni.yml &
@@ -139,3 +140,6 @@ clients:
   answers:
     - {status: 500, text: '^25006 ', is: not_leader}
     - {status: 500, text: '^57P03 ', is: refused}
+
+# See procedures/patroni.yaml.
+procedures: patroni

@@ -28,6 +28,7 @@ processes:
         done
         exit 1
       /start.sh: |
+        trap 'kill -INT $!; wait $!; exit' TERM INT
         set -e
         as_postgres='setpriv --reuid=postgres --regid=postgres --clear-groups'
         rm -f /tmp/held

@@ -184,3 +184,6 @@ fill:
 
 # See applications/openbao.yaml.
 application: openbao
+
+# See procedures/openbao.yaml.
+procedures: openbao

@@ -46,3 +46,11 @@ leader:
 images:
   openbao/openbao:2.7.2: [openbao/openbao:2.7.2, longhaul/openbao:2.7.2]
   haproxy:2.6.12: [haproxy:2.6.12, longhaul/haproxy:2.6.12]
+
+# For -Dsuites=Maintenance. Keys: docs/reference/procedures.md.
+procedures:
+  restart:
+    steps: [{do: step_down}, {do: clean_restart}, {do: wait, for: 10s}]
+  step-down:
+    steps:
+      - {do: request, step: ask to step down, ask: PUT /v1/sys/step-down, headers: {X-Vault-Token: "${secret.token}"}}

@@ -21,11 +21,13 @@ import picocli.CommandLine.Parameters;
                         "  longhaul fault region-loss us-east-1",
                         "  longhaul fault loss between=us-east-1,eu-west-1 rate=5%%",
                         "  longhaul fault slow leader delay=200ms links=into",
+                        "  longhaul fault clean-restart bao1 image=openbao/openbao:2.7.2",
                         "  longhaul fault heal 2"})
 final class FaultCommand implements Callable<Integer> {
     @Parameters(paramLabel = "WORD", arity = "0..*", description = {
             "FAULT TARGET [KEY=VALUE...] injects a fault, with the words and keys of a schedule's step. TARGET may be"
                     + " the name of a service, a node or a region.",
+            "An operator step, such as stop, start, clean-restart or step-down, has the same form.",
             "'heal N' heals one fault. 'heal' heals all, and restarts every node that is down.",
             "'list', the default, shows the nodes and the active faults."})
     private List<String> words = List.of();

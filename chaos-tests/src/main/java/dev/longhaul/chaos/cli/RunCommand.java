@@ -21,8 +21,10 @@ import picocli.CommandLine.Parameters;
                         "  longhaul run --timeouts 150-300,1000-2000/100 --objective.timeToLeader 2s",
                         "  longhaul run my-scenario.yaml"})
 final class RunCommand extends RunOptions {
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "A scenario file with a topology, timeouts, a workload and a"
-            + " fault schedule, or the file that 'longhaul init' wrote for a Compose project. Properties override the file.")
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "A scenario file with a topology, timeouts,"
+            + " a workload and a"
+            + " fault schedule, or the file that 'longhaul init' wrote for a Compose project. Properties"
+            + " override the file.")
     private Path scenario;
 
     @Mixin

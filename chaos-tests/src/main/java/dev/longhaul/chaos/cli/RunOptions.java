@@ -24,7 +24,8 @@ abstract class RunOptions implements Callable<Integer>, Flags.TakesProperties {
     @Mixin
     private PropertyOptions properties;
 
-    @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/runs", description = "Parent of the new run directory. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--runs", paramLabel = "DIR", defaultValue = "results/runs", description = "Parent of the"
+            + " new run directory. Default: ${DEFAULT-VALUE}")
     private Path runs = Path.of("results/runs");
 
     abstract RunConfig config(RunProperties given, long freshSeed);

@@ -1,15 +1,21 @@
 package dev.longhaul.chaos.cli;
 
+import dev.longhaul.chaos.procedure.RunbookText;
+import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.RecoveryScript;
+import dev.longhaul.chaos.system.SystemDescriptor;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code longhaul steps}: what people do for a system after a fault, as a script for machines of their own. Runs nothing. */
 @Command(name = "steps", mixinStandardHelpOptions = true, description = {
-        "Prints a system's manual recovery steps as a commented shell script.",
+        "Prints a system's runbooks and its manual recovery script.",
         "Runs nothing. Adapt the script to your own hosts."}, footer = {
+                "  longhaul steps etcd",
                 "  longhaul steps openbao-replica"})
 final class StepsCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SYSTEM", description = "A name from 'longhaul systems', or a descriptor file.")
@@ -17,7 +23,14 @@ final class StepsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        System.out.print(RecoveryScript.of(DescribedSystem.load(system).descriptor()));
+        DescribedSystem loaded = DescribedSystem.load(system);
+        SystemDescriptor descriptor = loaded.descriptor();
+        String runbook = descriptor.procedures().named().isEmpty()
+                ? ""
+                : RunbookText.of(descriptor, new SystemChoice(Optional.of(loaded), List.of()).services());
+        System.out.print(descriptor.steps().isEmpty() && !runbook.isEmpty()
+                ? runbook
+                : RecoveryScript.of(descriptor) + runbook.replaceAll("(?m)^(?=.)", "# "));
         return 0;
     }
 }

@@ -117,6 +117,11 @@ public interface Cluster extends AutoCloseable {
     default void deferSteady() {
     }
 
+    /** Ends {@link #deferSteady} without waiting. */
+    @API(status = API.Status.INTERNAL)
+    default void endDeferral() {
+    }
+
     /** Waits until every node is up and uses its normal timeouts, and returns whether that happened in time. */
     @API(status = API.Status.INTERNAL)
     default boolean awaitSteady() {
@@ -136,6 +141,12 @@ public interface Cluster extends AutoCloseable {
     /** The cluster's fill, and the means to move it; empty if the cluster has none. */
     @API(status = API.Status.INTERNAL)
     default Optional<FilledCluster> filled() {
+        return Optional.empty();
+    }
+
+    /** Empty unless Longhaul has started the cluster from a product's descriptor or a Compose file. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<NodeControl> control() {
         return Optional.empty();
     }
 

@@ -149,6 +149,12 @@ public interface Deployment {
         return false;
     }
 
+    /** Empty if the system takes no operator steps. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<OperatorRequests> operatorRequests() {
+        return Optional.empty();
+    }
+
     /** How to fill the cluster and move its data; empty if Longhaul cannot. */
     @API(status = API.Status.INTERNAL)
     default Optional<DataStore> store() {

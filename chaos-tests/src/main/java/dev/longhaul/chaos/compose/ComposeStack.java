@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.LaunchChange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -173,6 +174,25 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
     public CompletableFuture<ComposeCli.Result> up(String name, JsonNode model, String run) {
         // The janitor kills every process that has the run's label in its environment.
         return compose(name, model, Map.of(Engine.RUN, run), "up", "--detach", "--no-build", "--pull=never");
+    }
+
+    /** Has Compose replace the container of one node. Its volumes stay. */
+    public void recreate(String name, JsonNode model, String run, int node, LaunchChange change) {
+        JsonNode changed = model.deepCopy();
+        ObjectNode service = (ObjectNode) changed.path("services").path(names().get(node));
+        if (!change.files().isEmpty() || !change.arguments().isEmpty() && !service.path("command").isArray()) {
+            throw new EngineException("a Compose service takes 'image' and 'environment', and 'arguments' if it has a"
+                    + " 'command'. To edit a file on a writable mount, use a 'run' step before the stop.");
+        }
+        change.image().ifPresent(image -> service.put("image", image));
+        change.arguments().forEach(word -> service.withArray("/command").add(word.replace("$", "$$")));
+        change.environment()
+                .forEach((key, value) -> service.withObject("/environment").put(key, value.replace("$", "$$")));
+        ComposeCli.Result result = ComposeCli.await(compose(name, changed, Map.of(Engine.RUN, run), "up", "--detach",
+                "--no-build", "--pull=never", "--no-deps", "--force-recreate", "--", names().get(node)), BUILD_TIMEOUT);
+        if (result.status() != 0) {
+            throw new EngineException("'docker compose up' failed: " + result.reason());
+        }
     }
 
     /** The model goes through the standard input, so that its secrets reach no file. */

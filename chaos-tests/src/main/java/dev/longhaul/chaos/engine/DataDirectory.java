@@ -5,6 +5,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,6 +35,15 @@ final class DataDirectory {
                         .withTarInputStream(new ByteArrayInputStream(archive(uid))).exec();
             }
             return null;
+        });
+    }
+
+    /** Copies the directory between stopped containers, with its owners and modes. */
+    static void copy(DockerClient client, String from, String to) {
+        EngineException.translating("copying /data to the new container", () -> {
+            try (InputStream archive = client.copyArchiveFromContainerCmd(from, "/data").exec()) {
+                return client.copyArchiveToContainerCmd(to).withRemotePath("/").withTarInputStream(archive).exec();
+            }
         });
     }
 

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.engine;
 
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The images that somebody chose; where one is not chosen the official one is taken, or what the project builds in its place.
@@ -17,6 +18,10 @@ import java.util.Optional;
 public record ImageNames(Optional<String> node, Optional<String> toxiproxy, Optional<String> jre,
         Optional<LinkServer> links, Optional<String> proxy, Optional<String> router, boolean mayFallBack,
         boolean composeOnly) {
+    /** The pattern of an image's name. */
+    @API(status = API.Status.INTERNAL)
+    public static final String VALID = "[a-z0-9][a-zA-Z0-9._:/@-]*";
+
     /** The official Toxiproxy. */
     public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
     /** The official JRE. */

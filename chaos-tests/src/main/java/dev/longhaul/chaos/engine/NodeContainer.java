@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.Event;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -214,6 +216,18 @@ public record NodeContainer(DockerClient client, String id, OptionalLong hostPid
             // The result never completes, and the caller relies on the container's state.
         }
         return signaled;
+    }
+
+    /** Sends the container's stop signal, kills it after the grace period, and returns when it has exited. */
+    @API(status = API.Status.INTERNAL)
+    public void stop(Duration grace) {
+        EngineException.translating("stopping container " + id, () -> {
+            try {
+                return client.stopContainerCmd(id).withTimeout((int) grace.toSeconds()).exec();
+            } catch (NotModifiedException exited) {
+                return null;
+            }
+        });
     }
 
     /** Has the engine freeze it. */

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.LogConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.testcontainers.images.builder.Transferable;
 
 /** The container that runs one {@link Launch} in the network namespace of a pod. */
@@ -16,6 +17,7 @@ final class NodeDefinition extends UnreapedContainer {
     private final DockerClient client;
     private final Launch launch;
     private final boolean sharesPids;
+    private Optional<String> predecessor = Optional.empty();
 
     /** @param sharesPids whether the container also joins the pod's PID namespace, where a {@link PodHelper} runs */
     NodeDefinition(Owner owner, Launch launch, String pod, boolean sharesPids) {
@@ -54,6 +56,11 @@ final class NodeDefinition extends UnreapedContainer {
         withCreateContainerCmdModifier(create -> create.getHostConfig().withCapDrop(Capability.NET_RAW));
     }
 
+    /** Has the container begin with a copy of another one's {@code /data}. */
+    void inheritData(String container) {
+        predecessor = Optional.of(container);
+    }
+
     boolean sharesPids() {
         return sharesPids;
     }
@@ -71,6 +78,7 @@ final class NodeDefinition extends UnreapedContainer {
 
     @Override
     protected void containerIsCreated(String id) {
-        DataDirectory.prepare(client, id);
+        predecessor.ifPresentOrElse(old -> DataDirectory.copy(client, old, id),
+                () -> DataDirectory.prepare(client, id));
     }
 }

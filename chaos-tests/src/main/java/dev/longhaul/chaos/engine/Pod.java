@@ -79,6 +79,20 @@ public final class Pod {
         return latest;
     }
 
+    /** Starts a node that has exited in a new container with the same {@code /data}. A failure keeps the old one. */
+    public NodeContainer replace(Launch launch) {
+        NodeDefinition old = container;
+        try {
+            latest = EngineException.translating("starting node " + node + " from image " + launch.image(),
+                    () -> create(launch).loggingFrom(Optional.of(Instant.EPOCH)));
+        } catch (EngineException failed) {
+            container = old;
+            throw failed;
+        }
+        Sweep.containers(owner.client(), Stream.ofNullable(old).map(NodeDefinition::getContainerId).toList());
+        return latest;
+    }
+
     /** Runs a command that writes {@code /data} for the node's next container; see {@link PreparedData#run}. */
     public Ran prepareData(Launch launch, List<String> command, Path file, String path, Duration timeout) {
         return EngineException.translating("running " + command.get(0) + " for node " + node, () -> {
@@ -98,6 +112,7 @@ public final class Pod {
                         launch.capabilities())
                 : launch;
         container = new NodeDefinition(owner, actual, holder.getContainerId(), helped);
+        latest().filter(any -> prepared.isEmpty()).map(NodeContainer::id).ifPresent(container::inheritData);
         prepared.ifPresent(data -> container
                 .withCreateContainerCmdModifier(create -> create.getHostConfig().withBinds(data.mount())));
         if (carriesPackets) {

@@ -20,6 +20,7 @@ import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.run.Headline;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,11 @@ public final class Summary {
         if (application.isWholeRun()) {
             return (application(application) + NEWLINE + objectives(facts)).stripTrailing() + NEWLINE;
         }
+        ProcedureText procedures = new ProcedureText(facts);
+        if (procedures.isWholeRun()) {
+            return Stream.of(procedures(procedures), application(application), limits(facts), objectives(facts))
+                    .filter(part -> !part.isEmpty()).collect(Collectors.joining(NEWLINE));
+        }
         FigureTables figures = new FigureTables(facts);
         String main = ScenarioFigures.onlySchedules(analysis) ? "" : figures.main() + missingLeaders(analysis);
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
@@ -55,7 +61,8 @@ public final class Summary {
                 schedules(analysis.run().header(), Schedules.of(analysis)),
                 table(ScenarioTables.faults(analysis.run(), scenarios)), ServedTable.restarts(analysis.run()),
                 table(ServedTable.of(analysis.run())),
-                table(ScenarioTables.clientRegions(analysis.run(), scenarios)), application(application), limits(facts),
+                table(ScenarioTables.clientRegions(analysis.run(), scenarios)), procedures(procedures),
+                application(application), limits(facts),
                 objectives(facts))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE));
@@ -100,6 +107,13 @@ public final class Summary {
                 .filter(note -> !note.isEmpty()).map(note -> TerminalText.paragraph(note) + NEWLINE)
                 .collect(Collectors.joining());
         return tables.collect(Collectors.joining(NEWLINE)) + notes;
+    }
+
+    private static String procedures(ProcedureText text) {
+        return Stream.concat(text.timelines().stream(), Stream.of(text.summary())).map(Summary::table)
+                .collect(Collectors.joining(NEWLINE))
+                + Stream.concat(Stream.of(text.legend()), text.notes().stream()).filter(note -> !note.isEmpty())
+                        .map(note -> TerminalText.paragraph(note) + NEWLINE).collect(Collectors.joining());
     }
 
     private static String limits(Facts facts) {

@@ -117,11 +117,14 @@ final class TrialLog {
     }
 
     /** Writes a trial that has ended and returns its line for {@link #print}. */
-    Line write(Cluster cluster, CellPlan plan, TrialKind kind, String name, long seed, ClusterRecorder flight,
+    Line write(Cluster cluster, CellPlan plan, TrialQueue.Entry entry, String name, long seed, ClusterRecorder flight,
             TrialResult result) {
         Cell cell = plan.cell();
         List<FaultRecord> faults = result.faults(cluster, name);
-        List<String> fed = Suite.fedBy(kind, faults.stream().map(FaultRecord::kind).toList(), suites);
+        TrialKind kind = entry.type().kind();
+        List<String> fed = new ArrayList<>(Suite.fedBy(kind, faults.stream().map(FaultRecord::kind).toList(), suites));
+        entry.schedule().filter(schedule -> !schedule.procedure().isEmpty())
+                .ifPresent(any -> fed.add(Suite.MAINTENANCE.text()));
         TrialRecord trial = result.record(cluster, name, cell, kind, fed, seed, plan.in(cluster.world()).cap(kind));
         faults.forEach(writer::accept);
         writer.accept(trial);

@@ -180,7 +180,8 @@ final class TrialRunner {
         boolean shared = turn.sharesHost();
         TrialResult result;
         try {
-            entry.schedule().ifPresent(log::playing);
+            // Operator steps are not saved, because their requests and configuration may hold secrets.
+            entry.schedule().filter(schedule -> schedule.procedure().isEmpty()).ifPresent(log::playing);
             cluster.trial(name);
             if (steadiesAfter(type)) {
                 cluster.deferSteady();
@@ -251,7 +252,7 @@ final class TrialRunner {
         TrialType type = entry.type();
         long nanos = result.phases().end() - result.begun();
         boolean punctual = result.valid() && !result.late(cell.timeouts());
-        TrialLog.Line line = log.write(cluster, queue.plan(), type.kind(), name, seed, recorder, result);
+        TrialLog.Line line = log.write(cluster, queue.plan(), entry, name, seed, recorder, result);
         boolean precise = punctual && !line.imprecise();
         queue.finish(entry, nanos + steadyWait - slot.turn().waited(), result.valid(), precise);
         steadyWait = 0;

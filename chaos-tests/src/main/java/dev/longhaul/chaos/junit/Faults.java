@@ -5,9 +5,13 @@ import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.procedure.ProcedurePlayer;
+import dev.longhaul.chaos.procedure.StepFailure;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.SchedulePlayer;
 import dev.longhaul.chaos.scenario.Settings;
+import dev.longhaul.chaos.schedule.FaultLine;
+import dev.longhaul.chaos.schedule.Procedure;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleReader;
 import dev.longhaul.results.chart.Numbers;
@@ -17,7 +21,9 @@ import dev.longhaul.results.record.TrialRecord.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Breaks the cluster of a test and mends it. Each fault has to prove that it took effect; the first one on an unharmed cluster begins at a random
@@ -112,6 +118,41 @@ public final class Faults {
         return effect;
     }
 
+    /**
+     * Runs one operator step, with the words of {@code longhaul fault}: {@code step("stop", "leader", "grace=10s")}.
+     *
+     * @throws IllegalStateException if the step is mistaken
+     * @throws AssertionError if a node does not become healthy after a correct step
+     */
+    public void step(String... words) {
+        Procedure step = FaultLine.operatorStep(List.of(words), ProcedurePlayer.placement(cluster))
+                .orElseThrow(() -> new IllegalStateException(
+                        "'" + words[0] + "' is no operator step. See docs/reference/procedures.md."));
+        loads.goOn();
+        if (trials.open().kind() != TrialKind.SCHEDULE) {
+            windowEnds();
+            trials.next(TrialKind.SCHEDULE);
+        }
+        run("Operator steps", step);
+    }
+
+    private void run(String title, Procedure procedure) {
+        try {
+            new ProcedurePlayer(cluster, title, procedure, new ProcedurePlayer.Faults(fault -> {
+                Effect effect = cluster.apply(fault);
+                Optional.of(effect).filter(Effect::tookEffect).ifPresent(trials::struck);
+                return effect;
+            }, this::one), phases).play(trials.inEffect());
+        } catch (StepFailure failure) {
+            if (failure.isFinding()) {
+                trials.open().outcome(Outcome.NOT_RECOVERED, failure.getMessage());
+                throw new AssertionError(failure.getMessage(), failure);
+            }
+            trials.open().faultFailed(failure.getMessage());
+            throw new IllegalStateException(failure.getMessage(), failure);
+        }
+    }
+
     private String refusal(Effect effect) {
         return "the fault '" + effect.fault().kind().text() + "' on " + effect.fault().target().text()
                 + " did not take effect: " + effect.proof();
@@ -133,13 +174,31 @@ public final class Faults {
     public void play(Path file) {
         loads.goOn();
         Schedule schedule = ScheduleReader
-                .read(file, cluster.backend().name(), List.of(cluster.world()), Settings.IN_FILES).schedule();
+                .read(file, cluster.backend().name(), ProcedurePlayer.placement(cluster), Settings.IN_FILES).schedule();
         boolean own = loads.writing().isEmpty() && schedule.workload().isPresent();
         if (own) {
             loads.start(schedule.workload().get());
         }
         trials.next(TrialKind.SCHEDULE);
         List<String> failed = new ArrayList<>();
+        if (schedule.procedure().isEmpty()) {
+            playFaults(schedule, failed);
+        } else {
+            long end = cluster.now() + schedule.length();
+            run(schedule.title(), schedule.procedure());
+            cluster.advanceTo(end);
+        }
+        failed.forEach(trials.open()::faultFailed);
+        heal();
+        if (own) {
+            loads.stop();
+        }
+        if (!failed.isEmpty()) {
+            throw new IllegalStateException(String.join("; ", failed) + " (schedule " + schedule.name() + ")");
+        }
+    }
+
+    private void playFaults(Schedule schedule, List<String> failed) {
         List<Effect> effects = new ArrayList<>();
         SchedulePlayer.play(schedule, cluster, timeouts.heartbeat(),
                 random.named("schedule " + played++).generator(), new SchedulePlayer.Hands() {
@@ -162,14 +221,6 @@ public final class Faults {
                         }
                     }
                 });
-        failed.forEach(trials.open()::faultFailed);
-        heal();
-        if (own) {
-            loads.stop();
-        }
-        if (!failed.isEmpty()) {
-            throw new IllegalStateException(String.join("; ", failed) + " (schedule " + schedule.name() + ")");
-        }
     }
 
     /**
@@ -208,6 +259,8 @@ public final class Faults {
     private boolean mend() {
         boolean sound = true;
         windowEnds();
+        cluster.control().ifPresent(control -> IntStream.range(0, cluster.world().nodes().size())
+                .filter(control::isStopped).forEach(node -> cluster.apply(new Fault.Restart(node))));
         for (Effect effect : trials.inEffect()) {
             sound &= one(effect);
         }

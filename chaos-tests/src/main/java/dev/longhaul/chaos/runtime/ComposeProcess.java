@@ -115,6 +115,16 @@ final class ComposeProcess implements NodeProcess {
     }
 
     @Override
+    public void stop(Duration grace) throws InterruptedException {
+        synchronized (this) {
+            killed = true;
+        }
+        if (current.isPresent()) {
+            current.get().stop(grace);
+        }
+    }
+
+    @Override
     public Death awaitDeath() throws InterruptedException {
         long now = System.nanoTime();
         return current.isPresent() ? current.get().awaitDeath() : new Death(now, now, now);

@@ -13,6 +13,7 @@ import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.compose.RunningProject.State;
 import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.NodeContainer;
 import dev.longhaul.chaos.engine.Ran;
@@ -144,6 +145,13 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
         exited.ifPresentOrElse(process::restart, this::up);
         processes.put(node, process);
         return process;
+    }
+
+    @Override
+    public NodeProcess replace(int node, Launch launch, LaunchChange change) {
+        ClusterFailure.ofEngine(() -> stack.recreate(pods.name(), definition, label, node, change));
+        processes.remove(node);
+        return start(node, launch);
     }
 
     private synchronized CompletableFuture<ComposeCli.Result> up() {

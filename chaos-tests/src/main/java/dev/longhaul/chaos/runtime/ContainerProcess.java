@@ -91,6 +91,12 @@ public abstract class ContainerProcess implements NodeProcess {
         return container.rests();
     }
 
+    @Override
+    public void stop(Duration grace) throws InterruptedException {
+        ClusterFailure.ofEngine(() -> container.stop(grace));
+        awaitExit(this::alive, Duration.ofMillis(10));
+    }
+
     /** Polls until the node has exited, and returns the time at which the exit was seen. */
     final long awaitExit(BooleanSupplier running, Duration interval) throws InterruptedException {
         long start = System.nanoTime();

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.chaos.engine.NodeContainer;
 import dev.longhaul.chaos.engine.Pod;
 import dev.longhaul.chaos.engine.PodSet;
@@ -105,6 +106,11 @@ public final class ContainerRuntime implements NodeRuntime {
     @Override
     public NodeProcess start(int node, Launch launch) {
         return process(node, ClusterFailure.ofEngine(() -> pods.pod(node).start(launch)));
+    }
+
+    @Override
+    public NodeProcess replace(int node, Launch launch, LaunchChange change) {
+        return process(node, ClusterFailure.ofEngine(() -> pods.pod(node).replace(change.applyTo(launch))));
     }
 
     private NodeProcess process(int node, NodeContainer container) {

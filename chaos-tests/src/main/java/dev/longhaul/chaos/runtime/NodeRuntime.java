@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.engine.ClientLaunch;
 import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.network.Network;
 import java.net.InetSocketAddress;
@@ -51,6 +52,11 @@ public interface NodeRuntime extends AutoCloseable {
 
     /** Starts a node that is not running. The node finds the data of its last start, unless it was wiped. */
     NodeProcess start(int node, Launch launch);
+
+    /** Like {@link #start}, but in a new container that keeps the node's data. */
+    default NodeProcess replace(int node, Launch launch, LaunchChange change) {
+        throw new ClusterFailure("only a node in a container can change its image or configuration");
+    }
 
     /** Runs a command on the machine of a running node, and waits until the command exits or times out. */
     Ran exec(int node, List<String> command, Duration timeout) throws InterruptedException;

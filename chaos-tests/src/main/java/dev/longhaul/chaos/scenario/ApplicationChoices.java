@@ -35,7 +35,7 @@ final class ApplicationChoices {
 
     private static final String DEFAULT_RATE = "30";
     private static final Set<Suite> WITH_FAULTS = Set.of(Suite.TIME_TO_LEADER, Suite.SPLIT_BRAIN, Suite.SAFETY,
-            Suite.REGION_LOSS, Suite.RECOVERY);
+            Suite.REGION_LOSS, Suite.RECOVERY, Suite.MAINTENANCE);
 
     private ApplicationChoices() {
     }

@@ -245,14 +245,17 @@ public record Plan(List<WorldPlan> worlds) {
         List<ScheduleChoice> choices = config.schedules().stream().filter(choice -> choice.isFor(world)).toList();
         Rounds all = new Rounds(config.rounds(), choices, world, timeouts, new Streams(config.seed()),
                 config.backend());
-        if (all.none() || configuration.system().running().isEmpty()) {
+        if (all.none()) {
             return all;
         }
         List<ScheduleChoice> possible = new ArrayList<>();
         for (ScheduleChoice choice : choices) {
-            configuration.system().refusal(choice, all.first(choice)).ifPresentOrElse(
-                    why -> never.add(new LeftOut(ScheduleTrial.TYPE.kind(), all.count(), why, SkipCause.OTHER)),
-                    () -> possible.add(choice));
+            SystemChoice system = configuration.system();
+            Maintenance.refusal(system, choice)
+                    .or(() -> system.running().flatMap(any -> system.refusal(choice, all.first(choice))))
+                    .ifPresentOrElse(
+                            why -> never.add(new LeftOut(ScheduleTrial.TYPE.kind(), all.count(), why, SkipCause.OTHER)),
+                            () -> possible.add(choice));
         }
         return all.with(possible);
     }

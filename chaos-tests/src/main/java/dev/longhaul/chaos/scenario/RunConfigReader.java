@@ -63,6 +63,7 @@ final class RunConfigReader {
             // Loading alone can take longer than the default budget, and so can a shard of a large plan.
             values.defaultTo(Settings.BUDGET, Setting.UNSET);
         }
+        Maintenance.imply(values);
         ApplicationChoices.imply(values);
         values.enter(command);
         if (command == Mode.DECISION && values.has(Settings.OPTIONS)) {
@@ -119,6 +120,7 @@ final class RunConfigReader {
         }
         FaultChoices chosen = new FaultChoices(values, worlds, systems);
         schedules = new ArrayList<>(chosen.schedules());
+        Maintenance.schedule(values).ifPresent(schedules::add);
         faults = chosen.kinds();
         boolean named = suites.contains(Suite.REGION_LOSS);
         // A leaderless system has no leader's region to lose, so all systems also lose each region in turn.
@@ -286,7 +288,8 @@ final class RunConfigReader {
     private RunConfig config(long defaultSeed, int rounds) {
         values.defaultTo(Settings.SEED, Long.toString(defaultSeed));
         values.validate();
-        systems = ApplicationChoices.apply(values, systems);
+        systems = ApplicationChoices.apply(values, Maintenance.apply(values, systems));
+        Maintenance.check(systems, schedules);
         Map<String, Long> objectives = new TreeMap<>();
         for (Setting<Long> objective : Settings.OBJECTIVES) {
             values.find(objective).ifPresent(

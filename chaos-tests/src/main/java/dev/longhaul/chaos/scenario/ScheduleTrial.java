@@ -15,12 +15,15 @@ record ScheduleTrial(Trials trials, Schedule schedule, String name) implements T
     private static final long USUAL_LENGTH = 10 * Trials.SECOND;
 
     static final TrialType TYPE = new TrialType(TrialKind.SCHEDULE, Stage.SCHEDULE,
-            Set.of(Suite.SAFETY, Suite.REGION_LOSS), Optional.empty(), Set.of(), configuration -> 0,
+            Set.of(Suite.SAFETY, Suite.REGION_LOSS, Suite.MAINTENANCE), Optional.empty(), Set.of(), configuration -> 0,
             trials -> Trials.OVERHEAD + USUAL_LENGTH,
             request -> new ScheduleTrial(request.trials(), request.schedule().orElseThrow(), request.name()));
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
+        if (!schedule.procedure().isEmpty()) {
+            return new ProcedureTrial(trials, schedule, name).run(cluster, random);
+        }
         TrialSteps course = TrialSteps.start(cluster, trials);
         Workload load = schedule.workload().orElseGet(() -> trials.withLocalReads(trials.workload()));
         try {

@@ -87,7 +87,7 @@ public final class Settings {
                     + "node, such as `aws:eu-west-1,aws:eu-west-1,gcp:europe-west4`. Use this property instead of "
                     + "`-Dregions`. `longhaul topologies --sites` lists the known regions."));
     public static final Setting<List<String>> SYSTEMS = add(SETUP, Setting
-            .of(SUBJECT, "systems", "NAMES", Parsers.namesOrPaths(SystemChoices::names)).byDefault(Cell.OWN)
+            .of(SUBJECT, "systems", "NAMES", Parsers.namesOrPaths(SystemChoices::allNames)).byDefault(Cell.OWN)
             .defaultIn(DECISION, "longhaul,etcd,openbao").refusedIn(EXISTING_CLUSTER, FIXED_BY_CLUSTER)
             .listing(SystemChoices::names)
             .help("[Systems](systems.md) to test, such as `etcd,openbao`. `longhaul systems` lists the names. You can "
@@ -233,6 +233,7 @@ public final class Settings {
 
     static {
         ApplicationSettings.ALL.forEach(one -> add(one == ApplicationSettings.OPERATIONS ? POOLED : SEPARATE, one));
+        Maintenance.SETTINGS.forEach(one -> add(SEPARATE, one));
     }
 
     /** The objectives that the user sets go to {@code run.json}. The results module applies the defaults. */
@@ -362,7 +363,7 @@ public final class Settings {
 
     private static Setting<String> image(String role, String usual) {
         return Setting.of(BACKEND, "image." + role, "IMAGE", (name, text) -> {
-            if (!text.matches("[a-z0-9][a-zA-Z0-9._:/@-]*")) {
+            if (!text.matches(ImageNames.VALID)) {
                 throw new BadChoice(name, text, "invalid image name. Use a name such as " + usual + ".");
             }
             return text;

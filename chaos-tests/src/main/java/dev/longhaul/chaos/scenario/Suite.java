@@ -29,7 +29,9 @@ public enum Suite {
     /** What does each of an application's operations cost from each region? */
     OPERATIONS("Operations"),
     /** What is the highest rate that the cluster sustains? */
-    THROUGHPUT("Throughput");
+    THROUGHPUT("Throughput"),
+    /** What do a rolling restart and a rolling upgrade cost? */
+    MAINTENANCE("Maintenance");
 
     private final String text;
 
@@ -55,6 +57,7 @@ public enum Suite {
     public static List<String> fedBy(TrialKind kind, List<String> faults, Set<Suite> chosen) {
         boolean losesRegions = !faults.isEmpty() && faults.stream().allMatch(FaultKind.REGION_LOSS.text()::equals);
         return Stream.of(values()).filter(chosen::contains)
-                .filter(suite -> suite.uses(kind) && (suite != REGION_LOSS || losesRegions)).map(Suite::text).toList();
+                .filter(suite -> suite.uses(kind) && suite != MAINTENANCE && (suite != REGION_LOSS || losesRegions))
+                .map(Suite::text).toList();
     }
 }

@@ -9,6 +9,7 @@ import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What {@code -Dsystems} takes, and the settings that each system has of those of {@code -Dtimeouts}. */
 final class SystemChoices {
@@ -139,5 +140,10 @@ final class SystemChoices {
             throw new BadChoice(TIMEOUTS, word, impossible.getMessage().replaceFirst("[.]$", "")
                     + ", or '" + SHIPPED + "' for the vendor's settings.");
         }
+    }
+
+    /** Adds the variants of the shipped scenarios, which no listing shows. */
+    static List<String> allNames() {
+        return Stream.concat(names().stream(), SystemFiles.OF_SCENARIOS.packed().stream()).toList();
     }
 }

@@ -6,6 +6,8 @@ import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.procedure.ProcedurePlayer;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
@@ -130,6 +132,10 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** Discards this trial, and has the next one run on a new cluster. */
     void abandonCluster(String why) {
         invalid(TrialCause.NOT_READY, why);
+        reusable = false;
+    }
+
+    void retireCluster() {
         reusable = false;
     }
 
@@ -388,6 +394,24 @@ final class TrialSteps implements SchedulePlayer.Hands {
             invalid(TrialCause.FAULT_FAILED, fault.kind().text() + " did not take effect: " + applied.proof());
         }
         return effects.size() - 1;
+    }
+
+    /** Begins the measured window. The application counts its failures from here, although no fault may follow. */
+    void beginProcedure() {
+        begin();
+        application.faultBegan(new Effect(new Fault.Restart(Target.ALL), List.of(), from, from, from, 0, 0, ""));
+    }
+
+    /** The faults of a procedure. Its steps show the recovery, which is therefore not watched. */
+    ProcedurePlayer.Faults faults() {
+        return new ProcedurePlayer.Faults(fault -> {
+            Effect applied = cluster.apply(fault);
+            effects.add(applied);
+            if (applied.tookEffect()) {
+                application.faultBegan(applied);
+            }
+            return applied;
+        }, effect -> effects.set(effects.indexOf(effect), cluster.heal(effect)));
     }
 
     /** Whether a fault of {@link #apply} did. */

@@ -220,7 +220,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** What a trial of {@code schedule} takes when all goes well, in nanoseconds. */
     public long estimate(Schedule schedule) {
-        return OVERHEAD + schedule.length();
+        return OVERHEAD + Math.max(schedule.length(), schedule.procedure().estimate());
     }
 
     /** Returns the nanoseconds that the recovery trial with this ordinal takes if all goes well. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -37,9 +38,33 @@ public record FaultLine(Fault fault, long lasts) {
             return new FaultLine(ScheduleReader.fault(step, form, placement),
                     step.has(FOR) ? ScheduleReader.lasts(step) : unlimited);
         } catch (ProfileException wrong) {
-            // A command line has no file, line or column.
-            throw new IllegalArgumentException(wrong.getMessage().replaceFirst("^:\\d+:\\d+: ", ""), wrong);
+            throw withoutPlace(wrong);
         }
+    }
+
+    /**
+     * Parses an operator step, or returns nothing if the words are a fault. A value in brackets or braces is YAML.
+     *
+     * @throws IllegalArgumentException with the mistake and its fix
+     */
+    public static Optional<Procedure> operatorStep(List<String> words, Placement placement) {
+        try {
+            Map<String, Yaml> values = values(words, placement);
+            if (!Procedure.isOperatorStep(fields(values, List.of()))) {
+                return Optional.empty();
+            }
+            values.replaceAll((key, value) -> value instanceof Yaml.Scalar one && one.text().matches("(?s)[\\[{].*")
+                    && !List.of("body", "text", "prints", "step").contains(key) ? Yaml.parse("", one.text()) : value);
+            Fields step = fields(values, Procedure.KEYS);
+            return Optional.of(Procedure.read(List.of(step), ScheduleReader.of(step, placement)));
+        } catch (ProfileException wrong) {
+            throw withoutPlace(wrong);
+        }
+    }
+
+    /** A command line has no file, line or column. */
+    private static IllegalArgumentException withoutPlace(ProfileException wrong) {
+        return new IllegalArgumentException(wrong.getMessage().replaceFirst("^:\\d+:\\d+: ", ""), wrong);
     }
 
     private static void refuseWrongTarget(FaultForm form, Map<String, Yaml> values) {

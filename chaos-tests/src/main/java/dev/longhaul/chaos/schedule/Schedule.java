@@ -19,8 +19,10 @@ import java.util.random.RandomGenerator;
  * @param length after which all that is left is healed
  * @param steps in the order of the file
  * @param workload what clients do meanwhile; empty: what a trial with a fault does
+ * @param procedure unless it is empty, it runs in place of the steps, which are then only its faults
  */
-public record Schedule(String name, String title, long length, List<Step> steps, Optional<Workload> workload) {
+public record Schedule(String name, String title, long length, List<Step> steps, Optional<Workload> workload,
+        Procedure procedure) {
     /** The duration of a fault that is still active when the schedule ends. */
     public static final long TO_THE_END = -1;
 
@@ -50,6 +52,11 @@ public record Schedule(String name, String title, long length, List<Step> steps,
 
     public Schedule {
         steps = List.copyOf(steps);
+    }
+
+    /** A schedule without operator steps. */
+    public Schedule(String name, String title, long length, List<Step> steps, Optional<Workload> workload) {
+        this(name, title, length, steps, workload, Procedure.NONE);
     }
 
     /** Whether each step waits until the cluster has recovered from the one before. Other schedules keep their times. */

@@ -39,12 +39,13 @@ public final class ScheduleReader {
     static final int MOST_STEPS = 1000;
     static final long LONGEST = 24 * 3600_000_000_000L;
     private static final String SYSTEM = "system";
+    private static final String REMEDY = "remedy";
     /** Keys for what the command line calls otherwise. */
     private static final Map<String, String> PROPERTIES = Map.of(SYSTEM, "systems", "election_timer",
             "node.election-timer", "node_timeouts", "node.timeouts", "preferred_leaders", "node.preferred-leaders");
     private static final List<String> KEYS = Stream
             .concat(Stream.of("title", "world", "timeouts", "protection", "seed", "workload", ApplicationForm.KEY,
-                    "length", "schedule"),
+                    "length", "schedule", REMEDY),
                     PROPERTIES.keySet().stream().sorted())
             .toList();
     static final List<String> STEP = Stream
@@ -103,13 +104,24 @@ public final class ScheduleReader {
     }
 
     private static ScheduleReader of(Path file, String backend, Placement placement, Settings settings) {
-        return new ScheduleReader(file, Fields.of(file.toString(), "", Yaml.read(file), KEYS), backend, placement,
-                settings);
+        return new ScheduleReader(file, Fields.of(file.toString(), "", ShippedScenarios.read(file), KEYS), backend,
+                placement, settings);
+    }
+
+    static ScheduleReader of(Fields fields, Placement placement) {
+        return new ScheduleReader(Path.of(""), fields, Backend.AUTO, placement, null);
+    }
+
+    /** Reads a schedule that Longhaul has written itself. */
+    @API(status = API.Status.INTERNAL)
+    public static Schedule parse(String name, String text) {
+        return new ScheduleReader(Path.of(name), Fields.of(name, "", Yaml.parse(name, text), KEYS), Backend.AUTO,
+                new Placement(List.of(), List.of()), new Settings(null, null)).scenario(true).schedule();
     }
 
     /** Reads the fault of a step that has no start time. */
     static Fault fault(Fields step, FaultForm form, Placement placement) {
-        return new ScheduleReader(Path.of(""), step, Backend.AUTO, placement, null).fault(step, form);
+        return of(step, placement).fault(step, form);
     }
 
     /** One step. */
@@ -140,8 +152,13 @@ public final class ScheduleReader {
             world.ifPresent(worlds::add);
         }
         Optional<Timeouts> setting = optional("timeouts", settings.timeouts());
-        List<Step> steps = new ArrayList<>();
-        for (Fields step : withSteps ? fields.list("schedule", 1, MOST_STEPS, STEP) : List.<Fields>of()) {
+        boolean ordered = withSteps
+                && fields.list("schedule", 1, MOST_STEPS, List.of()).stream().anyMatch(Procedure::isOperatorStep);
+        Procedure procedure = ordered
+                ? Procedure.read(fields.list("schedule", 1, MOST_STEPS, Procedure.KEYS), this)
+                : Procedure.NONE;
+        List<Step> steps = new ArrayList<>(procedure.faults());
+        for (Fields step : withSteps && !ordered ? fields.list("schedule", 1, MOST_STEPS, STEP) : List.<Fields>of()) {
             steps.add(step(step));
             if (lastsToTheEnd(step) && !fields.has("length")) {
                 throw step.error("for", "the fault lasts to the end, but the file does not say when that is. Add"
@@ -156,12 +173,17 @@ public final class ScheduleReader {
         Optional<Workload> workload = fields.has("workload")
                 ? Optional.of(WorkloadForm.read(fields, "workload"))
                 : Optional.empty();
-        return new Scenario(new Schedule(name, title, length(steps), steps, workload), world, setting,
+        return new Scenario(new Schedule(name, title, length(steps), steps, workload, procedure), world, setting,
                 optional("protection", settings.protection()), seed, properties());
     }
 
     private Map<String, Scenario.Given> properties() {
         Map<String, Scenario.Given> given = ApplicationForm.read(fields);
+        if (fields.has(REMEDY)) {
+            Fields remedy = fields.fields(REMEDY, SYSTEM, "text");
+            given.put(REMEDY, new Scenario.Given(remedy.text(SYSTEM) + ": " + remedy.text("text"),
+                    cure -> fields.error(REMEDY, cure)));
+        }
         PROPERTIES.forEach((key, property) -> {
             if (fields.has(key)) {
                 String text = fields.words(key);
@@ -216,7 +238,15 @@ public final class ScheduleReader {
     }
 
     private Step step(Fields step) {
-        List<Long> at = step.span("at", 0, LONGEST);
+        return step(step, step.span("at", 0, LONGEST), false);
+    }
+
+    /** Among operator steps, a fault needs no times: it follows the previous step, and lasts until a heal. */
+    Step orderedStep(Fields step) {
+        return step(step, step.has("at") ? step.span("at", 0, LONGEST) : List.of(0L, 0L), !step.has("for"));
+    }
+
+    private Step step(Fields step, List<Long> at, boolean untilHeal) {
         FaultForm form = FaultForm.ALL.get(step.word("fault", List.copyOf(FaultForm.ALL.keySet())));
         form.refusal(backend).ifPresent(why -> {
             throw step.error("fault", why);
@@ -230,7 +260,7 @@ public final class ScheduleReader {
                                 : ". It takes at, for, " + String.join(", ", form.keys()) + "."));
             }
         }
-        long lasts = form.restarts() && !step.has("for") ? 0 : lasts(step);
+        long lasts = form.restarts() && !step.has("for") ? 0 : untilHeal ? Schedule.TO_THE_END : lasts(step);
         Fault fault = fault(step, form);
         long each = form.word().equals(FaultForm.ROLLING)
                 ? step.duration(Parameter.EVERY.key(), 50_000_000, LONGEST)
@@ -239,7 +269,9 @@ public final class ScheduleReader {
     }
 
     private Fault fault(Fields step, FaultForm form) {
-        Target target = form.aimed() ? StepSites.read(step).orElseGet(() -> target(step, form)) : Target.ALL;
+        Target target = form.aimed()
+                ? StepSites.read(step).orElseGet(() -> target(step, step.text(TARGET), form))
+                : Target.ALL;
         Fault fault = make(step, form, target);
         StepSites.check(step, fault, worlds);
         refuseTooFew(step, fault);
@@ -292,8 +324,7 @@ public final class ScheduleReader {
                 : Which.AROUND;
     }
 
-    private Target target(Fields step, FaultForm form) {
-        String text = step.text(TARGET);
+    Target target(Fields step, String text, FaultForm form) {
         Optional<Target> parsed = service(step, spelled(text))
                 .or(() -> Target.parse(Aliases.WORDS.resolve(spelled(text), TARGETS)));
         if (parsed.isEmpty()) {

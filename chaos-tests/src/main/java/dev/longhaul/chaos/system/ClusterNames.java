@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -180,10 +181,16 @@ final class ClusterNames {
 
     /** The values of the descriptor's lists at a process, by name. */
     Map<String, String> lists(int process) {
+        return lists(process, any -> true);
+    }
+
+    Map<String, String> lists(int process, IntPredicate included) {
         Map<String, String> values = new HashMap<>();
         system.lists().forEach((name, list) -> {
-            values.put(name, meant(list, process).stream().map(other -> list.each().with(seen(process, other)))
-                    .collect(Collectors.joining(list.between())));
+            values.put(name,
+                    meant(list, process).stream().filter(included::test)
+                            .map(other -> list.each().with(seen(process, other)))
+                            .collect(Collectors.joining(list.between())));
         });
         return values;
     }

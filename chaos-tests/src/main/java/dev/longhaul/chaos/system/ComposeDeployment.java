@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.OperatorRequests;
 import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.cluster.Withdrawable;
 import dev.longhaul.chaos.compose.RunningProject;
@@ -13,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -301,6 +303,16 @@ final class ComposeDeployment extends DescribedNodes {
     @Override
     public boolean answers(int node, Duration patience) {
         return project.state(node) != State.STOPPED;
+    }
+
+    @Override
+    public Optional<OperatorRequests> operatorRequests() {
+        Map<Integer, InetSocketAddress> members = new HashMap<>();
+        file.leaderAt().forEach(target -> members.put(target.node(), address(target)));
+        if (members.isEmpty()) {
+            file.allEndpoints().forEach(node -> members.put(node, nodes.get(node)));
+        }
+        return Optional.of(new DescribedOperator(this, members));
     }
 
     @Override

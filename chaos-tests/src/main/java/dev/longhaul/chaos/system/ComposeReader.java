@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 final class ComposeReader {
     static final List<String> KEYS = List.of(ComposeFile.KEY, "name", "title", "variables", "profiles", "images",
             "topology", "regions", "jobs", "without", "shared", "failover", "clients", "setup", "write", "read",
-            "leader", "category", "directory", ApplicationForms.KEY);
+            "leader", "category", "directory", ApplicationForms.KEY, NamedProcedures.KEY);
     static final String[] CLIENTS = {"connect", "tls", "headers", "jdbc", "libraries", "vendored", "program", "image",
             "environment", "copy"};
     private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
@@ -133,7 +133,8 @@ final class ComposeReader {
                 Optional.of(new ComposeFile(stack, topology, failover, endpoints, requests.stepTargets(), leaderAt,
                         Map.copyOf(values),
                         stack.services().stream().collect(Collectors.toMap(ComposeService::name, this::images)))),
-                Procedures.only(ApplicationForms.read(file, spots, clients, write.ask(), secrets)),
+                Procedures.only(ApplicationForms.read(file, spots, clients, write.ask(), secrets),
+                        NamedProcedures.read(file)),
                 Forms.optional(file, "category", file::text).orElse(""))
                 .in(path.getParent());
     }

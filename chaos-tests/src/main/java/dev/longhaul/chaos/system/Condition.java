@@ -30,7 +30,8 @@ public record Condition(List<Statuses> statuses, Optional<Pattern> text, List<Js
         }
         // This runs for every response of a load, and most conditions have only a status.
         return status && (text.isEmpty() || text.get().matcher(answer.body()).find())
-                && (has.isEmpty() && where.isEmpty() && same.isEmpty() && sizes.isEmpty() || holdsOfJson(answer, values));
+                && (has.isEmpty() && where.isEmpty() && same.isEmpty() && sizes.isEmpty()
+                        || holdsOfJson(answer, values));
     }
 
     private boolean holdsOfJson(HttpAnswer answer, Map<String, String> values) {

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.cluster.OperatorRequests;
 import dev.longhaul.chaos.cluster.Step;
 import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.engine.Launch;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
@@ -217,6 +219,14 @@ final class DescribedDeployment extends DescribedNodes {
     @Override
     public Optional<String> unhealthy() throws InterruptedException {
         return new HealthChecks(names, ground).firstFailure();
+    }
+
+    @Override
+    public Optional<OperatorRequests> operatorRequests() {
+        return system.nodes().isOwnNode()
+                ? Optional.empty()
+                : Optional.of(new DescribedOperator(this,
+                        IntStream.range(0, nodes.size()).boxed().collect(Collectors.toMap(node -> node, nodes::get))));
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.apiguardian.api.API;
 
@@ -120,6 +121,13 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     @API(status = API.Status.INTERNAL)
     public DescribedSystem withQuietLogs(boolean awaitSteady) {
         return new DescribedSystem(descriptor.withQuietLogs(awaitSteady), images);
+    }
+
+    /** See {@link SystemDescriptor#withImage}. */
+    @API(status = API.Status.INTERNAL)
+    public DescribedSystem withImage(String image) {
+        return new DescribedSystem(descriptor.withImage(image),
+                Stream.concat(Stream.of(image), images.stream().skip(1)).toList());
     }
 
     /** Returns this system with further sysctls for all its processes. */

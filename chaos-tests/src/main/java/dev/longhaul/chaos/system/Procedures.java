@@ -1,6 +1,8 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.regions.Fields;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -14,11 +16,13 @@ import org.apiguardian.api.API;
  * @param filling how a fill is loaded
  * @param snapshots how data is moved
  * @param application what applications ask of it
+ * @param named lists of operator steps, as written
  */
 @API(status = API.Status.INTERNAL)
 public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<Snapshots> snapshots,
-        Supplier<DescribedApplication> application) {
-    static final Procedures NONE = only(() -> DescribedApplication.PLAIN);
+        Supplier<DescribedApplication> application, Map<String, Fields> named) {
+
+    static final Procedures NONE = only(() -> DescribedApplication.PLAIN, Map.of());
 
     /**
      * A leadership transfer.
@@ -29,8 +33,8 @@ public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<
      */
     public record Transfer(Optional<SetUpStep> target, SetUpStep leader, long pause) {}
 
-    static Procedures only(Supplier<DescribedApplication> application) {
-        return new Procedures(Optional.empty(), Filling.NONE, Optional.empty(), application);
+    static Procedures only(Supplier<DescribedApplication> application, Map<String, Fields> named) {
+        return new Procedures(Optional.empty(), Filling.NONE, Optional.empty(), application, named);
     }
 
     /** Returns every request of these procedures. */

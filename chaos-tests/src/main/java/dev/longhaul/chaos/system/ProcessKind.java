@@ -75,4 +75,9 @@ public record ProcessKind(String name, List<String> images, Optional<String> bui
         return new ProcessKind(name, images, build, count, regions, ports, command, changed, environment, ready, user,
                 capabilities, sysctls, healthy);
     }
+
+    ProcessKind withImage(String image) {
+        return new ProcessKind(name, List.of(image), Optional.empty(), count, regions, ports, command, files,
+                environment, ready, user, capabilities, sysctls, healthy);
+    }
 }

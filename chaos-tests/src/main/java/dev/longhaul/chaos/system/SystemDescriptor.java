@@ -4,6 +4,7 @@ import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.Yaml;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,15 @@ public record SystemDescriptor(String name, String title, String version, String
                 compose, procedures, category);
     }
 
+    /** Returns this descriptor with another image for its nodes. The image's tag becomes the version. */
+    SystemDescriptor withImage(String image) {
+        List<ProcessKind> changed = new ArrayList<>(processes);
+        changed.set(0, nodes().withImage(image));
+        return new SystemDescriptor(name, title, image.replaceFirst(".*[:/]", ""), licence, tried, changed, lists,
+                secrets, timing, ready, setUp, roles, operations, tokens, connect, program, requirements, steps, stay,
+                spots, nodeRoles, compose, procedures, category);
+    }
+
     /** Returns this descriptor with further sysctls for all process types. */
     SystemDescriptor withSysctls(Map<String, String> more) {
         List<ProcessKind> changed = processes.stream().map(kind -> kind.withSysctls(more)).toList();
@@ -147,7 +157,7 @@ public record SystemDescriptor(String name, String title, String version, String
         return new SystemDescriptor(as, another, itsVersion, itsLicence, tried, processes, lists, secrets, timing,
                 ready, setUp, new RoleSources(roles.log(), roles.polls(), true, roles.leaderless()), operations, tokens,
                 connect, program.map(ClientProgram::onHost), requirements.toAsk(), List.of(), stay, spots, Map.of(),
-                Optional.empty(), Procedures.only(procedures.application()), category);
+                Optional.empty(), Procedures.only(procedures.application(), Map.of()), category);
     }
 
     /** In which clients ask. */

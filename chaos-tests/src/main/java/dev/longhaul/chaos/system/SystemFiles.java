@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Where descriptors are found: packed on the class path, in a checkout, or at a path of the reader's own. */
 public final class SystemFiles {
@@ -26,6 +27,11 @@ public final class SystemFiles {
     /** Products that are asked through a client program, which lies beside the descriptor. */
     static final ProjectFiles WITH_CLIENTS = new ProjectFiles("clients",
             List.of("cassandra", "nats", "valkey", "zookeeper"));
+
+    /** Variants that only a shipped scenario operates correctly, so {@link #names()} leaves them out. */
+    @API(status = API.Status.INTERNAL)
+    public static final ProjectFiles OF_SCENARIOS = new ProjectFiles("scenarios/systems", List.of("openbao-audit",
+            "openbao-audit-two", "openbao-shamir", "openbao-transit", "openbao-transit-regional"));
 
     private SystemFiles() {
     }
@@ -65,7 +71,8 @@ public final class SystemFiles {
     }
 
     private static ProjectFiles packing(String name) {
-        return WITH_CLIENTS.packed().contains(name) ? WITH_CLIENTS : FILES;
+        return Stream.of(WITH_CLIENTS, OF_SCENARIOS).filter(files -> files.packed().contains(name)).findFirst()
+                .orElse(FILES);
     }
 
     private static SystemDescriptor read(String file, String name, Yaml document) {

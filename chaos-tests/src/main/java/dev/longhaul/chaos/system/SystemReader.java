@@ -24,7 +24,7 @@ final class SystemReader {
     static final List<Statuses> GOOD = List.of(new Statuses(200, 299));
     static final List<String> KEYS = List.of("title", "version", "licence", "tried", "links", "processes", "lists",
             "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps",
-            "transfer", Filling.KEY, Snapshots.KEY, "category", ApplicationForms.KEY);
+            "transfer", Filling.KEY, Snapshots.KEY, "category", ApplicationForms.KEY, NamedProcedures.KEY);
     static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
             List.of("at", "restart", "restored", "within", "keep")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
@@ -194,7 +194,8 @@ final class SystemReader {
         return new Procedures(Forms.optional(fields, "transfer", this::transfer), Filling.read(fields, known),
                 SnapshotForms.read(fields, known),
                 ApplicationForms.read(fields, spots, fields.fields("clients", CLIENTS),
-                        operations().get(Kind.PUT).ask(), secretsOfSetUp));
+                        operations().get(Kind.PUT).ask(), secretsOfSetUp),
+                NamedProcedures.read(fields));
     }
 
     private Procedures.Transfer transfer(String key) {

@@ -86,9 +86,10 @@ final class Gaps {
         return trials.stream().filter(trial -> trial.trial().valid())
                 .filter(trial -> trial.trial().kind().takesTheLeader()
                         || ScheduleOutages.measures(trial.trial().kind()))
-                .filter(trial -> trial.fault()
-                        .filter(fault -> probes.of(trial.trial()).written() > 0 || tells(trial, fault.inEffect()))
-                        .isPresent())
+                .filter(trial -> trial.trial().ranProcedure() && probes.of(trial.trial()).written() > 0
+                        || trial.fault().filter(
+                                fault -> probes.of(trial.trial()).written() > 0 || tells(trial, fault.inEffect()))
+                                .isPresent())
                 .map(trial -> probes.of(trial.trial())).toList();
     }
 

@@ -70,7 +70,7 @@ public final class ScheduleOutages {
     }
 
     /** Returns the parts of a trial in which a client region was not isolated. */
-    private static List<Span> connected(TrialRecord trial, List<Operation> own, List<FaultRecord> isolating) {
+    public static List<Span> connected(TrialRecord trial, List<Operation> own, List<FaultRecord> isolating) {
         List<Span> spans = new ArrayList<>();
         long from = trial.phases().from();
         long end = trial.phases().to();

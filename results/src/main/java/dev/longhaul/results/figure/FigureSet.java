@@ -2,6 +2,7 @@ package dev.longhaul.results.figure;
 
 import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.check.Safety;
+import dev.longhaul.results.check.TrialCheck;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Interruptions;
@@ -40,7 +41,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -67,6 +71,7 @@ public final class FigureSet {
     private final ApplicationFigures application;
     private Function<TrialRecord, ServiceLog> logs;
     private List<ProbedTrial> probed;
+    private List<ProcedureRun> procedures;
 
     /**
      * The periods in which two nodes claimed leadership.
@@ -288,6 +293,14 @@ public final class FigureSet {
         return application;
     }
 
+    /** Returns the trials with operator steps, including the invalid ones. */
+    public List<ProcedureRun> procedures() {
+        if (procedures == null) {
+            procedures = ProcedureRun.of(this);
+        }
+        return procedures;
+    }
+
     /** Returns the catch-ups, node replacements and restores. */
     public List<TransferTimes> transfers() {
         return transfers;
@@ -343,6 +356,17 @@ public final class FigureSet {
         return clients().stream().flatMap(clients -> clients.safety().checks().stream())
                 .filter(check -> check.name().equals(Safety.NOTHING_LOST)).findFirst().map(FigureSet::lost)
                 .orElse(new LostWrites(0, 0));
+    }
+
+    /** Returns the lost writes of the trials that match. */
+    public LostWrites lostWrites(Predicate<TrialRecord> chosen) {
+        Set<String> names = trials().map(TrialResult::trial).filter(chosen).map(TrialRecord::trial)
+                .collect(Collectors.toSet());
+        List<TrialCheck> checks = clients().stream().flatMap(clients -> clients.safety().checks().stream())
+                .filter(check -> check.name().equals(Safety.NOTHING_LOST)).flatMap(check -> check.trials().stream())
+                .filter(check -> names.contains(check.trial())).toList();
+        return new LostWrites(checks.stream().mapToLong(TrialCheck::violations).sum(),
+                checks.stream().mapToLong(check -> check.examined() - check.undecided()).sum());
     }
 
     /** Returns how many reads were stale, of all local reads and the linearizable reads that could be checked. */

@@ -99,6 +99,10 @@ public final class Figures {
             "TTL with which every lease would have survived every fault", Statistic.MAXIMUM,
             Scope.ALL, set -> set.application().impacts().minimumTtl()));
 
+    public static final Figure PLANNED_DOWNTIME = headline(new Figure("planned-downtime", "Planned downtime",
+            "longest time for which a step of planned maintenance kept clients from writing", Statistic.MAXIMUM,
+            Scope.ALL, set -> FigureValue.of(ProcedureRun.downtime(set.procedures(), true))));
+
     private Figures() {
     }
 

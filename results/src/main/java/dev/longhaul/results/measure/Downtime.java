@@ -4,8 +4,11 @@ import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialRecord;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -175,6 +178,24 @@ public final class Downtime {
             }
         }
         return spans;
+    }
+
+    /** Returns each separate outage of one region's probes with its longest wait, as {@link #of} measures it. */
+    public Map<Span, Wait> each(List<Operation> probes) {
+        Deque<Span> merged = new ArrayDeque<>();
+        for (Span next : outages(probes).stream().sorted(Comparator.comparingLong(Span::from)).toList()) {
+            Span first = merged.isEmpty() || merged.getLast().to() <= next.from() ? next : merged.removeLast();
+            merged.add(new Span(first.from(), Math.max(first.to(), next.to())));
+        }
+        Map<Span, Wait> waits = new LinkedHashMap<>();
+        merged.stream().filter(span -> span.to() < window.to() || span.length() >= Wait.IN_FLIGHT)
+                .forEach(span -> between(span.from(), span.to(), log, true).of(probes)
+                        .ifPresent(wait -> waits.put(span, wait)));
+        partial(probes).forEach(outage -> waits.replaceAll((span, wait) -> span.contains(outage.from())
+                ? new Wait(Math.max(wait.least(), outage.to() - outage.from()),
+                        Math.max(wait.most(), outage.to() - outage.from()), outage.over())
+                : wait));
+        return waits;
     }
 
     /** Returns the share of failed probes if one region's downtime is a partial outage. */

@@ -37,7 +37,7 @@ final class QuietTime {
     /** The stretch of a trial, if it has one. */
     static Optional<Span> of(TrialRecord trial, Optional<FaultRecord> fault) {
         var phases = trial.phases();
-        if (!trial.valid() || trial.kind() == TrialKind.COLD_START) {
+        if (!trial.valid() || trial.kind() == TrialKind.COLD_START || trial.ranProcedure()) {
             return Optional.empty();
         }
         if (trial.outcome() == Outcome.FAILED_TO_START) {

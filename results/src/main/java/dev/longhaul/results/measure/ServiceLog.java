@@ -1,6 +1,7 @@
 package dev.longhaul.results.measure;
 
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
@@ -29,6 +30,8 @@ public record ServiceLog(List<Operation> requests, long interval, Lateness laten
         Map<String, List<Probe>> probes = byTrial(run.probes().stream());
         Map<String, List<Operation>> workload = byTrial(run.operations().stream());
         Map<String, List<FaultRecord>> faults = byTrial(run.faults().stream());
+        Map<String, List<ManualStep>> steps = byTrial(run.steps().stream()
+                .filter(step -> step.inProcedure() && step.purpose() != ManualStep.Purpose.WAITING));
         Lateness ofWorkload = Lateness.of(run);
         Lateness ofProbes = Lateness.ofProbes(run);
         return trial -> {
@@ -38,7 +41,10 @@ public record ServiceLog(List<Operation> requests, long interval, Lateness laten
                     ? new ServiceLog(inOrder(workload.getOrDefault(trial.trial(), List.of()).stream()), 0, ofWorkload,
                             List.of())
                     : new ServiceLog(inOrder(own.stream().filter(Probe::measuresService).map(Probe::request)), interval,
-                            ofProbes, changes(faults.getOrDefault(trial.trial(), List.of())));
+                            ofProbes, Stream.concat(changes(faults.getOrDefault(trial.trial(), List.of())).stream(),
+                                    steps.getOrDefault(trial.trial(), List.of()).stream()
+                                            .map(step -> new Span(step.t(), step.end())))
+                                    .toList());
         };
     }
 

@@ -30,7 +30,7 @@ final class OlderLines {
     /** Whether lines of this type have had fields added. */
     static boolean concern(Class<?> type) {
         return type == TrialRecord.class || type == TwinRecord.class || type == SimulatedCell.class
-                || type == FaultRecord.class;
+                || type == FaultRecord.class || type == ManualStep.class;
     }
 
     /**
@@ -41,7 +41,10 @@ final class OlderLines {
     static JsonNode line(JsonNode line, Class<?> type, Map<String, String> imitated) {
         if (line instanceof ObjectNode older) {
             cell(older.path(CELL), imitated);
-            if (type == TrialRecord.class) {
+            if (type == ManualStep.class) {
+                older.putIfAbsent("procedure", older.textNode(""));
+                older.putIfAbsent("result", older.textNode(""));
+            } else if (type == TrialRecord.class) {
                 trialCause(older);
                 older.putIfAbsent("recovery", older.nullNode());
                 older.putIfAbsent("transfer", older.nullNode());

@@ -2,6 +2,7 @@ package dev.longhaul.results.record;
 
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * One trial from calibration to healed and live.
@@ -133,4 +134,10 @@ public record TrialRecord(long t, String cluster, String trial, Cell cell, Strin
 
     /** Bytes and messages that node {@code from} sent to node {@code to}; regions are those of the world. */
     public record Traffic(int from, int to, String fromRegion, String toRegion, long messages, long bytes) {}
+
+    /** Returns whether the trial ran a schedule with operator steps. Only such trials name this suite. */
+    @API(status = API.Status.INTERNAL)
+    public boolean ranProcedure() {
+        return suites.contains("Maintenance");
+    }
 }

@@ -2,7 +2,9 @@ package dev.longhaul.chaos.cluster.place;
 
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.engine.ClockOffset;
+import java.time.Duration;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /** The process of one life of a node, wherever it runs. Moments are {@link System#nanoTime} of the harness. */
 public interface NodeProcess {
@@ -31,6 +33,12 @@ public interface NodeProcess {
 
     /** Sends SIGKILL, or has it sent; returns at once. */
     void kill();
+
+    /** Sends the stop signal, kills the process after the grace period, and returns when it has exited. */
+    @API(status = API.Status.INTERNAL)
+    default void stop(Duration grace) throws InterruptedException {
+        throw new ClusterFailure(name() + " cannot be stopped cleanly");
+    }
 
     /**
      * After {@link #kill()}: waits for the end.

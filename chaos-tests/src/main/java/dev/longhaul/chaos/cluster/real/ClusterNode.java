@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.cluster.place.NodeInHarness;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.results.record.RunEvent.ClockOffset;
 import dev.longhaul.results.record.RunEvent.Down;
 import dev.longhaul.results.record.RunEvent.Exited;
@@ -15,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 
 /** One node of a cluster: its addresses and data, which stay, and its present life, if it has one. */
 public final class ClusterNode implements Life.Listener {
@@ -34,6 +36,8 @@ public final class ClusterNode implements Life.Listener {
     private boolean closing;
     private volatile boolean crashed;
     private volatile boolean wasUp;
+    private volatile boolean held;
+    private volatile LaunchChange change = LaunchChange.NONE;
     private volatile String lastWords = "";
 
     ClusterNode(int id, String cluster, RealBackend backend, WarmPool runtime, Journal journal,
@@ -77,10 +81,39 @@ public final class ClusterNode implements Life.Listener {
             return;
         }
         starting = true;
+        held = false;
         crashed = false;
         Thread starter = new Thread(() -> startNow(together), "longhaul-start-" + name());
         starter.setDaemon(true);
         starter.start();
+    }
+
+    /** Follows a process that an operator step has started. */
+    synchronized void adopt(NodeProcess body, LaunchChange launched) {
+        change = launched;
+        held = false;
+        crashed = false;
+        Life born = Life.begin(name(), body, deployment.watch(id), this);
+        life = born;
+        Thread starter = new Thread(new FutureTask<>(() -> {
+            awaitAnswer(born, Optional.empty());
+            return born;
+        }), "longhaul-start-" + name());
+        starter.setDaemon(true);
+        starter.start();
+    }
+
+    LaunchChange change() {
+        return change;
+    }
+
+    /** Keeps the heal of a fault from starting the node. */
+    void hold() {
+        held = true;
+    }
+
+    boolean isHeld() {
+        return held;
     }
 
     private void startNow(boolean together) {

@@ -60,8 +60,8 @@ final class Healer {
         return System.nanoTime() - origin;
     }
 
-    void deferSteady() {
-        defersSteady = true;
+    void deferSteady(boolean defers) {
+        defersSteady = defers;
     }
 
     /** Ends {@link #deferSteady}, and returns whether every node is up and has its normal timeouts in time. */
@@ -114,7 +114,8 @@ final class Healer {
 
     /** Whom people attend to next need not be steady: what they do may have to come before that. */
     private Effect startAgain(Effect effect, long begun) {
-        for (int id : effect.nodes()) {
+        List<Integer> wanted = effect.nodes().stream().filter(id -> !nodes.get(id).isHeld()).toList();
+        for (int id : wanted) {
             if (nodes.get(id).life().isEmpty()) {
                 injector.lifeOver(id);
             }
@@ -122,10 +123,10 @@ final class Healer {
         }
         // Waiting for a node that has exited would delay the rest of a schedule, and so prolong its other faults.
         boolean up = journal.await(begun + UP_WITHIN,
-                view -> effect.nodes().stream().allMatch(id -> view.node(id).up() || nodes.get(id).crashed()))
+                view -> wanted.stream().allMatch(id -> view.node(id).up() || nodes.get(id).crashed()))
                 && (defersSteady || attended.test(effect)
-                        || effect.nodes().stream().allMatch(id -> nodes.get(id).awaitSettled(begun + UP_WITHIN)));
-        if (effect.nodes().stream().anyMatch(id -> nodes.get(id).crashed())) {
+                        || wanted.stream().allMatch(id -> nodes.get(id).awaitSettled(begun + UP_WITHIN)));
+        if (wanted.stream().anyMatch(id -> nodes.get(id).crashed())) {
             return effect.healed(begun, 0, "a node exited after its restart");
         }
         return effect.healed(begun, up ? now() : 0,

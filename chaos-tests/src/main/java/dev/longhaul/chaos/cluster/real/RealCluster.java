@@ -6,6 +6,7 @@ import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.FilledCluster;
 import dev.longhaul.chaos.cluster.Journal;
+import dev.longhaul.chaos.cluster.NodeControl;
 import dev.longhaul.chaos.cluster.NodeOptions;
 import dev.longhaul.chaos.cluster.RunSink;
 import dev.longhaul.chaos.cluster.SystemUnderTest;
@@ -259,6 +260,11 @@ public final class RealCluster extends RealTimeCluster {
     }
 
     @Override
+    public Optional<NodeControl> control() {
+        return deployment.operatorRequests().map(requests -> new RealControl(this, journal(), deployment, requests));
+    }
+
+    @Override
     public boolean retransmits() {
         return runtime.network().retransmits();
     }
@@ -275,7 +281,12 @@ public final class RealCluster extends RealTimeCluster {
 
     @Override
     public void deferSteady() {
-        healer.deferSteady();
+        healer.deferSteady(true);
+    }
+
+    @Override
+    public void endDeferral() {
+        healer.deferSteady(false);
     }
 
     @Override

@@ -5,9 +5,15 @@ import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.procedure.ProcedurePlayer;
+import dev.longhaul.chaos.procedure.StepFailure;
+import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.schedule.FaultLine;
 import dev.longhaul.chaos.schedule.Placement;
+import dev.longhaul.chaos.schedule.Procedure;
+import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.ManualStep.Purpose;
+import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,8 +69,9 @@ final class ManualFaults {
             return Reply.of(Reply.DONE, nodes.states(cluster.view()) + "\n\n" + faults());
         }
         if (!words.get(0).equals("heal")) {
-            return inject(String.join(" ", words),
-                    FaultLine.parse(words, new Placement(List.of(cluster.world()), List.of(nodes.services()))));
+            Placement placement = new Placement(List.of(cluster.world()), List.of(nodes.services()));
+            return FaultLine.operatorStep(words, placement).map(this::operate)
+                    .orElseGet(() -> inject(String.join(" ", words), FaultLine.parse(words, placement)));
         }
         String number = String.join(" ", words.subList(1, words.size()));
         if (number.isEmpty() || number.equals("all")) {
@@ -108,6 +115,29 @@ final class ManualFaults {
             timer.accept(line.lasts(), () -> healOne(number));
         }
         return outcome.reply();
+    }
+
+    private synchronized Reply operate(Procedure step) {
+        Outcome outcome = new Outcome();
+        ProcedurePlayer.Faults faults = new ProcedurePlayer.Faults(fault -> {
+            Effect effect = cluster.apply(fault);
+            if (effect.tookEffect()) {
+                active.put(++lastNumber, new Active(fault.kind().text() + " " + nodes.names(effect.nodes()), effect));
+            }
+            return effect;
+        }, effect -> healEach(fault -> fault == effect.fault(), outcome));
+        try {
+            ProcedurePlayer player = new ProcedurePlayer(cluster, "Operator steps", step, faults,
+                    new Streams(lastNumber).generator());
+            player.play(active.values().stream().map(Active::effect).toList());
+            player.steps().forEach(done -> outcome.add(true, Words.sentence(done.step()) + ": done in "
+                    + Numbers.duration(done.end() - done.t())
+                    + (done.result().isEmpty() ? "" : " (" + done.result() + ")")));
+            return player.steps().isEmpty() ? Reply.of(Reply.DONE, "There was nothing to do.") : outcome.reply();
+        } catch (StepFailure failure) {
+            log.accept(failure.getMessage());
+            return Reply.of(failure.isFinding() ? Reply.UNSUCCESSFUL : Reply.INVALID, failure.getMessage());
+        }
     }
 
     private synchronized Reply healOne(int number) {

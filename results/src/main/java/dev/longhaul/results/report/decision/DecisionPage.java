@@ -17,6 +17,7 @@ import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
+import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoverySection;
 import dev.longhaul.results.report.size.DataSizeSection;
 import java.util.ArrayList;
@@ -92,6 +93,7 @@ public final class DecisionPage {
         recovery(page.section("recovery", "Recovery"));
         new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
         new ApplicationSection(facts).addTo(page);
+        new ProcedureText(facts).addTo(page);
         page.section("safety", "Safety").grid(figures("safety")).details("", DEFINITIONS)
                 .text("Revocation delay is how long any region still "
                         + "accepted a revoked token or served the old value of a rotated secret. A local read is "

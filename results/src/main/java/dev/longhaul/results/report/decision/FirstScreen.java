@@ -23,6 +23,7 @@ import dev.longhaul.results.report.page.RunNotes;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.KernelAdvice;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ final class FirstScreen {
                             + ObjectiveText.evidence(facts.header(), product.cell(), rto) + "."))
                     .stream()).toList());
         }
+        new ProcedureText(facts).summarize(top, false);
         new Differences(facts, products).ofBest().filter(any -> products.size() <= MOST_WITH_DIFFERENCE)
                 .ifPresent(top::text);
         new KernelAdvice(facts).findings().forEach(top::text);

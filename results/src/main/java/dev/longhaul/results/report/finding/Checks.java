@@ -29,6 +29,7 @@ import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.procedure.Remedy;
 import dev.longhaul.results.report.recovery.SlowRecovery;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,6 +67,7 @@ final class Checks {
         Stream.of(TrialKind.values()).filter(TrialKind::movesData).forEach(checks::lostKeys);
         checks.choice.cell().project().ifPresent(checks::singlePoints);
         checks.verdict();
+        checks.dependency();
         Stream.concat(Assessment.FAULTS.stream(), Stream.of(TrialKind.values())).distinct().forEach(checks::rto);
         checks.assessment.evaluation().objectives().forEach(checks::tuningObjective);
         Assessment.FAULTS.forEach(checks::unresumed);
@@ -183,6 +185,20 @@ final class Checks {
         }
     }
 
+    /** An outage for which the scenario proposes a remedy. A missed RTO reports the same outage. */
+    private void dependency() {
+        Remedy.of(subject.facts(), subject.cell()).filter(any -> !missedRto(TrialKind.SCHEDULE)).ifPresent(remedy -> {
+            String title = subject.facts().figures(subject.cell()).procedures().get(0).title();
+            Check check = Check.of("outage-" + Facts.slug(title), remedy.without().n());
+            all.add(remedy.without().longest() == 0
+                    ? check
+                    : check.found("Outage: " + title,
+                            "Clients could not write for " + Words.longest(remedy.without()) + " (worst of "
+                                    + trials(check.trials()) + ").",
+                            remedy.report()));
+        });
+    }
+
     private void rto(TrialKind fault) {
         confidence.claim(Criterion.RTO, fault).ifPresent(claim -> {
             Sample waits = claim.observed();
@@ -233,6 +249,11 @@ final class Checks {
     }
 
     private String rtoRemedy(TrialKind fault, Sample waits) {
+        if (fault == TrialKind.SCHEDULE && !subject.facts().figures(subject.cell()).procedures().isEmpty()) {
+            return Remedy.of(subject.facts(), subject.cell()).map(Remedy::report)
+                    .orElse("The report’s timeline shows the step that began"
+                            + " the outage. Change that step, or automate the steps that end the outage.");
+        }
         if (choice.effort().work().stream().anyMatch(work -> work.fault() == fault)) {
             return "Shorten the manual failover, or choose a deployment that fails over automatically.";
         }
@@ -307,7 +328,8 @@ final class Checks {
                             ? check
                             : check.found("No recovery: " + subject.kind(kind),
                                     "The cluster had not recovered at the end of " + stuck.size() + " of "
-                                            + trials(check.trials()) + ", first in trial " + stuck.get(0).trial() + ".",
+                                            + trials(check.trials()) + ", first in trial " + stuck.get(0).trial()
+                                            + (stuck.get(0).ranProcedure() ? ": " + stuck.get(0).reason() : "") + ".",
                                     "Find the cause in the nodes’ logs in the run directory. Until it is fixed, alert "
                                             + "on nodes that do not rejoin, and write a runbook that restores them."));
                 });

@@ -13,6 +13,7 @@ import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Setting;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import dev.longhaul.results.report.recovery.SlowRecovery;
 import dev.longhaul.results.report.size.DataSizeText;
@@ -56,7 +57,7 @@ public final class Headline {
             return failure.get();
         }
         if (ScenarioFigures.onlySchedules(facts.analysis)) {
-            return new ScenarioSummary(facts).title();
+            return new ProcedureText(facts).title().orElseGet(new ScenarioSummary(facts)::title);
         }
         if (facts.products()) {
             return DecisionTitle.of(facts);

@@ -17,6 +17,7 @@ import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
+import dev.longhaul.results.report.procedure.ProcedureText;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,6 +85,7 @@ final class ScenarioSummary {
                 .status(facts.status(one)).link("verdicts")
                 .note(facts.analysis.cells().size() > 1 ? facts.label(one.cell()) : "")).toList());
         ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), "objectives");
+        new ProcedureText(facts).summarize(top, true);
         if (trials.size() > 1) {
             top.table("Schedules", table(facts));
             top.text("The tables below describe trial " + trial.trial() + " (" + facts.label(trial.cell())

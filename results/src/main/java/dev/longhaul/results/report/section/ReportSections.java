@@ -5,6 +5,7 @@ import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoverySection;
 import dev.longhaul.results.report.size.DataSizeSection;
 import org.apiguardian.api.API;
@@ -29,6 +30,7 @@ public final class ReportSections {
         new RecoverySection(facts).write(page.section("recovery", "Recovery"));
         new DataSizeSection(facts).write(page.section(DataSizeSection.ID, DataSizeSection.TITLE));
         new ApplicationSection(facts).addTo(page);
+        new ProcedureText(facts).addTo(page);
         new LatencySection(run).write(page.section("latency", "Write latency"));
         new ElectionsSection(run).write(page.section("elections", "Elections"));
         new SplitBrainSection(run).write(page.section("split-brain", "Split-brain"));

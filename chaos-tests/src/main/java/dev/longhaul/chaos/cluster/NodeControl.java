@@ -1,0 +1,37 @@
+package dev.longhaul.chaos.cluster;
+
+import dev.longhaul.chaos.engine.LaunchChange;
+import dev.longhaul.results.record.ManualStep;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apiguardian.api.API;
+
+/** What an operator can do to the nodes of a cluster. A method that fails throws {@link ClusterFailure}. */
+@API(status = API.Status.INTERNAL)
+public interface NodeControl {
+
+    OperatorRequests requests();
+
+    /** Makes an image available, so that no node is down during its pull. */
+    void pull(String image);
+
+    /** Stops a node cleanly, and returns how it exited. From then on, the heal of a fault does not start it. */
+    String stop(int node, Duration grace);
+
+    /** Starts a node that has no process, and does not wait until it responds. */
+    void start(int node, LaunchChange change, boolean wipe);
+
+    LaunchChange change(int node);
+
+    boolean hasProcess(int node);
+
+    /** Whether {@link #stop} was the last thing done to a node. */
+    boolean isStopped(int node);
+
+    /** Returns the exit status and the errors of a node that has exited by itself since its last start. */
+    Optional<String> crash(int node);
+
+    /** Records the step that the function makes for the current trial. */
+    void record(Function<String, ManualStep> step);
+}

@@ -1,0 +1,43 @@
+package dev.longhaul.chaos.cluster;
+
+import dev.longhaul.chaos.engine.LaunchChange;
+import dev.longhaul.regions.Fields;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import org.apiguardian.api.API;
+
+/**
+ * The parts of operator steps that depend on a system's descriptor. A step is passed as written. A mistake in it throws
+ * {@link ProfileException}. No result or message has a secret.
+ */
+@API(status = API.Status.INTERNAL)
+public interface OperatorRequests {
+
+    /** Returns an entry of the descriptor's {@code procedures}. */
+    Optional<Fields> procedure(String name);
+
+    /** The nodes that make up the product, as opposed to a load balancer. */
+    List<Integer> members();
+
+    String name(int node);
+
+    /** Reads a step without running it. Steps that are checked later may use what this one keeps. */
+    void check(Fields step);
+
+    /**
+     * Runs a step's request or command once, and returns why it did not succeed.
+     *
+     * @param node whose variables it has
+     * @param running the nodes in the lists {@code ${running.NAME}}
+     */
+    Optional<String> attempt(Fields step, int node, int recipient, IntPredicate running, Duration timeout)
+            throws InterruptedException;
+
+    /** Returns a node's configuration after a step. */
+    LaunchChange change(Fields step, int node, IntPredicate running, LaunchChange earlier);
+
+    /** Sends the descriptor's {@code transfer}, and returns why that did not succeed. */
+    Optional<String> transfer(int leader, int successor, Duration timeout) throws InterruptedException;
+}

@@ -1,0 +1,88 @@
+package dev.longhaul.chaos.cluster.real;
+
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.Deployment;
+import dev.longhaul.chaos.cluster.Journal;
+import dev.longhaul.chaos.cluster.NodeControl;
+import dev.longhaul.chaos.cluster.OperatorRequests;
+import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.engine.Images;
+import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.LaunchChange;
+import dev.longhaul.chaos.runtime.NodeRuntime;
+import dev.longhaul.results.record.ManualStep;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Stops and starts the nodes of a {@link RealCluster} for operator steps. */
+record RealControl(RealCluster cluster, Journal journal, Deployment deployment,
+        OperatorRequests requests) implements NodeControl {
+
+    private static final String KILLED = "status 137";
+
+    @Override
+    public void pull(String image) {
+        ClusterFailure.ofEngine(() -> Images.anyOf(Engine.find(), List.of(image), "check the name, or load the image"));
+    }
+
+    @Override
+    public String stop(int id, Duration grace) {
+        ClusterNode node = cluster.nodes().get(id);
+        node.hold();
+        return node.life().map(life -> {
+            NodeProcess.Death death = life.end(() -> ClusterFailure.whileDoing("stopping " + life.name(), () -> {
+                life.body().stop(grace);
+                return true;
+            })).orElseThrow();
+            node.dead(life, death.dead());
+            String status = life.body().end();
+            return status.equals(KILLED) && death.dead() - death.lastAlive() >= grace.toSeconds() * 1e9
+                    ? "killed after the grace period of " + grace.toSeconds() + " s"
+                    : "exited with " + status;
+        }).orElse("was not running");
+    }
+
+    @Override
+    public void start(int id, LaunchChange change, boolean wipe) {
+        NodeRuntime runtime = cluster.runtime();
+        try {
+            if (wipe) {
+                runtime.wipe(id);
+            }
+            Launch launch = deployment.launch(id);
+            cluster.nodes().get(id).adopt(change.equals(change(id))
+                    ? runtime.start(id, change.applyTo(launch))
+                    : runtime.replace(id, launch, change), change);
+        } catch (ClusterFailure failed) {
+            throw new ClusterFailure(deployment.shown(failed.getMessage()));
+        }
+    }
+
+    @Override
+    public LaunchChange change(int node) {
+        return cluster.nodes().get(node).change();
+    }
+
+    @Override
+    public boolean hasProcess(int node) {
+        return cluster.nodes().get(node).life().isPresent();
+    }
+
+    @Override
+    public boolean isStopped(int node) {
+        return cluster.nodes().get(node).isHeld();
+    }
+
+    @Override
+    public Optional<String> crash(int node) {
+        return Optional.of(cluster.nodes().get(node)).filter(ClusterNode::crashed).map(ClusterNode::lastWords);
+    }
+
+    @Override
+    public void record(Function<String, ManualStep> step) {
+        journal.publish(step.apply(journal.trial()));
+    }
+}

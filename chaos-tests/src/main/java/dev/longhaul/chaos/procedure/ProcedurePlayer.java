@@ -1,0 +1,315 @@
+package dev.longhaul.chaos.procedure;
+
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.NodeControl;
+import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.fault.Fault;
+import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.schedule.Action;
+import dev.longhaul.chaos.schedule.Placement;
+import dev.longhaul.chaos.schedule.Procedure;
+import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.regions.ProfileException;
+import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.ManualStep.Purpose;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.apiguardian.api.API;
+
+/** Runs one {@link Procedure} on the trial's thread. Every method throws {@link StepFailure} if a step fails. */
+@API(status = API.Status.INTERNAL)
+public final class ProcedurePlayer {
+
+    public static final String UNSUPPORTED = "operator steps need a product or a Compose project that Longhaul"
+            + " starts itself";
+    private static final long SECOND = 1_000_000_000;
+    private static final long RETRY = SECOND / 2;
+    /** A wait repeats a request that hangs for this long. */
+    private static final long ATTEMPT = 15 * SECOND;
+
+    /** Injects and heals faults, and keeps their record. */
+    public record Faults(Function<Fault, Effect> inject, Consumer<Effect> heal) {}
+
+    /** What a procedure passes on to its steps. */
+    private record Scope(List<Integer> nodes, Optional<String> image) {}
+
+    private final Cluster cluster;
+    private final NodeControl control;
+    private final Procedure procedure;
+    private final Faults faults;
+    private final RandomGenerator random;
+    private final List<Effect> active = new ArrayList<>();
+    private final Timers timers;
+    private final Calls calls;
+    private final StepLog log;
+    private Members members;
+
+    /** Checks the steps, and pulls their images. */
+    public ProcedurePlayer(Cluster cluster, String title, Procedure procedure, Faults faults, RandomGenerator random) {
+        this.cluster = cluster;
+        this.procedure = procedure;
+        this.faults = faults;
+        this.random = random;
+        control = cluster.control().orElseThrow(() -> StepFailure.mistake(UNSUPPORTED));
+        timers = new Timers(cluster);
+        log = new StepLog(cluster, control, title);
+        calls = new Calls(control, placement(cluster));
+        try {
+            calls.check(procedure, false, 0);
+        } catch (ProfileException | ClusterFailure wrong) {
+            throw StepFailure.mistake(wrong.getMessage());
+        }
+    }
+
+    /** Returns what steps can target in a running cluster. */
+    public static Placement placement(Cluster cluster) {
+        return new Placement(List.of(cluster.world()), cluster.control().stream().map(control -> IntStream
+                .range(0, cluster.world().nodes().size()).mapToObj(control.requests()::name).toList()).toList());
+    }
+
+    /**
+     * Runs the steps, and waits for the end of every {@code for}. Other faults stay active, and nodes stay stopped.
+     *
+     * @param earlier the faults that are already active
+     */
+    public void play(Collection<Effect> earlier) {
+        active.addAll(earlier);
+        members = new Members(cluster, control, () -> active);
+        // A heal would otherwise hold up the next step until the node has its normal timeouts.
+        cluster.deferSteady();
+        try {
+            play(procedure, new Scope(List.of(), Optional.empty()));
+            timers.drain();
+        } finally {
+            cluster.endDeferral();
+        }
+    }
+
+    /** Returns the steps so far. */
+    public List<ManualStep> steps() {
+        return log.steps();
+    }
+
+    /** After {@link #play}: heals all faults, starts all nodes, and waits until they are healthy. */
+    public void restore(long limit) {
+        members.everyNode().filter(control::isStopped).forEach(node -> cluster.apply(new Fault.Restart(node)));
+        cluster.deferSteady();
+        List.copyOf(active).forEach(this::heal);
+        cluster.endDeferral();
+        awaitHealth(members.everyNode().toList(), limit);
+    }
+
+    private void play(Procedure steps, Scope outer) {
+        long begun = cluster.now();
+        for (Action action : steps.actions()) {
+            timers.sleep(begun + action.at() - cluster.now());
+            switch (action.verb()) {
+                case FAULT -> inject(action, begun);
+                case HEAL -> log.run(Purpose.HEALING, action.describe(""), () -> {
+                    List.copyOf(active).forEach(this::heal);
+                    return "";
+                });
+                case WAIT -> await(action, targets(action, outer));
+                default -> run(action, new Scope(targets(action, outer), action.text(Action.IMAGE).or(outer::image)));
+            }
+        }
+    }
+
+    private List<Integer> targets(Action action, Scope outer) {
+        if (!action.targets().isEmpty()) {
+            return action.targets().stream().flatMap(word -> members.resolve(word).stream()).distinct().toList();
+        }
+        return !outer.nodes().isEmpty() ? outer.nodes() : switch (action.verb()) {
+            case START -> members.everyNode().filter(node -> !control.hasProcess(node)).toList();
+            case STEP_DOWN -> members.resolve(Target.LEADER.text());
+            case WAIT -> (action.asks() ? members.all() : members.everyNode()).filter(node -> !members.isTakenOut(node))
+                    .toList();
+            default -> List.of();
+        };
+    }
+
+    /** Takes one node at a time, and the leader last. */
+    private void run(Action action, Scope scope) {
+        if (scope.nodes().isEmpty()) {
+            calls.of(action).ifPresent(called -> play(called, scope));
+        }
+        List<Integer> left = new ArrayList<>(scope.nodes());
+        while (!left.isEmpty()) {
+            Integer node = left.stream().min(Comparator.comparing(members::isLeader)).orElseThrow();
+            left.remove(node);
+            run(action, node, scope.image());
+        }
+    }
+
+    private void run(Action action, int node, Optional<String> image) {
+        String name = members.names(List.of(node));
+        switch (action.verb()) {
+            case STOP -> stop(action, node, action.describe(name), image);
+            case START -> start(action, node, action.describe(name), image);
+            case CLEAN_RESTART -> {
+                stop(action, node, "stop " + name, image);
+                start(action, node, "start " + name, image);
+                log.run(Purpose.WAITING, "wait for the health of " + name,
+                        () -> awaitHealth(List.of(node), action.limit()));
+            }
+            case STEP_DOWN -> stepDown(action, node);
+            case PROCEDURE -> calls.of(action)
+                    .filter(any -> action.text(Action.IMAGE).isEmpty() || !image.equals(control.change(node).image()))
+                    .ifPresent(called -> play(called, new Scope(List.of(node), image)));
+            default ->
+                log.run(purpose(action), action.describe(name), () -> require(attempt(action, node, action.limit())));
+        }
+    }
+
+    private static Purpose purpose(Action action) {
+        return action.isSet("unplanned") ? Purpose.FAULT : Purpose.PLANNED;
+    }
+
+    private static String require(Optional<String> failure) {
+        if (failure.isPresent()) {
+            throw StepFailure.mistake(failure.get());
+        }
+        return "";
+    }
+
+    private void inject(Action action, long begun) {
+        Schedule alone = new Schedule("", "", 0, action.fault().stream().toList(), Optional.empty());
+        long origin = Math.max(begun, cluster.now() - action.at());
+        for (Schedule.Due due : alone.drawn(random, 1, cluster.world().nodes().size())) {
+            timers.sleep(origin + due.at() - cluster.now());
+            long start = cluster.now();
+            Effect effect = faults.inject().apply(due.fault());
+            String text = action.describe(members.names(effect.nodes()));
+            log.add(start, Purpose.FAULT, text, effect.tookEffect(), "");
+            require(Optional.of("the fault '" + text + "' did not take effect: " + effect.proof())
+                    .filter(any -> !effect.tookEffect()));
+            active.add(effect);
+            if (due.lasts() != Schedule.TO_THE_END) {
+                timers.after(due.lasts(), () -> heal(effect));
+            }
+        }
+    }
+
+    private void heal(Effect effect) {
+        if (active.remove(effect)) {
+            faults.heal().accept(effect);
+        }
+    }
+
+    private void stop(Action action, int node, String text, Optional<String> image) {
+        log.run(purpose(action), text, () -> timers.call(() -> control.stop(node, Procedure.grace(action))));
+        if (action.lasts() > 0) {
+            timers.after(action.lasts(), () -> {
+                if (control.isStopped(node)) {
+                    start(action, node, "start " + members.names(List.of(node)), image);
+                }
+            });
+        }
+    }
+
+    private void start(Action action, int node, String text, Optional<String> image) {
+        log.run(purpose(action), text, () -> {
+            require(Optional.of("the node is already running. Stop it first").filter(any -> control.hasProcess(node)));
+            // The start ends a kill. The stop keeps the heal from starting the node with its old configuration.
+            control.stop(node, Duration.ZERO);
+            active.stream()
+                    .filter(effect -> effect.fault() instanceof Fault.Kill && effect.nodes().equals(List.of(node)))
+                    .toList().forEach(this::heal);
+            if (action.reconfigures()) {
+                members.reconfigured(node);
+            }
+            return timers.call(() -> {
+                control.start(node,
+                        control.requests().change(action.fields(), node, control::hasProcess, control.change(node))
+                                .withImage(image),
+                        action.isSet("wipe"));
+                return image.map(name -> "image " + name).orElse("");
+            });
+        });
+    }
+
+    private void stepDown(Action action, int node) {
+        if (!members.isLeader(node)) {
+            return;
+        }
+        int successor = members.resolve(Target.FOLLOWER.text()).get(0);
+        Optional<Procedure> own = calls.of(action);
+        own.ifPresent(called -> play(called, new Scope(List.of(node), Optional.empty())));
+        log.run(own.isPresent() ? Purpose.WAITING : purpose(action),
+                own.isPresent() ? "wait for a new leader" : action.describe(members.names(List.of(node))), () -> {
+                    if (own.isEmpty()) {
+                        require(timers.call(
+                                () -> control.requests().transfer(node, successor, Duration.ofNanos(action.limit()))));
+                    }
+                    if (!timers.await(action.limit(),
+                            () -> members.leader().filter(other -> other != node).isPresent())) {
+                        require(members.leader().map(same -> "the node is still the leader"));
+                        throw members.blame(List.of(), "the cluster had no leader");
+                    }
+                    return members.names(members.leader().stream().toList()) + " is the leader";
+                });
+        timers.sleep(action.lasts());
+    }
+
+    private Optional<String> attempt(Action action, int node, long timeout) {
+        Optional<String> to = Procedure.recipient(action);
+        if (to.filter(Target.LEADER.text()::equals).isPresent() && members.leader().isEmpty()) {
+            return Optional.of("the cluster had no leader");
+        }
+        int recipient = to.map(word -> members.resolve(word).get(0)).orElse(node);
+        return timers.call(() -> control.requests().attempt(action.fields(), node, recipient, control::hasProcess,
+                Duration.ofNanos(timeout)));
+    }
+
+    private void await(Action action, List<Integer> targets) {
+        List<Integer> nodes = action.awaitsLeader() || action.lasts() > 0 ? List.of() : targets;
+        log.run(Purpose.WAITING, action.describe(members.names(nodes)), () -> {
+            if (action.lasts() > 0) {
+                timers.sleep(action.lasts());
+            } else if (action.asks()) {
+                nodes.forEach(node -> poll(action, node));
+            } else {
+                awaitHealth(nodes, action.limit());
+            }
+            return "";
+        });
+    }
+
+    /** A condition that never holds on a healthy node is more likely wrong than the product is. */
+    private void poll(Action action, int node) {
+        long deadline = cluster.now() + action.limit();
+        long timeout = Math.min(ATTEMPT, action.limit());
+        for (Optional<String> failure = attempt(action, node, timeout); failure
+                .isPresent(); failure = attempt(action, node, timeout)) {
+            if (cluster.now() >= deadline || members.anyCrashed(List.of(node))) {
+                String last = failure.get();
+                throw members.problem(List.of(node)).map(problem -> members.blame(List.of(node), problem + "; " + last))
+                        .orElse(StepFailure.mistake(last));
+            }
+            timers.sleep(RETRY);
+        }
+    }
+
+    private String awaitHealth(List<Integer> nodes, long limit) {
+        long deadline = cluster.now() + limit;
+        for (Optional<String> problem = members.problem(nodes); problem.isPresent(); problem = members.problem(nodes)) {
+            if (cluster.now() >= deadline || members.anyCrashed(nodes)) {
+                throw members.blame(nodes, problem.get());
+            }
+            timers.sleep(RETRY / 5);
+        }
+        if (active.isEmpty() && members.all().allMatch(nodes::contains)) {
+            log.recovered();
+        }
+        return "";
+    }
+}

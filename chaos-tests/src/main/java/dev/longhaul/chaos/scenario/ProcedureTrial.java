@@ -1,0 +1,62 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.procedure.ProcedurePlayer;
+import dev.longhaul.chaos.procedure.StepFailure;
+import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.schedule.Schedule;
+import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.record.TrialCause;
+import java.util.List;
+
+/** Runs a schedule with operator steps. They may change the cluster for good, so no later trial uses it. */
+record ProcedureTrial(Trials trials, Schedule schedule, String name) implements Trial {
+
+    private static final long MIN_RECOVERY = 120 * Trials.SECOND;
+    /** Shows normal service before the first step and after the last. */
+    private static final long MARGIN = 2 * Trials.SECOND;
+
+    @Override
+    public TrialResult run(Cluster cluster, Streams random) {
+        TrialSteps course = TrialSteps.start(cluster, trials);
+        try {
+            ProcedurePlayer player = new ProcedurePlayer(cluster, schedule.title(), schedule.procedure(),
+                    course.faults(), random.named("schedule").generator());
+            Workload load = schedule.workload().orElseGet(() -> trials.withLocalReads(trials.workload()));
+            if (course.warmForFaults(load.withKeyPrefix(name + "-"))) {
+                cluster.advanceTo(cluster.now() + MARGIN);
+                measure(cluster, course, player);
+                player.restore(Math.max(MIN_RECOVERY, trials.leaderWait()));
+                if (course.heal()) {
+                    course.live();
+                }
+            }
+        } catch (StepFailure failure) {
+            if (failure.isFinding()) {
+                course.unfinished(failure.getMessage());
+            } else {
+                course.invalid(TrialCause.FAULT_FAILED, failure.getMessage());
+            }
+        } finally {
+            course.stopClients();
+        }
+        course.finish();
+        course.retireCluster();
+        return course.result();
+    }
+
+    private void measure(Cluster cluster, TrialSteps course, ProcedurePlayer player) {
+        course.beginProcedure();
+        try {
+            player.play(List.of());
+            long last = cluster.now();
+            // A last step, such as a handover, may return before its outage is over.
+            cluster.await(last + trials.leaderWait(),
+                    view -> trials.clients() == Clients.NONE || course.clients().acknowledgedSince(last));
+            cluster.advanceTo(Math.max(cluster.now() + MARGIN, course.windowBegin() + schedule.length()));
+            course.awaitCertainty();
+        } finally {
+            course.end();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.longhaul.chaos.schedule;
+
+import dev.longhaul.chaos.system.ProjectFiles;
+import dev.longhaul.regions.ProfileException;
+import dev.longhaul.regions.Yaml;
+import dev.longhaul.text.Nearest;
+import dev.longhaul.text.UserPaths;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The scenarios that {@code longhaul run NAME} finds without a checkout. A file of the same name takes precedence. */
+final class ShippedScenarios {
+
+    static final ProjectFiles FILES = new ProjectFiles("scenarios",
+            List.of("blocked-audit", "lost-key-server", "lost-quorum", "manual-unseal"));
+
+    private ShippedScenarios() {
+    }
+
+    static Yaml read(Path file) {
+        String name = file.toString();
+        if (Files.isRegularFile(file) || UserPaths.isPath(name)) {
+            return Yaml.read(file);
+        }
+        return Optional.of(name).filter(FILES.packed()::contains).flatMap(FILES::document)
+                .orElseThrow(() -> new ProfileException(
+                        name + ": no such file or scenario" + Nearest.hint(name, FILES.packed())
+                                + " (scenarios: " + String.join(", ", FILES.packed()) + ")"));
+    }
+}

@@ -1,0 +1,184 @@
+package dev.longhaul.chaos.system;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import dev.longhaul.chaos.cluster.ClusterFailure;
+import dev.longhaul.chaos.cluster.OperatorRequests;
+import dev.longhaul.chaos.engine.LaunchChange;
+import dev.longhaul.chaos.engine.Ran;
+import dev.longhaul.regions.Fields;
+import dev.longhaul.regions.Yaml;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Runs the requests and commands of operator steps, in the syntax of the descriptor's setup. */
+final class DescribedOperator implements OperatorRequests {
+
+    private static final String RUN = "run";
+    private static final String ASK = "ask";
+    private static final int MAX_CHANGES = 20;
+
+    private final DescribedNodes cluster;
+    private final ClusterNames names;
+    private final Map<Integer, InetSocketAddress> members;
+    /** A placeholder for each secret that a checked step will keep. */
+    private final Map<String, String> promised = new HashMap<>();
+
+    /** @param members where each of the product's nodes takes requests */
+    DescribedOperator(DescribedNodes cluster, Map<Integer, InetSocketAddress> members) {
+        this.cluster = cluster;
+        this.members = members;
+        names = cluster.names;
+    }
+
+    @Override
+    public Optional<Fields> procedure(String name) {
+        return Optional.ofNullable(cluster.system.procedures().named().get(name));
+    }
+
+    @Override
+    public List<Integer> members() {
+        return members.keySet().stream().sorted().toList();
+    }
+
+    @Override
+    public String name(int node) {
+        return names.label(node);
+    }
+
+    private Map<String, String> variables(int node, IntPredicate running) {
+        Map<String, String> values = names.of(node);
+        names.lists(node, other -> other == node || other >= cluster.nodes.size() || running.test(other))
+                .forEach((list, text) -> values.put("running." + list, text));
+        return values;
+    }
+
+    @Override
+    public void check(Fields step) {
+        Map<String, String> values = variables(members().get(0), any -> true);
+        promised.forEach(values::putIfAbsent);
+        if (step.has(ASK)) {
+            request(step, values).keep().keySet().forEach(name -> promised.put(ClusterNames.SECRET + name, ""));
+        }
+        command(step, values);
+        prints(step);
+        words(step, "arguments", values);
+        Stream.of("environment", "files").forEach(key -> texts(step, key, values));
+        changes(step);
+    }
+
+    private SetUpStep request(Fields step, Map<String, String> values) {
+        Protocol protocol = RequestForms.protocol(step);
+        if (!cluster.system.protocols().contains(protocol)) {
+            throw step.error(ASK, cluster.system.name() + " has no other " + protocol.name()
+                    + " request, so Longhaul cannot send one. Use 'run'.");
+        }
+        Map<String, JsonPointer> keep = new HashMap<>();
+        Forms.optional(step, "keep", step::fields).ifPresent(named -> named.keys()
+                .forEach(name -> keep.put(name, RequestForms.placeOrBody(named, name).orElseThrow())));
+        return new SetUpStep(SetUpStep.At.FIRST, false, false, RequestForms.step(step, values.keySet()),
+                RequestForms.condition(step, SystemReader.GOOD, values.keySet()), 0, keep);
+    }
+
+    private static List<String> command(Fields step, Map<String, String> values) {
+        if (step.has(RUN) && !(step.value(RUN) instanceof Yaml.Sequence list && !list.items().isEmpty())) {
+            throw step.error(RUN, "must be a list: the program, followed by its arguments");
+        }
+        return words(step, RUN, values);
+    }
+
+    private static Optional<Pattern> prints(Fields step) {
+        return Forms.optional(step, "prints", key -> Forms.pattern(step, key));
+    }
+
+    private static List<String> words(Fields step, String key, Map<String, String> values) {
+        return Forms.templates(step, key, values.keySet()).stream().map(word -> word.with(values)).toList();
+    }
+
+    private static Map<String, String> texts(Fields step, String key, Map<String, String> values) {
+        Map<String, String> texts = new HashMap<>();
+        Forms.templatesByName(step, key, values.keySet()).forEach((name, text) -> texts.put(name, text.with(values)));
+        return texts;
+    }
+
+    private static List<Fields> changes(Fields step) {
+        return step.has("change") ? step.list("change", 1, MAX_CHANGES, List.of("from", "to")) : List.of();
+    }
+
+    @Override
+    public Optional<String> attempt(Fields step, int node, int recipient, IntPredicate running, Duration timeout)
+            throws InterruptedException {
+        Map<String, String> values = variables(node, running);
+        if (step.has(ASK)) {
+            return send(request(step, values), recipient, values, timeout);
+        }
+        try {
+            Ran ran = cluster.ground.run(node, command(step, values), timeout);
+            boolean done = ran.good()
+                    && prints(step).map(said -> said.matcher(ran.printed().strip()).find()).orElse(true);
+            return done ? Optional.empty() : Optional.of("the command " + DescribedStep.told(ran, names));
+        } catch (ClusterFailure failed) {
+            return Optional.of(cluster.shown(failed.getMessage()));
+        }
+    }
+
+    private Optional<String> send(SetUpStep step, int node, Map<String, String> values, Duration timeout)
+            throws InterruptedException {
+        try {
+            HttpAnswer answer = cluster.connector.ask(members.getOrDefault(node, cluster.nodes.get(node)),
+                    step.ask().with(values), timeout);
+            if (step.until().holds(answer, values)) {
+                step.keep().forEach((name, place) -> names.keep(name, answer.text(place)));
+                return Optional.empty();
+            }
+            // A response that the step would keep may have a secret that Longhaul does not know yet.
+            return Optional.of(name(node) + " responded with "
+                    + (step.keep().isEmpty() ? cluster.setUp.shown(answer) : "status " + answer.status()));
+        } catch (IOException silent) {
+            return Optional.of(name(node) + " did not respond ("
+                    + cluster.shown(Objects.toString(silent.getMessage(), silent.toString())) + ")");
+        }
+    }
+
+    @Override
+    public LaunchChange change(Fields step, int node, IntPredicate running, LaunchChange earlier) {
+        Map<String, String> values = variables(node, running);
+        Map<String, String> environment = new HashMap<>(earlier.environment());
+        environment.putAll(texts(step, "environment", values));
+        Map<String, String> files = new HashMap<>(earlier.files());
+        files.putAll(texts(step, "files", values));
+        for (Fields change : changes(step)) {
+            cluster.launch(node).files().forEach(files::putIfAbsent);
+            String from = change.text("from");
+            String to = Forms.template(change, "to", values.keySet()).with(values);
+            if (files.values().stream().noneMatch(text -> text.contains(from))) {
+                throw change.error("from",
+                        "none of the descriptor's 'files' has this text. Copy it exactly, without variables.");
+            }
+            files.replaceAll((path, text) -> text.replace(from, to));
+        }
+        return new LaunchChange(earlier.image(),
+                step.has("arguments") ? words(step, "arguments", values) : earlier.arguments(), environment, files);
+    }
+
+    @Override
+    public Optional<String> transfer(int leader, int successor, Duration timeout) throws InterruptedException {
+        if (cluster.system.procedures().transfer().isEmpty()) {
+            return Optional.of(
+                    cluster.system.name() + " has no way to hand over leadership. Add a procedure named 'step-down'");
+        }
+        Procedures.Transfer transfer = cluster.system.procedures().transfer().get();
+        Optional<String> failure = transfer.target().isEmpty()
+                ? Optional.empty()
+                : send(transfer.target().get(), successor, names.of(successor), timeout);
+        return failure.isPresent() ? failure : send(transfer.leader(), leader, names.of(leader), timeout);
+    }
+}

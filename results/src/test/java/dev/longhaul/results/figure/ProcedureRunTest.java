@@ -1,0 +1,85 @@
+package dev.longhaul.results.figure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.longhaul.results.decision.Drill;
+import dev.longhaul.results.measure.Lateness;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceLog;
+import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.ManualStep.Purpose;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.report.procedure.Remedy;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Probes with planted outages. All times are milliseconds into the trial. */
+class ProcedureRunTest {
+
+    private static final long MS = Drill.MS;
+
+    private final Run run = new Drill().system("store", "Store").trial(TrialKind.SCHEDULE).run();
+    private final TrialRecord base = run.trials().get(0);
+    private final TrialRecord trial = new TrialRecord(0, "c9", "p1", base.cell(), base.backend(), TrialKind.SCHEDULE,
+            List.of("Maintenance"), 1, 0, new TrialRecord.Phases(1, 1, 1, 60_000 * MS, 0, 0, 60_000 * MS),
+            TrialRecord.Outcome.OK, true, "", 0, List.of(), List.of(), List.of());
+    private final List<ManualStep> steps = List.of(step(2000, 3000, Purpose.PLANNED), step(3000, 4000, Purpose.PLANNED),
+            step(4000, 30_000, Purpose.WAITING), step(30_000, 30_010, Purpose.FAULT),
+            step(31_000, 32_000, Purpose.RECOVERY));
+
+    private static ManualStep step(long from, long to, Purpose purpose) {
+        return new ManualStep(from * MS, "c9", "p1", "step", purpose, ManualStep.By.COMMAND, to * MS, true, "Test", "");
+    }
+
+    private ProcedureRun measure(LongPredicate down) {
+        List<Operation> probes = LongStream.range(1, 300).map(index -> 200 * index)
+                .mapToObj(at -> new Probe(at * MS, "c9", "p1", "us", Probe.Kind.WRITE, "k" + at, false,
+                        down.test(at) ? Probe.Result.FAILED : Probe.Result.OK, (at + 50) * MS, 0).request())
+                .toList();
+        return new ProcedureRun(trial, ProcedureRun.steps(run.withSteps(steps), trial,
+                new ServiceLog(probes, 200 * MS, Lateness.of(run), List.of())));
+    }
+
+    private List<Long> downtimes(LongPredicate down) {
+        return measure(down).steps().stream().map(step -> step.writes().longest() / MS).toList();
+    }
+
+    @Test
+    void harmlessStepsHaveNoDowntime() {
+        assertEquals(List.of(0L, 0L, 0L, 0L, 0L), downtimes(at -> false));
+    }
+
+    @Test
+    void anOutageBelongsWholeToTheStepThatBeganIt() {
+        assertEquals(List.of(7650L, 0L, 0L, 0L, 0L), downtimes(at -> at >= 2400 && at < 10_000));
+        assertEquals(List.of(0L, 1050L, 0L, 0L, 0L), downtimes(at -> at >= 9000 && at < 10_000));
+    }
+
+    @Test
+    void requestsInFlightAtAFaultAreNotPlannedDowntime() {
+        ProcedureRun found = measure(at -> at >= 29_800 && at < 40_000);
+        assertEquals(0, found.downtime(true).longest());
+        assertEquals(10_250 * MS, found.downtime(false).longest());
+    }
+
+    @Test
+    void anOutageWithoutAnEndIsALowerBound() {
+        assertEquals(Sample.of(LongStream.empty(), LongStream.of(30_000 * MS)),
+                measure(at -> at >= 30_000).downtime(false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, the remedy helped", "60, the remedy’s benefit is unclear", "79, the remedy did not help"})
+    void aRemedyMustHalveTheDowntime(long with, String outcome) {
+        assertEquals(outcome,
+                new Remedy("", "", Sample.of(LongStream.of(80)), Sample.of(LongStream.of(with))).outcome());
+    }
+}
