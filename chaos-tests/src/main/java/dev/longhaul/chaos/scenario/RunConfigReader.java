@@ -59,8 +59,8 @@ final class RunConfigReader {
         if (values.get(Settings.UNTIL_CONFIDENT)) {
             values.defaultTo(Settings.BUDGET, "2h");
         }
-        if (values.has(Settings.FILL) || values.has(Settings.SHARD) && values.has(Settings.TRIALS)) {
-            // Loading alone can take longer than the default budget, and so can a shard of a large plan.
+        if (values.has(Settings.FILL) || values.has(Settings.TRIALS)) {
+            // Loading alone can take longer than the default budget, and so can a chosen number of trials.
             values.defaultTo(Settings.BUDGET, Setting.UNSET);
         }
         Maintenance.imply(values);
@@ -70,7 +70,7 @@ final class RunConfigReader {
             values.enter(Mode.DEPLOYMENTS);
         }
         // Long partitions would not fit the default budget.
-        if (values.has(Settings.TRIALS) || values.get(Settings.SUITES).equals(Set.of(Suite.RECOVERY))) {
+        if (values.get(Settings.SUITES).equals(Set.of(Suite.RECOVERY))) {
             values.defaultTo(Settings.BUDGET, Setting.UNSET);
         }
         if (values.has(Settings.PARTITIONS) && !values.get(Settings.SUITES).contains(Suite.RECOVERY)) {

@@ -28,6 +28,8 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
     private static final int MIN_WRITES = 12;
     /** A decision run has slower clients, so its windows are longer. */
     private static final int DECISION_WRITES = 40;
+    /** For a comparison of deployments without a time limit. */
+    private static final int FULL_WRITES = 100;
     private static final long MAX_WINDOW = 30 * Trials.SECOND;
     /** A window pauses every cluster, so a run with a budget keeps it brief. Slower clients get more time. */
     private static final long BRIEF_WINDOW = 2 * Trials.SECOND;
@@ -79,6 +81,9 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
         if (trials.isDecision() && !trials.isBuiltIn() && !trials.settings().isIn(Mode.SIMULATED)) {
             long wanted = (long) (DECISION_WRITES * Trials.SECOND / trials.workload().rate());
             share = Math.max(share, Math.min(ALL_WINDOWS, wanted));
+        }
+        if (trials.settings().isIn(Mode.DEPLOYMENTS) && !trials.hasBudget() && !trials.isBuiltIn()) {
+            return Math.max(share, (long) ((FULL_WRITES + 1) * Trials.SECOND / trials.workload().rate()));
         }
         // Deployments are tested with slow clients, which would send only three writes in that time.
         long enough = (long) Math.min(MAX_WINDOW, MIN_WRITES * Trials.SECOND / trials.workload().rate());
