@@ -8,7 +8,6 @@ change:
 secrets: {transit: 24}
 lists:
   keyServer: {of: keys, near: yes, each: "http://${at.api}"}
-ready: {within: 10 min}
 procedures: none
 processes:
   openbao:

@@ -13,6 +13,7 @@ caught-up:
   steps:
     - step: wait until autopilot reports a healthy cluster
       do: wait
+      health: yes
       to: leader
       ask: GET /v1/sys/storage/raft/autopilot/state
       headers: {X-Vault-Token: "${secret.token}"}

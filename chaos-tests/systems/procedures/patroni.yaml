@@ -12,6 +12,7 @@ caught-up:
   steps:
     - step: wait until it streams
       do: wait
+      health: yes
       ask: SQL select status from pg_stat_wal_receiver
       where: {/0/status: streaming}
     # Patroni publishes a member's state every 10 s.

@@ -117,11 +117,6 @@ public interface Cluster extends AutoCloseable {
     default void deferSteady() {
     }
 
-    /** Ends {@link #deferSteady} without waiting. */
-    @API(status = API.Status.INTERNAL)
-    default void endDeferral() {
-    }
-
     /** Waits until every node is up and uses its normal timeouts, and returns whether that happened in time. */
     @API(status = API.Status.INTERNAL)
     default boolean awaitSteady() {

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.results.record.ManualStep;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.apiguardian.api.API;
 
@@ -23,6 +24,9 @@ public interface NodeControl {
     void start(int node, LaunchChange change, boolean wipe);
 
     LaunchChange change(int node);
+
+    /** The nodes that have not been healthy since a step changed their configuration. The caller maintains it. */
+    Set<Integer> reconfigured();
 
     boolean hasProcess(int node);
 

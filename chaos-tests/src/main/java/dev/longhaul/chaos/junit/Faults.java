@@ -137,6 +137,7 @@ public final class Faults {
     }
 
     private void run(String title, Procedure procedure) {
+        trials.open().ranProcedure = true;
         try {
             new ProcedurePlayer(cluster, title, procedure, new ProcedurePlayer.Faults(fault -> {
                 Effect effect = cluster.apply(fault);

@@ -15,6 +15,7 @@ import java.util.Optional;
 /** A trial under way. Times are ns since the run's origin, 0 where it did not get there. */
 final class OpenTrial {
     final String name;
+    boolean ranProcedure;
     private final long begun;
     private final int leader;
     private final List<String> reasons = new ArrayList<>();

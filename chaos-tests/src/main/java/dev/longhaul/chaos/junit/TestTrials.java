@@ -142,7 +142,7 @@ final class TestTrials {
         Trials usual = new Trials(choice.timeouts(), cluster.world(), true);
         TrialKind kind = cluster.view().isLeaderless() ? TrialKind.SCHEDULE : trial.kind();
         return trial.result(cluster.now(), calibration).record(cluster, trial.name, choice.cell(), kind,
-                Suite.fedBy(kind, List.of(), EnumSet.allOf(Suite.class)), choice.seed(), usual.cap(kind));
+                trial.ranProcedure ? List.of(Suite.SAFETY.text(), Suite.MAINTENANCE.text()) : Suite.fedBy(kind, List.of(), EnumSet.allOf(Suite.class)), choice.seed(), usual.cap(kind));
     }
 
     /** All so far, with the trial under way as if it ended now, and faults in effect as if their healing began now. */

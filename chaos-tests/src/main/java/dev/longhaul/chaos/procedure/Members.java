@@ -22,13 +22,15 @@ import java.util.stream.Stream;
 /** The nodes as an operator sees them: which ones a target means, whether they are healthy, and who is to blame. */
 final class Members {
 
+    static final String EXITED = " exited with ";
+
     private final Cluster cluster;
     private final NodeControl control;
     private final Supplier<Collection<Effect>> faults;
     private final boolean followersReport;
     private final boolean hasLeader;
-    /** The nodes that have not been healthy since a step changed their configuration. */
-    private final Set<Integer> reconfigured = new HashSet<>();
+    private final Set<Integer> reconfigured;
+    private final Set<Integer> crashedEarlier = new HashSet<>();
     private Optional<Integer> survivor = Optional.empty();
 
     /** @param faults the active ones */
@@ -36,6 +38,8 @@ final class Members {
         this.cluster = cluster;
         this.control = control;
         this.faults = faults;
+        reconfigured = control.reconfigured();
+        everyNode().filter(node -> control.crash(node).isPresent()).forEach(crashedEarlier::add);
         ClusterView view = cluster.view();
         followersReport = view.enough() > 1 || !view.isLeaderless() && view.allFollow();
         hasLeader = !view.isLeaderless() || !view.leaders().isEmpty();
@@ -111,8 +115,24 @@ final class Members {
                 : target.equals(Target.FOLLOWER) ? followers().stream().limit(1) : all();
     }
 
-    void reconfigured(int node) {
-        reconfigured.add(node);
+    void started(int node, boolean withNewConfiguration) {
+        crashedEarlier.remove(node);
+        if (withNewConfiguration) {
+            reconfigured.add(node);
+        }
+    }
+
+    /** A later start must not hide a crash. After a fault, a schedule may expect one, but not on a new image. */
+    void requireNoCrash(boolean afterFault) {
+        List<Integer> crashed = everyNode().filter(node -> control.crash(node).isPresent() && !crashedEarlier.contains(node)
+                && !isHit(node) && (!afterFault || control.change(node).image().isPresent())).toList();
+        if (!crashed.isEmpty()) {
+            throw blame(crashed, problem(crashed).orElseThrow());
+        }
+    }
+
+    private boolean isHit(int node) {
+        return faults.get().stream().anyMatch(effect -> effect.nodes().contains(node) && effect.fault().kind().nature().hits() != FaultNature.Hits.PROCESS);
     }
 
     boolean anyCrashed(List<Integer> nodes) {
@@ -122,7 +142,7 @@ final class Members {
     /** Returns what keeps these nodes, or the cluster's leader, from being healthy. */
     Optional<String> problem(List<Integer> nodes) {
         ClusterView view = cluster.view();
-        Optional<String> problem = nodes.stream().flatMap(node -> control.crash(node).map(how -> " exited with " + how)
+        Optional<String> problem = nodes.stream().flatMap(node -> control.crash(node).map(how -> EXITED + how)
                 .or(() -> Optional.of(" was not ready")
                         .filter(any -> !view.node(node).up() || view.node(node).paused()))
                 .map(what -> names(List.of(node)) + what).stream()).findFirst()
@@ -138,10 +158,11 @@ final class Members {
 
     /** A wait in vain is a finding unless the procedure itself explains it. */
     StepFailure blame(List<Integer> nodes, String problem) {
-        List<Integer> out = everyNode().filter(this::isTakenOut).toList();
+        List<Integer> out = everyNode().filter(node -> isTakenOut(node) || isHit(node)).toList();
         long voters = all().filter(cluster.world().votingNodes()::contains).count();
         long left = all().filter(cluster.world().votingNodes()::contains).filter(node -> !out.contains(node)).count();
-        if (nodes.stream().anyMatch(out::contains) || 2 * left <= voters) {
+        long needed = cluster.view().isLeaderless() ? voters / 2 + 1 : cluster.view().enough();
+        if (nodes.stream().anyMatch(out::contains) || left < needed && !anyCrashed(nodes)) {
             return StepFailure
                     .mistake(problem + ". Earlier steps still keep these nodes out of service: " + names(out));
         }

@@ -11,13 +11,16 @@ import dev.longhaul.chaos.schedule.Placement;
 import dev.longhaul.chaos.schedule.Procedure;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.regions.ProfileException;
+import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,6 +51,8 @@ public final class ProcedurePlayer {
     private final Faults faults;
     private final RandomGenerator random;
     private final List<Effect> active = new ArrayList<>();
+    /** The stops whose {@code for} has not run out, by node. */
+    private final Map<Integer, Object> pauses = new HashMap<>();
     private final Timers timers;
     private final Calls calls;
     private final StepLog log;
@@ -84,13 +89,16 @@ public final class ProcedurePlayer {
     public void play(Collection<Effect> earlier) {
         active.addAll(earlier);
         members = new Members(cluster, control, () -> active);
-        // A heal would otherwise hold up the next step until the node has its normal timeouts.
-        cluster.deferSteady();
         try {
             play(procedure, new Scope(List.of(), Optional.empty()));
             timers.drain();
-        } finally {
-            cluster.endDeferral();
+            members.requireNoCrash(log.isIncident());
+        } catch (StepFailure failure) {
+            if (!failure.isFinding() && !failure.getMessage().contains(Members.EXITED)) {
+                // A step that meets a crashed node is not mistaken.
+                members.requireNoCrash(log.isIncident());
+            }
+            throw failure;
         }
     }
 
@@ -101,17 +109,23 @@ public final class ProcedurePlayer {
 
     /** After {@link #play}: heals all faults, starts all nodes, and waits until they are healthy. */
     public void restore(long limit) {
-        members.everyNode().filter(control::isStopped).forEach(node -> cluster.apply(new Fault.Restart(node)));
-        cluster.deferSteady();
         List.copyOf(active).forEach(this::heal);
-        cluster.endDeferral();
+        members.everyNode().filter(control::isStopped).forEach(this::resume);
         awaitHealth(members.everyNode().toList(), limit);
+    }
+
+    /** After {@link #play}: whether the steps have left a fault active or a node stopped. */
+    public boolean leftDamage() {
+        return !active.isEmpty() || members.everyNode().anyMatch(control::isStopped);
     }
 
     private void play(Procedure steps, Scope outer) {
         long begun = cluster.now();
         for (Action action : steps.actions()) {
             timers.sleep(begun + action.at() - cluster.now());
+            if (action.verb() != Action.Verb.WAIT) {
+ members.requireNoCrash(log.isIncident());
+ }
             switch (action.verb()) {
                 case FAULT -> inject(action, begun);
                 case HEAL -> log.run(Purpose.HEALING, action.describe(""), () -> {
@@ -199,17 +213,29 @@ public final class ProcedurePlayer {
         }
     }
 
+    /** The cluster's own heal would wait for each node, which may need the next step to become ready. */
     private void heal(Effect effect) {
         if (active.remove(effect)) {
+            boolean ends = effect.fault().kind().nature().leader() == FaultNature.Leader.ENDS;
+            List<Integer> down = effect.nodes().stream().filter(node -> ends && !control.hasProcess(node) && !control.isStopped(node)).toList();
+            down.forEach(node -> control.stop(node, Duration.ZERO));
             faults.heal().accept(effect);
+            down.forEach(this::resume);
         }
     }
 
+    private void resume(int node) {
+        members.started(node, false);
+        control.start(node, control.change(node), false);
+    }
+
     private void stop(Action action, int node, String text, Optional<String> image) {
+        Object pause = new Object();
+        pauses.put(node, pause);
         log.run(purpose(action), text, () -> timers.call(() -> control.stop(node, Procedure.grace(action))));
         if (action.lasts() > 0) {
             timers.after(action.lasts(), () -> {
-                if (control.isStopped(node)) {
+                if (pauses.remove(node, pause)) {
                     start(action, node, "start " + members.names(List.of(node)), image);
                 }
             });
@@ -217,6 +243,7 @@ public final class ProcedurePlayer {
     }
 
     private void start(Action action, int node, String text, Optional<String> image) {
+        pauses.remove(node);
         log.run(purpose(action), text, () -> {
             require(Optional.of("the node is already running. Stop it first").filter(any -> control.hasProcess(node)));
             // The start ends a kill. The stop keeps the heal from starting the node with its old configuration.
@@ -224,9 +251,7 @@ public final class ProcedurePlayer {
             active.stream()
                     .filter(effect -> effect.fault() instanceof Fault.Kill && effect.nodes().equals(List.of(node)))
                     .toList().forEach(this::heal);
-            if (action.reconfigures()) {
-                members.reconfigured(node);
-            }
+            members.started(node, action.reconfigures());
             return timers.call(() -> {
                 control.start(node,
                         control.requests().change(action.fields(), node, control::hasProcess, control.change(node))
@@ -284,7 +309,7 @@ public final class ProcedurePlayer {
         });
     }
 
-    /** A condition that never holds on a healthy node is more likely wrong than the product is. */
+    /** Unless it is declared a health check, a condition that never holds on a healthy node is probably wrong. */
     private void poll(Action action, int node) {
         long deadline = cluster.now() + action.limit();
         long timeout = Math.min(ATTEMPT, action.limit());
@@ -293,7 +318,8 @@ public final class ProcedurePlayer {
             if (cluster.now() >= deadline || members.anyCrashed(List.of(node))) {
                 String last = failure.get();
                 throw members.problem(List.of(node)).map(problem -> members.blame(List.of(node), problem + "; " + last))
-                        .orElse(StepFailure.mistake(last));
+                        .orElseGet(() -> action.isSet("health") && !last.matches("(?s).* status 40\\d\\b.*")
+ ? members.blame(List.of(node), last) : StepFailure.mistake(last));
             }
             timers.sleep(RETRY);
         }

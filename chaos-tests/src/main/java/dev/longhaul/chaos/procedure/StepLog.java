@@ -45,6 +45,10 @@ final class StepLog {
         });
     }
 
+    boolean isIncident() {
+        return incident;
+    }
+
     void recovered() {
         incident = false;
     }

@@ -50,9 +50,10 @@ record ProcedureTrial(Trials trials, Schedule schedule, String name) implements 
         try {
             player.play(List.of());
             long last = cluster.now();
+            boolean damaged = player.leftDamage();
             // A last step, such as a handover, may return before its outage is over.
             cluster.await(last + trials.leaderWait(),
-                    view -> trials.clients() == Clients.NONE || course.clients().acknowledgedSince(last));
+                    view -> damaged || trials.clients() == Clients.NONE || course.clients().acknowledgedSince(last));
             cluster.advanceTo(Math.max(cluster.now() + MARGIN, course.windowBegin() + schedule.length()));
             course.awaitCertainty();
         } finally {

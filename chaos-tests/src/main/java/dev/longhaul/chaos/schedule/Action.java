@@ -40,7 +40,7 @@ public record Action(Verb verb, long at, List<String> targets, long lasts, long 
         STEP_DOWN("target within for"),
         REQUEST("target within " + Action.REQUEST),
         RUN("target within run prints"),
-        WAIT("target within until for run prints " + Action.REQUEST),
+        WAIT("target within until for run prints health " + Action.REQUEST),
         HEAL(""),
         PROCEDURE("target name image optional"),
         /** Any fault of a schedule. */

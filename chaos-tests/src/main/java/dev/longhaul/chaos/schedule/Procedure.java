@@ -79,7 +79,7 @@ public record Procedure(List<Action> actions) {
         grace(action);
         recipient(action);
         action.awaitsLeader();
-        Stream.of("unplanned", "optional", "wipe").forEach(action::isSet);
+        Stream.of("unplanned", "optional", "wipe", "health").forEach(action::isSet);
         if (action.text(Action.IMAGE).filter(image -> !image.matches(ImageNames.VALID)).isPresent()) {
             throw step.error(Action.IMAGE, "invalid image name. Use a name such as openbao/openbao:2.7.2.");
         }

@@ -121,6 +121,11 @@ final class ClusterNames {
         secrets.put(SECRET + name, secret);
     }
 
+    /** Keeps a value out of all output. */
+    void hide(String secret) {
+        everKept.add(secret);
+    }
+
     /** Its secrets, by the names that texts have for them. */
     Map<String, String> secrets() {
         return Map.copyOf(secrets);

@@ -140,9 +140,23 @@ final class DescribedDeployment extends DescribedNodes {
         running.add(process);
         BooleanSupplier goesOn = process::alive;
         if (usable) {
-            setUp.again(node, goesOn);
+            while (!isReadyAgain(node, goesOn)) {
+                // A node may wait for a quorum or an operator. Whoever waits for the node has a deadline.
+            }
         } else {
             setUp.ready(node, goesOn);
+        }
+    }
+
+    private boolean isReadyAgain(int node, BooleanSupplier alive) throws InterruptedException {
+        try {
+            setUp.again(node, alive);
+            return true;
+        } catch (SystemFailure late) {
+            if (!alive.getAsBoolean()) {
+                throw late;
+            }
+            return false;
         }
     }
 

@@ -25,6 +25,8 @@ final class DescribedOperator implements OperatorRequests {
     private static final String RUN = "run";
     private static final String ASK = "ask";
     private static final int MAX_CHANGES = 20;
+    private static final Pattern SECRET_NAME = Pattern.compile("(?i)pass|pwd|secret|token|key|auth|cred|licen");
+    private static final int MIN_SECRET = 6;
 
     private final DescribedNodes cluster;
     private final ClusterNames names;
@@ -71,7 +73,12 @@ final class DescribedOperator implements OperatorRequests {
         command(step, values);
         prints(step);
         words(step, "arguments", values);
-        Stream.of("environment", "files").forEach(key -> texts(step, key, values));
+        texts(step, "files", values);
+        Stream.of("environment", "headers").forEach(key -> texts(step, key, values).forEach((name, value) -> {
+            if (SECRET_NAME.matcher(name).find() && value.length() >= MIN_SECRET) {
+                names.hide(value);
+            }
+        }));
         changes(step);
     }
 

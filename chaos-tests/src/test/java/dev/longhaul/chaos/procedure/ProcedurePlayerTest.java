@@ -56,7 +56,7 @@ class ProcedurePlayerTest {
     @Test
     void aWaitProlongsNeitherAFaultNorAStop() {
         play("{fault: kill, target: node 1, for: 3s}, {do: stop, target: node 2, for: 7s}, {do: wait, target: all}");
-        assertThat(cluster.calls).containsExactly("kill n1", "stop n2", "heal after 3 s", "start n2");
+        assertThat(cluster.calls).containsExactly("kill n1", "stop n2", "heal after 3 s", "start n1", "start n2");
     }
 
     @ParameterizedTest
@@ -95,6 +95,19 @@ class ProcedurePlayerTest {
     void aMistakeInTheFileIsFoundBeforeTheFirstStep(String steps, String message) {
         assertThatThrownBy(() -> play("{do: stop, target: leader}, " + steps)).hasMessageContaining(message);
         assertThat(cluster.calls).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{do: start}", "{do: request, target: node 1, ask: GET /}", "{do: wait, for: 1s}"})
+    void noLaterStepHidesACrash(String next) {
+        assertThatThrownBy(() -> play("{do: stop, target: node 1}, {do: start, image: broken}, " + next))
+                .isInstanceOfSatisfying(StepFailure.class, failure -> assertThat(failure.isFinding()).isTrue());
+    }
+
+    @Test
+    void anEarlierStopDoesNotEndALaterOne() {
+        play("{do: stop, target: node 1, for: 5s}, {do: start}, {do: stop, target: node 1}");
+        assertThat(cluster.calls).containsExactly("stop n1", "start n1", "stop n1");
     }
 
     @ParameterizedTest

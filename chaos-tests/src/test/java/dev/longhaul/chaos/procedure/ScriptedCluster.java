@@ -43,6 +43,7 @@ final class ScriptedCluster implements NodeControl, OperatorRequests {
     private final Set<Integer> down = new HashSet<>();
     private final Set<Integer> stopped = new HashSet<>();
     private final Map<Integer, LaunchChange> changes = new HashMap<>();
+    private final Set<Integer> reconfigured = new HashSet<>();
     private long now = SECOND;
     private int leader;
 
@@ -184,5 +185,10 @@ final class ScriptedCluster implements NodeControl, OperatorRequests {
         calls.add("transfer " + name(from));
         leader = successor;
         return Optional.empty();
+    }
+
+    @Override
+    public Set<Integer> reconfigured() {
+        return reconfigured;
     }
 }

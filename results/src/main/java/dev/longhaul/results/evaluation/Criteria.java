@@ -131,7 +131,9 @@ final class Criteria {
         boolean asPlanned = (openEnded ? !valid.isEmpty() : valid.size() == all.size())
                 && valid.stream().allMatch(TrialRecord.Outcome.OK::equals);
         Outcome otherwise = valid.contains(TrialRecord.Outcome.NOT_RECOVERED) ? Outcome.MISSED : Outcome.UNDECIDED;
-        return Optional.of(CriterionResult.of(Criterion.SCHEDULES, asPlanned ? Outcome.CONFIRMED : otherwise))
+        // Exit code 2 means a mistaken operator step, so a failure after correct ones needs another.
+        Limit limit = new Limit(0, false, all.stream().anyMatch(TrialRecord::ranProcedure));
+        return Optional.of(CriterionResult.of(Criterion.SCHEDULES, asPlanned ? Outcome.CONFIRMED : otherwise).with(limit))
                 .filter(any -> !all.isEmpty());
     }
 

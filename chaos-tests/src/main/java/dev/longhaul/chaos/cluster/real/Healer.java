@@ -60,8 +60,8 @@ final class Healer {
         return System.nanoTime() - origin;
     }
 
-    void deferSteady(boolean defers) {
-        defersSteady = defers;
+    void deferSteady() {
+        defersSteady = true;
     }
 
     /** Ends {@link #deferSteady}, and returns whether every node is up and has its normal timeouts in time. */
@@ -115,6 +115,9 @@ final class Healer {
     /** Whom people attend to next need not be steady: what they do may have to come before that. */
     private Effect startAgain(Effect effect, long begun) {
         List<Integer> wanted = effect.nodes().stream().filter(id -> !nodes.get(id).isHeld()).toList();
+        if (wanted.isEmpty() && !effect.nodes().isEmpty()) {
+            return effect.healed(begun, now(), "an operator step starts the nodes");
+        }
         for (int id : wanted) {
             if (nodes.get(id).life().isEmpty()) {
                 injector.lifeOver(id);

@@ -31,6 +31,7 @@ import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialRecord.Traffic;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +52,7 @@ public final class RealCluster extends RealTimeCluster {
     private final NodeRuntime runtime;
     private final WarmPool pool;
     private final List<ClusterNode> nodes = new ArrayList<>();
+    private final Set<Integer> reconfigured = new HashSet<>();
     private final TrafficCount traffic;
     private final TrialCalibrations calibrations;
     private final NodeFaults nodeFaults;
@@ -261,7 +263,7 @@ public final class RealCluster extends RealTimeCluster {
 
     @Override
     public Optional<NodeControl> control() {
-        return deployment.operatorRequests().map(requests -> new RealControl(this, journal(), deployment, requests));
+        return deployment.operatorRequests().map(requests -> new RealControl(this, journal(), deployment, requests, reconfigured));
     }
 
     @Override
@@ -281,12 +283,7 @@ public final class RealCluster extends RealTimeCluster {
 
     @Override
     public void deferSteady() {
-        healer.deferSteady(true);
-    }
-
-    @Override
-    public void endDeferral() {
-        healer.deferSteady(false);
+        healer.deferSteady();
     }
 
     @Override

@@ -15,11 +15,12 @@ import dev.longhaul.results.record.ManualStep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Stops and starts the nodes of a {@link RealCluster} for operator steps. */
 record RealControl(RealCluster cluster, Journal journal, Deployment deployment,
-        OperatorRequests requests) implements NodeControl {
+        OperatorRequests requests, Set<Integer> reconfigured) implements NodeControl {
 
     private static final String KILLED = "status 137";
 
