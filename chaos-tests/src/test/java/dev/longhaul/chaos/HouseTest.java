@@ -2,8 +2,10 @@ package dev.longhaul.chaos;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -16,6 +18,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.Cluster;
 import dev.longhaul.links.LinkCounts;
 import dev.longhaul.links.LinkLoss;
 import dev.longhaul.links.Links;
@@ -126,7 +129,7 @@ class HouseTest {
     static final ArchRule onlyTheBackendKnowsWhatIsBehindIt = noClasses().that()
             .resideInAPackage("dev.longhaul.chaos..").and()
             .resideOutsideOfPackages("dev.longhaul.chaos.cluster.*", RUNTIME).and()
-            .haveNameNotMatching(Backend.class.getName() + "(Factory)?").should()
+            .haveNameNotMatching(Backend.class.getName()).should()
             .dependOnClassesThat(resideInAPackage("dev.longhaul.chaos.cluster.*")
                     .and(resideOutsideOfPackage("dev.longhaul.chaos.cluster.aim")));
 
@@ -136,9 +139,28 @@ class HouseTest {
                     .and(resideOutsideOfPackage("dev.longhaul.chaos.cluster.place")));
 
     @ArchTest
+    static final ArchRule runtimesKnowNoBackend = noClasses().that().resideInAPackage(RUNTIME).should()
+            .dependOnClassesThat().belongToAnyOf(Backend.class, Cluster.class);
+
+    /** Runtimes use these two packages. The deprecated classes in them are released facades. */
+    @ArchTest
+    static final ArchRule whatRuntimesUseKnowsNoRuntime = noClasses().that()
+            .resideInAnyPackage("dev.longhaul.chaos.cluster", "dev.longhaul.chaos.cluster.place")
+            .and(not(belongTo(annotatedWith(Deprecated.class)))).should().dependOnClassesThat()
+            .resideInAPackage(RUNTIME);
+
+    /** The last three classes hold the project, and hand it to the classes that are named after Compose. */
+    @ArchTest
+    static final ArchRule onlyComposeClassesAskForTheProject = noClasses().that()
+            .haveNameNotMatching(".*[.](compose[.].*|Compose.*|SystemDescriptor|DescribedSystem|SystemChoice)")
+            .should().accessTargetWhere(describe("asks for a Compose project, and not for Packaging or a SystemTrait",
+                    access -> access.getTarget().getFullName()
+                            .matches("dev[.]longhaul[.].*[.](compose|isCompose)[(]([\\w.]+Cell)?[)]")));
+
+    @ArchTest
     static final ArchRule realClustersKnowNoParticularRuntime = noClasses().that()
             .resideInAPackage("dev.longhaul.chaos.cluster.real").should().dependOnClassesThat()
-            .haveNameMatching(".*[.]runtime[.](Container|Process).*");
+            .haveNameMatching(".*[.]runtime[.](Compose|Container|Process).*");
 
     @ArchTest
     static final ArchRule clustersStandSideBySide = slices().matching("dev.longhaul.chaos.cluster.(*)").should()

@@ -34,11 +34,7 @@ final class SparkInputs {
     /** Adds what a descriptor refers to, but Longhaul does not parse. */
     void add(SystemDescriptor system) throws IOException {
         system.requirements().variables().values().forEach(name -> secrets.computeIfAbsent(name, System::getenv));
-        List<Path> paths = new ArrayList<>();
-        system.compose().map(file -> file.stack().project().source()).ifPresent(source -> {
-            paths.add(source.directory());
-            paths.addAll(source.files());
-        });
+        List<Path> paths = new ArrayList<>(system.packaging().inputs());
         // The files of a bundled system are in the jar.
         if (files.contains(Path.of(system.file()).toAbsolutePath().normalize())) {
             Path descriptor = Path.of(system.file()).toAbsolutePath();

@@ -14,7 +14,6 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Setting;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.SystemChoice;
-import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
 import dev.longhaul.chaos.system.SystemDescriptor;
@@ -130,7 +129,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
             if (system.descriptor().needsPackets() && setup.whyNoPackets().isPresent()) {
                 return setup.whyNoPackets().map(why -> "packet links are unavailable: " + why);
             }
-            Optional<String> unbuilt = system.descriptor().compose().flatMap(ComposeFile::build);
+            Optional<String> unbuilt = system.descriptor().packaging().build();
             if (unbuilt.isPresent()) {
                 return unbuilt;
             }
@@ -145,7 +144,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
         // A process that is placed in a second region needs a world that has one.
         boolean placed = products(system).stream().flatMap(kind -> kind.regions().stream())
                 .anyMatch(region -> !region.equals("1"));
-        RunConfig selection = selection(name, system.descriptor().compose().map(ComposeFile::topology)
+        RunConfig selection = selection(name, system.descriptor().packaging().defaultTopology()
                 .orElse(placed ? "three-az" : "single-zone"));
         Optional<String> missing = provide(selection.images(), system);
         if (missing.isPresent()) {
@@ -162,15 +161,13 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
                                 ? "All checks passed. Measure"
                                 : "Review the warnings. Then measure")
                                 + " the system with: longhaul run "
-                                + (system.descriptor().compose().isPresent() ? "" : "-Dsystems=") + name));
+                                + (system.descriptor().packaging().placesNodes() ? "" : "-Dsystems=") + name));
         return wrong.isEmpty();
     }
 
     private void tell(String name, DescribedSystem system) {
         SystemDescriptor told = system.descriptor();
-        told.compose().ifPresentOrElse(
-                file -> tell(name, "Compose project with the services " + String.join(", ", file.stack().names()),
-                        here(system)),
+        told.packaging().summary().ifPresentOrElse(summary -> tell(name, summary, here(system)),
                 () -> tell(name, told.title() + ", version " + told.version() + ", " + told.licence(),
                         "default election timeout "
                                 + system.usual().map(usual -> usual.label() + " ms")
@@ -179,7 +176,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
                                 + told.timing().filter(timing -> timing.timer() != FollowerTimer.RESET)
                                         .map(timing -> "; " + timing.timer().text(timing.usual())).orElse(""),
                         here(system)));
-        told.compose().ifPresent(file -> file.stack().warnings().forEach(line -> System.out.println("    " + line)));
+        told.packaging().warnings().forEach(line -> System.out.println("    " + line));
         if (told.needsPackets()) {
             System.out.println("    needs packet links: 'longhaul doctor' checks for them");
         }
@@ -206,7 +203,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
                     () -> lines
                             .add("no local image of " + kind.name() + "; if no registry is reachable, " + cure(kind)));
         }
-        List<String> steps = steps(images.withComposeOnly(system.isComposeOnly()), kinds);
+        List<String> steps = steps(images.withRouterOnly(system.needsRouterOnly()), kinds);
         lines.add(0, steps.isEmpty()
                 ? "can run here" + (present.isEmpty() ? "" : ", from image ")
                         + String.join(", ", present.stream().distinct().toList())

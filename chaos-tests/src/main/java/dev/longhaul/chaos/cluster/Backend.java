@@ -1,8 +1,7 @@
 package dev.longhaul.chaos.cluster;
 
+import dev.longhaul.chaos.cluster.factory.BackendFactory;
 import dev.longhaul.chaos.cluster.installed.InstalledBackend;
-import dev.longhaul.chaos.cluster.place.NodeClasses;
-import dev.longhaul.chaos.cluster.real.RealBackend;
 import dev.longhaul.chaos.cluster.simulated.SimulatedBackend;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Host;
@@ -10,14 +9,10 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
-import dev.longhaul.chaos.runtime.NodeRuntimes;
-import dev.longhaul.chaos.runtime.ProcessProvider;
 import dev.longhaul.chaos.simulation.invariant.Invariant;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.BackendDescription;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,7 +45,7 @@ public interface Backend extends AutoCloseable {
      * @throws ClusterFailure if this machine cannot carry it
      */
     static Backend processesOfOthers() {
-        return new RealBackend(new NodeRuntimes.Choice(new ProcessProvider(NodeClasses.ofHarness(), false)));
+        return BackendFactory.processesOfOthers();
     }
 
     /**
@@ -187,10 +182,7 @@ public interface Backend extends AutoCloseable {
      * @param name one of {@link #names()}
      */
     static Set<FaultKind> supports(String name) {
-        Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
-        NodeRuntimes.named(name).ifPresent(type -> kinds.retainAll(type.faults()));
-        kinds.removeIf(kind -> kind.needsPackets() && !NodeRuntimes.canRunImages(name));
-        return Collections.unmodifiableSet(kinds);
+        return BackendFactory.supports(name);
     }
 
     /** See {@link Cluster#open}: one of Longhaul's own nodes. */

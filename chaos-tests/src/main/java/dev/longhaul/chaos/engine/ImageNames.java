@@ -13,11 +13,11 @@ import org.apiguardian.api.API;
  * @param proxy the image of the embedded proxy; not chosen: built from {@code jre}
  * @param router the image of the packet router; not chosen: built from {@code jre}
  * @param mayFallBack whether the embedded proxy replaces packet links on an engine that cannot carry packets
- * @param composeOnly whether all systems are Compose projects, which need no image of the built-in node
+ * @param routerOnly whether the systems need no image of the built-in node
  */
 public record ImageNames(Optional<String> node, Optional<String> toxiproxy, Optional<String> jre,
         Optional<LinkServer> links, Optional<String> proxy, Optional<String> router, boolean mayFallBack,
-        boolean composeOnly) {
+        boolean routerOnly) {
     /** The pattern of an image's name. */
     @API(status = API.Status.INTERNAL)
     public static final String VALID = "[a-z0-9][a-zA-Z0-9._:/@-]*";
@@ -54,17 +54,17 @@ public record ImageNames(Optional<String> node, Optional<String> toxiproxy, Opti
     }
 
     /** Returns the same images for a run that tests only Compose projects, or for one that does not. */
-    public ImageNames withComposeOnly(boolean only) {
+    public ImageNames withRouterOnly(boolean only) {
         return new ImageNames(node, toxiproxy, jre, links, proxy, router, mayFallBack, only);
     }
 
     /** Whether the run needs Toxiproxy's image. */
     boolean needsToxiproxy() {
-        return !composeOnly && !choosesPackets();
+        return !routerOnly && !choosesPackets();
     }
 
     /** Returns the same images with exactly these links. */
     public ImageNames with(LinkServer other) {
-        return new ImageNames(node, toxiproxy, jre, Optional.of(other), proxy, router, false, composeOnly);
+        return new ImageNames(node, toxiproxy, jre, Optional.of(other), proxy, router, false, routerOnly);
     }
 }

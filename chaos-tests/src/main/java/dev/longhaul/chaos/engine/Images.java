@@ -58,7 +58,7 @@ public record Images(Image node, Image toxiproxy) {
     public static Images of(Engine engine, ImageNames names) {
         DockerClient client = engine.client();
         Image toxiproxy = names.needsToxiproxy() ? toxiproxy(client, names).get(cure("image.toxiproxy")) : UNUSED;
-        if (names.composeOnly()) {
+        if (names.routerOnly()) {
             return new Images(UNUSED, toxiproxy);
         }
         if (names.node().isEmpty()) {
@@ -135,7 +135,7 @@ public record Images(Image node, Image toxiproxy) {
     }
 
     static List<String> steps(DockerClient client, ImageNames names) {
-        if (names.composeOnly()) {
+        if (names.routerOnly()) {
             return routerSteps(client, names);
         }
         List<String> steps = new ArrayList<>(names.needsToxiproxy() ? toxiproxy(client, names).steps() : List.of());

@@ -10,6 +10,7 @@ import dev.longhaul.chaos.engine.ServiceState;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
+import dev.longhaul.chaos.scenario.SystemChoice;
 import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.results.record.ManualStep.Purpose;
@@ -35,10 +36,10 @@ final class ComposeTry {
     private final Engine engine = Engine.find();
 
     /** @param timeout nanoseconds within which clients must be able to write again */
-    ComposeTry(Cluster cluster, ComposeFile file, Load load, long timeout, Consumer<String> passed,
+    ComposeTry(Cluster cluster, SystemChoice system, Load load, long timeout, Consumer<String> passed,
             Consumer<String> warned) {
         this.cluster = cluster;
-        this.file = file;
+        file = system.compose().orElseThrow();
         this.load = load;
         this.timeout = timeout;
         this.passed = passed;

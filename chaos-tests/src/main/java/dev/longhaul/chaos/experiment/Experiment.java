@@ -23,6 +23,7 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.TerminalText;
 import java.io.Closeable;
@@ -218,8 +219,7 @@ public final class Experiment {
     }
 
     private boolean sideBySide(Backend backend) {
-        return backend.sideBySide() && config.systems().stream().flatMap(system -> system.compose().stream())
-                .noneMatch(file -> file.stack().hasStaticSubnet());
+        return backend.sideBySide() && config.systems().stream().allMatch(system -> system.packaging().sideBySide());
     }
 
     private int concurrency(Backend backend) {
@@ -306,7 +306,8 @@ public final class Experiment {
             Header header, int named, ShutdownHook stop) throws IOException {
         console.block(header.told(console.verbose()));
         List<String> unpolled = config.others().stream().map(DescribedSystem::descriptor)
-                .filter(one -> one.compose().isPresent() && one.roles().polls().isEmpty()).map(SystemDescriptor::name)
+                .filter(one -> one.packaging().has(SystemTrait.HIDDEN_ELECTIONS) && one.roles().polls().isEmpty())
+                .map(SystemDescriptor::name)
                 .toList();
         ObjectiveText.warnings(header.running(), unpolled).stream().map(TerminalText::paragraph)
                 .forEach(console::block);

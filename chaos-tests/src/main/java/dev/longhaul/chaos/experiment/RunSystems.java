@@ -18,7 +18,6 @@ import dev.longhaul.chaos.scenario.RunConfig;
 import dev.longhaul.chaos.scenario.Settings;
 import dev.longhaul.chaos.scenario.Suite;
 import dev.longhaul.chaos.scenario.SystemChoice;
-import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.ProcessKind;
 import dev.longhaul.chaos.system.SystemDescriptor;
@@ -137,7 +136,7 @@ public final class RunSystems {
     private void described(DescribedSystem system, List<Timeouts> chosen) {
         SystemDescriptor of = system.descriptor();
         boolean lacksPackets = of.needsPackets() && !backend.description().packets();
-        (lacksPackets ? Optional.of(withoutPackets()) : of.prepare().or(() -> of.compose().flatMap(ComposeFile::build)))
+        (lacksPackets ? Optional.of(withoutPackets()) : of.prepare().or(of.packaging()::build))
                 .ifPresent(lacking -> missing.put(of.name(), of.name() + " " + lacking));
         List<Image> images = lacksPackets
                 ? List.of()
@@ -146,7 +145,7 @@ public final class RunSystems {
         others.put(of.name(), new DescribedSystem(of, images.stream().map(Image::name).toList()));
         records.add(record(system, images.stream().map(Image::text).distinct().collect(Collectors.joining(", ")),
                 backend.links(system.isOwnNode()), chosen).withSysctls(setsSysctls ? of.file() : "", of.sysctls())
-                .withServices(of.compose().map(file -> file.stack().names()).orElse(List.of())));
+                .withServices(of.packaging().services()));
     }
 
     private String withoutPackets() {
@@ -178,7 +177,7 @@ public final class RunSystems {
         String cure = kind.build()
                 .map(name -> "build one with chaos-tests/images/build " + name).orElse("pull the image from a registry")
                 + ", or list a local image under 'images' in "
-                + (system.compose().isPresent() ? system.file() : "the descriptor");
+                + (system.packaging().services().isEmpty() ? "the descriptor" : system.file());
         try {
             return Optional
                     .of(backend.image(kind.isOwnNode() ? kind.images() : earlierFirst(system, kind.images()), cure));

@@ -12,6 +12,7 @@ import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationTables;
 import dev.longhaul.results.report.application.ApplicationText;
@@ -165,7 +166,9 @@ public final class Summary {
         for (Schedules played : schedules) {
             rows.add(List.of(header.label(played.cell()), Long.toString(played.unsafe().n()), hits(played.unsafe()),
                     hits(played.invalid()), hits(played.unready()), hits(played.unrecovered()),
-                    header.compose(played.cell()) ? "-" : Numbers.percent(played.leaderless())));
+                    header.has(played.cell(), SystemTrait.HIDDEN_ELECTIONS)
+                            ? "-"
+                            : Numbers.percent(played.leaderless())));
         }
         return table(rows);
     }

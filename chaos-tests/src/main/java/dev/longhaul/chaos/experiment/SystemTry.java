@@ -18,6 +18,7 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.ManualStep.Purpose;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.Timeouts;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -90,12 +91,11 @@ public final class SystemTry {
                     world.nodes().size() + " nodes started, completed setup, and served a write and a read in "
                             + Numbers.duration(backend.now() - begun));
             long cap = new Trials(timeouts, world, true).leaderWait();
-            if (system.compose().isEmpty()) {
+            if (!system.packaging().has(SystemTrait.SERVICE_FAULTS)) {
                 return lose(cluster, cap);
             }
             try (Load load = cluster.start(config.workload().withKeyPrefix("try-"))) {
-                new ComposeTry(cluster, system.described().orElseThrow().descriptor().compose().orElseThrow(), load,
-                        cap, told, warned).run();
+                new ComposeTry(cluster, system, load, cap, told, warned).run();
                 return Optional.empty();
             }
         }

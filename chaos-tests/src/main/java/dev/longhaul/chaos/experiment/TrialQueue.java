@@ -178,7 +178,7 @@ final class TrialQueue {
 
     private Optional<Lane> nextFault(OptionalInt leader) {
         // If one kind of fault visits all services without interruption, one of its trials must hit the leader.
-        boolean byKind = trials.traits().isCompose() && !trials.hasBudget();
+        boolean byKind = trials.traits().faultsServices() && !trials.hasBudget();
         Optional<Lane> failover = pending(Stage.FAILOVER).min(Comparator
                 .comparing((Lane lane) -> leader.isPresent()
                         && !regions.hasRoom(lane.type.kind(), lane.pending, leader.getAsInt()))

@@ -206,7 +206,7 @@ final class TrialRunner {
 
     /** A restarted product can take half a minute to reach its normal timeouts, and clients would only add load. */
     private boolean steadiesAfter(TrialType type) {
-        return type.stage() == Stage.FAILOVER && trials.traits().steadiesLate() && !trials.traits().isCompose();
+        return type.stage() == Stage.FAILOVER && trials.traits().steadiesLate() && !trials.traits().faultsServices();
     }
 
     /** Records a trial, and returns whether the cluster is fit for another. */
@@ -232,7 +232,7 @@ final class TrialRunner {
     /** After a failover that failed, a product may refuse another for minutes, as Valkey's Sentinel does. */
     private boolean mayBeBackingOff(TrialResult result) {
         return result.outcome() == Outcome.CENSORED && !cell.yardstick() && cluster.faultsAreCheap()
-                && !trials.traits().isCompose() && queue.plan().fill().isEmpty();
+                && !trials.traits().faultsServices() && queue.plan().fill().isEmpty();
     }
 
     /** A product's events count only after its first failover has shown that Longhaul detects the right leader. */
@@ -271,7 +271,7 @@ final class TrialRunner {
     private void giveUpIfFutile(TrialType type, TrialResult result) {
         // Each trial of a Compose project has another target, so one outage says nothing about the next.
         boolean leaderless = endedWithoutLeader(result) && !result.cause().starved()
-                && !trials.traits().isCompose();
+                && !trials.traits().faultsServices();
         LeaderlessStreaks.Streak streak = slot.streaks().add(type.kind(), leaderless);
         if (overloadStreak >= MAX_STREAK) {
             log.skip(queue, Skip.HOST_BUSY);

@@ -86,7 +86,7 @@ record ClusterChoice(World world, Timeouts timeouts, String protection, String b
             if (beside) {
                 TestSystem.demandCommandAlone(read.others().get(0).descriptor());
             }
-            World world = read.systems().get(0).compose().isPresent()
+            World world = read.systems().get(0).packaging().placesNodes()
                     ? placed(place, read)
                     : sized(place, read.worlds().get(0), asked.nodes());
             service.ifPresent(system -> requireRoles(place, system, world));

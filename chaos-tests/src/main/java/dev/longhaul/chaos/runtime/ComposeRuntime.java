@@ -44,6 +44,10 @@ import java.util.stream.IntStream;
  * which honors dependencies, health conditions and init containers. Later starts restart the node's container.
  */
 final class ComposeRuntime implements NodeRuntime, RunningProject {
+    static final NodeRuntimes.Orchestrator ORCHESTRATOR = new NodeRuntimes.Orchestrator("compose",
+            ContainerProvider.TYPE, (provider, cluster) -> cluster.system().compose()
+                    .map(stack -> new ComposeRuntime((ContainerProvider) provider, cluster, stack)));
+
     /** The engine allows a static subnet only once, so clusters that need the same one take turns. */
     private static final Set<String> SUBNETS_IN_USE = new HashSet<>();
     private static final int BLOCKED_SHOWN = 3;
@@ -66,11 +70,11 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
     private CompletableFuture<ComposeCli.Result> up;
 
     /** Waits until no other cluster of this process uses one of the project's static subnets. */
-    ComposeRuntime(ContainerProvider provider, ClusterSpec cluster, ComposeStack stack, String label) {
+    ComposeRuntime(ContainerProvider provider, ClusterSpec cluster, ComposeStack stack) {
         this.provider = provider;
         this.cluster = cluster;
         this.stack = stack;
-        this.label = label;
+        label = provider.label();
         Gateway gateway = provider.setup().gateway(false);
         if (gateway.server() != LinkServer.PACKETS || cluster.layout().world().clients().isEmpty()) {
             throw new ClusterFailure("a Compose project needs -Dlinks=packets, and a topology with clients");
@@ -211,6 +215,11 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
     @Override
     public String logs(int node) {
         return container(node).map(NodeContainer::printed).orElse("");
+    }
+
+    @Override
+    public boolean managesData() {
+        return false;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.runtime;
 
-import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ImageNames;
@@ -33,7 +32,7 @@ import org.apiguardian.api.API;
 /** Runs nodes in containers. Pods take seconds to create, so a cluster leaves its pods to the next one that fits. */
 @API(status = API.Status.INTERNAL)
 public final class ContainerProvider implements RuntimeProvider {
-    static final Type TYPE = new Type(Backend.CONTAINERS, true, Set.of(FaultKind.values()),
+    static final Type TYPE = new Type("containers", true, Set.of(FaultKind.values()),
             options -> new ContainerProvider(ContainerSetup.find(options)));
     /** With room for the clients of this many regions and nodes, the usual topologies can share pods. */
     private static final int USUAL_REGIONS = 3;
@@ -50,6 +49,10 @@ public final class ContainerProvider implements RuntimeProvider {
 
     public ContainerProvider(ContainerSetup setup) {
         this.setup = setup;
+    }
+
+    String label() {
+        return run.label();
     }
 
     public ContainerSetup setup() {
@@ -161,9 +164,6 @@ public final class ContainerProvider implements RuntimeProvider {
 
     @Override
     public NodeRuntime create(ClusterSpec cluster) {
-        if (cluster.system().compose().isPresent()) {
-            return new ComposeRuntime(this, cluster, cluster.system().compose().get(), run.label());
-        }
         Layout layout = cluster.layout();
         Gateway gateway = setup.gateway(cluster.hasBuiltInNodes());
         List<List<Integer>> published = IntStream.range(0, layout.size()).mapToObj(layout::ports)

@@ -47,6 +47,11 @@ public interface NodeRuntime extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Whether the runtime decides where nodes keep their data, so that it can name and wipe that directory. */
+    default boolean managesData() {
+        return true;
+    }
+
     /** The directory in which the node must keep its data, as the node sees it. */
     String dataDirectory(int node);
 

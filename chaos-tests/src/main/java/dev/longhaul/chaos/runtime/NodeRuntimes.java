@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.runtime;
 
-import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Host;
@@ -8,14 +7,27 @@ import dev.longhaul.chaos.engine.ImageNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
-/** The registry of node runtimes. A new runtime needs one more entry in {@link #ALL}. */
+/** The registry of node runtimes. A new runtime needs an entry in {@link #ALL} or {@link #ORCHESTRATORS}. */
 @API(status = API.Status.INTERNAL)
 public final class NodeRuntimes {
-    /** All runtimes, in the order in which {@link Backend#AUTO} tries them. */
+    /** Selects the first runtime that this host can provide. */
+    public static final String AUTO = "auto";
+    /** All runtimes, in the order in which {@link #AUTO} tries them. */
     public static final List<RuntimeProvider.Type> ALL = List.of(ContainerProvider.TYPE, ProcessProvider.TYPE);
+    /** The runtimes that a system selects, because its own files say how its nodes start. */
+    public static final List<Orchestrator> ORCHESTRATORS = List.of(ComposeRuntime.ORCHESTRATOR);
+
+    /**
+     * A runtime that shares another runtime's provider, so that one run can compare systems of both.
+     *
+     * @param create returns the runtime of a cluster; empty if the cluster's system is not for this orchestrator
+     */
+    public record Orchestrator(String name, RuntimeProvider.Type host,
+            BiFunction<RuntimeProvider, ClusterSpec, Optional<NodeRuntime>> create) {}
 
     /**
      * The user's choices that a provider may need.
@@ -39,6 +51,13 @@ public final class NodeRuntimes {
     private NodeRuntimes() {
     }
 
+    /** Returns the runtime that the cluster's system selects, or else the provider's own. */
+    public static NodeRuntime create(RuntimeProvider provider, ClusterSpec cluster) {
+        return ORCHESTRATORS.stream().filter(one -> one.host().equals(provider.type()))
+                .flatMap(one -> one.create().apply(provider, cluster).stream()).findFirst()
+                .orElseGet(() -> provider.create(cluster));
+    }
+
     /** The registered runtime with this name. */
     public static Optional<RuntimeProvider.Type> named(String name) {
         return ALL.stream().filter(type -> type.name().equals(name)).findFirst();
@@ -46,20 +65,19 @@ public final class NodeRuntimes {
 
     /** Whether this value of {@code -Dcluster} can run container images, such as those of products and proxies. */
     public static boolean canRunImages(String name) {
-        return name.equals(Backend.AUTO) || named(name).filter(RuntimeProvider.Type::runsImages).isPresent();
+        return name.equals(AUTO) || named(name).filter(RuntimeProvider.Type::runsImages).isPresent();
     }
 
     /**
-     * Finds the provider for a name or for {@link Backend#AUTO}. This may pull or build images, but starts nothing.
+     * Finds the provider for a name or for {@link #AUTO}. This may pull or build images, but starts nothing.
      *
      * @throws IllegalArgumentException if the name is unknown
      * @throws EngineException if the host cannot provide the runtime
      */
     public static Choice choose(String name, Options options) {
         Optional<RuntimeProvider.Type> type = named(name);
-        if (type.isEmpty() && !name.equals(Backend.AUTO)) {
-            throw new IllegalArgumentException(
-                    "unknown backend '" + name + "' (valid backends: " + String.join(", ", Backend.names()) + ")");
+        if (type.isEmpty() && !name.equals(AUTO)) {
+            throw new IllegalArgumentException("unknown backend '" + name + "'");
         }
         if (Host.isWindows()) {
             throw new EngineException(Host.NEEDS_WSL);

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.runtime;
 
-import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.place.NodeClasses;
 import dev.longhaul.chaos.cluster.place.RunFolder;
@@ -24,7 +23,7 @@ import org.apiguardian.api.API;
 /** Runs nodes as child processes of the harness. Needs Linux. */
 @API(status = API.Status.INTERNAL)
 public final class ProcessProvider implements RuntimeProvider {
-    static final Type TYPE = new Type(Backend.PROCESSES, false, Set.of(FaultKind.values()),
+    static final Type TYPE = new Type("processes", false, Set.of(FaultKind.values()),
             options -> new ProcessProvider(NodeClasses.ofHarness(), true));
 
     private final NodeClasses classes;

@@ -1,6 +1,5 @@
 package dev.longhaul.chaos.runtime;
 
-import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
@@ -49,7 +48,7 @@ public interface RuntimeProvider extends AutoCloseable {
     /** Versions, images, and how nodes were started and killed so far, for {@code run.json}. */
     Map<String, String> facts();
 
-    /** See {@link Backend#kernel}. */
+    /** The kernel version and TCP settings of a system's nodes, if they are known. */
     default Map<String, String> kernel(String system) {
         return Map.of();
     }
@@ -63,7 +62,7 @@ public interface RuntimeProvider extends AutoCloseable {
     /** The launch of a built-in node, without the node's arguments. */
     Launch builtInNode();
 
-    /** See {@link Backend#image}. */
+    /** The first of these images that is present or can be pulled. An error ends with the hint. */
     Images.Image image(List<String> names, String hint);
 
     /** Announces, before the first cluster, that the run will use the runtimes' {@link SpareSource}s. */

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.scenario;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.workload.KeyDistribution;
 import dev.longhaul.chaos.workload.Workload;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.text.NumberText;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ final class ClientChoices {
             values.defaultTo(Settings.CLIENT_KEYS, "100");
         }
         if (systems.stream().flatMap(system -> system.running().stream()).map(DescribedSystem::descriptor)
-                .anyMatch(system -> system.compose().isPresent() || system.usesCommands())) {
+                .anyMatch(system -> system.packaging().has(SystemTrait.SERVICE_FAULTS) || system.usesCommands())) {
             // A request that times out costs a connection. Reconnecting through a distant load balancer can take longer
             // than the usual timeout, so that a faster client would keep an outage going by itself.
             values.defaultTo(Settings.CLIENT_RATE, "5");

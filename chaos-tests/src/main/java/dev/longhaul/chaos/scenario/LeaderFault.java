@@ -53,18 +53,20 @@ final class LeaderFault {
     }
 
     private static Trial trial(TrialKind kind, Function<Target, Fault> fault, TrialType.Request request) {
-        return request.trials().traits().isCompose()
+        return request.trials().traits().faultsServices()
                 ? new ServiceFaultTrial(kind, fault, request.trials(), request.name(), request.index())
                 : new FaultTrial(kind, fault, request.trials(), request.name(), request.index());
     }
 
     private static long estimate(TrialKind kind, Trials trials) {
-        return trials.traits().isCompose() ? ServiceFaultTrial.estimate(trials) : FaultTrial.estimate(kind, trials);
+        return trials.traits().faultsServices()
+                ? ServiceFaultTrial.estimate(trials)
+                : FaultTrial.estimate(kind, trials);
     }
 
     /** By default, each service and region of a Compose project fails once. */
     private static int failovers(TrialKind kind, Configuration configuration) {
-        return configuration.system().traits().isCompose()
+        return configuration.system().traits().faultsServices()
                 ? configuration.config().trials().orElse(ServiceFaultTrial.targets(kind, configuration.world()).size())
                 : failovers(configuration);
     }

@@ -64,7 +64,7 @@ final class OptionChoices {
         if (system.isOwnNode() && fields.has(SysctlForms.KEY)) {
             throw fields.error(SysctlForms.KEY, SysctlForms.NOT_BUILT_IN);
         }
-        if (system.descriptor().compose().isPresent() && fields.has("nodes")) {
+        if (system.descriptor().packaging().placesNodes() && fields.has("nodes")) {
             throw fields.error("nodes", "the key 'regions' in " + wanted + " places the services. Remove 'nodes'.");
         }
         return new SystemChoice(Optional.of(system), List.of(setting(system, fields)),

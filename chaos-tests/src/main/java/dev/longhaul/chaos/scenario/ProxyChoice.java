@@ -70,11 +70,11 @@ final class ProxyChoice {
 
     private static ImageNames images(SettingValues values, List<SystemChoice> systems, Optional<LinkServer> links,
             boolean mayFallBack) {
-        boolean composeOnly = links.equals(Optional.of(LinkServer.PACKETS)) && !systems.isEmpty() && systems.stream()
-                .allMatch(system -> system.described().filter(DescribedSystem::isComposeOnly).isPresent());
+        boolean routerOnly = links.equals(Optional.of(LinkServer.PACKETS)) && !systems.isEmpty() && systems.stream()
+                .allMatch(system -> system.described().filter(DescribedSystem::needsRouterOnly).isPresent());
         return new ImageNames(values.find(Settings.IMAGE_NODE), values.find(Settings.IMAGE_TOXIPROXY),
                 values.find(Settings.IMAGE_JRE), links, values.find(Settings.IMAGE_LINKS),
-                values.find(Settings.IMAGE_PACKETS), mayFallBack, composeOnly);
+                values.find(Settings.IMAGE_PACKETS), mayFallBack, routerOnly);
     }
 
     /** The faults that {@code -Dfaults=each} stands for. */

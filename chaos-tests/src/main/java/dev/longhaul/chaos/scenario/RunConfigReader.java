@@ -10,7 +10,6 @@ import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.schedule.Scenario;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.schedule.ScheduleReader;
-import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.regions.ProfileException;
 import dev.longhaul.regions.World;
@@ -99,7 +98,7 @@ final class RunConfigReader {
 
     private void readNewCluster() {
         List<SystemChoice> chosenSystems = SystemChoices.of(values);
-        composeTopology(chosenSystems).ifPresent(topology -> {
+        ownTopology(chosenSystems).ifPresent(topology -> {
             values.enter(Mode.COMPOSE);
             values.defaultTo(Settings.REGIONS, topology);
         });
@@ -125,7 +124,8 @@ final class RunConfigReader {
         boolean named = suites.contains(Suite.REGION_LOSS);
         // A leaderless system has no leader's region to lose, so all systems also lose each region in turn.
         if (named || faults.contains(TrialKind.REGION_LOSS)
-                && systems.stream().anyMatch(system -> system.traits().leaderless() && system.compose().isEmpty())) {
+                && systems.stream()
+                        .anyMatch(system -> system.traits().leaderless() && !system.traits().faultsServices())) {
             suites.add(Suite.REGION_LOSS);
             schedules.add(new ScheduleChoice.EachRegion(named));
         }
@@ -139,10 +139,10 @@ final class RunConfigReader {
         values.set(Settings.SUITES, suites.stream().map(Suite::text).collect(Collectors.joining(",")));
     }
 
-    /** The default topology of a run that tests only Compose projects; empty for other runs. */
-    private static Optional<String> composeTopology(List<SystemChoice> chosen) {
-        return chosen.stream().allMatch(system -> system.compose().isPresent())
-                ? chosen.get(0).compose().map(ComposeFile::topology)
+    /** The default topology of a run whose systems all place their own nodes; empty for other runs. */
+    private static Optional<String> ownTopology(List<SystemChoice> chosen) {
+        return chosen.stream().allMatch(system -> system.packaging().placesNodes())
+                ? chosen.get(0).packaging().defaultTopology()
                 : Optional.empty();
     }
 
@@ -172,7 +172,7 @@ final class RunConfigReader {
             List<SystemChoice> chosen = SystemChoices.of(values);
             if (!hasTopology) {
                 values.ignore(Settings.REGIONS);
-                worlds = header.world().or(() -> composeTopology(chosen).map(World::load)).stream().toList();
+                worlds = header.world().or(() -> ownTopology(chosen).map(World::load)).stream().toList();
             }
             Scenario scenario = ScheduleReader.read(file, backend(), SystemChoice.placement(chosen, worlds),
                     Settings.IN_FILES);
@@ -217,7 +217,7 @@ final class RunConfigReader {
     private void useSystems(List<SystemChoice> chosen) {
         systems = chosen;
         for (SystemChoice system : systems) {
-            List<String> privileges = system.compose().map(file -> file.stack().privileges()).orElse(List.of());
+            List<String> privileges = system.packaging().privileges();
             if (!privileges.isEmpty() && !values.get(Settings.PRIVILEGED)) {
                 throw new BadChoice(Settings.SYSTEMS.name(), system.name(), "these services could take control of the"
                         + " engine's host: " + String.join(", ", privileges) + ". Pass -Dprivileged if you trust them,"

@@ -36,7 +36,8 @@ record ScheduleTrial(Trials trials, Schedule schedule, String name) implements T
                 if (course.heal()) {
                     course.live();
                     // Other systems may lack only their manual steps, which a schedule does not run.
-                    if (!course.awaitRecovery() && trials.traits().isCompose() && cluster.awaitHealthy(0).isPresent()) {
+                    if (!course.awaitRecovery() && trials.traits().faultsServices()
+                            && cluster.awaitHealthy(0).isPresent()) {
                         course.unfinished("a service stayed down");
                     }
                 }

@@ -6,6 +6,7 @@ import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.chaos.system.ComposeFile;
 import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.Operation.Kind;
+import dev.longhaul.chaos.system.Packaging;
 import dev.longhaul.chaos.system.Timing;
 import dev.longhaul.chaos.workload.Mix;
 import dev.longhaul.chaos.workload.Mix.Share;
@@ -69,14 +70,13 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
      */
     public World place(World world) {
         List<String> nodes = option.orElse(List.of());
-        if ((!nodes.isEmpty() || compose().isPresent()) && world.hasRoles()) {
+        if ((!nodes.isEmpty() || packaging().placesNodes()) && world.hasRoles()) {
             throw new BadChoice(OptionChoices.PROPERTY, name(), "this deployment places its own nodes, so the"
                     + " non-voters and witnesses of topology " + world.name() + " would not apply. Remove the roles"
                     + " from the topology, or use -Dsystems or a deployment without 'nodes'.");
         }
         try {
-            World place = compose().map(file -> file.place(name(), world))
-                    .orElseGet(() -> nodes.isEmpty() ? world : world.placed(name(), nodes));
+            World place = nodes.isEmpty() ? packaging().place(name(), world) : world.placed(name(), nodes);
             described.ifPresent(system -> system.requireRoles(place));
             described.ifPresent(system -> system.beside(place));
             return place;
@@ -89,19 +89,25 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     /** What the steps of a schedule can target in all of these systems. */
     static Placement placement(List<SystemChoice> systems, List<World> worlds) {
         return new Placement(systems.stream().flatMap(system -> worlds.stream()
-                .map(world -> system.compose().isPresent() ? system.place(world) : world)).toList(),
+                .map(world -> system.packaging().placesNodes() ? system.place(world) : world)).toList(),
                 systems.stream().map(SystemChoice::services).toList());
     }
 
     /** The services of a Compose project, by node id; empty for any other system. */
     @API(status = API.Status.INTERNAL)
     public List<String> services() {
-        return compose().map(file -> file.stack().names()).orElse(List.of());
+        return packaging().services();
     }
 
     /** How messages call a node. */
     public String nodeName(int node) {
-        return compose().map(file -> file.stack().names().get(node)).orElse("n" + node);
+        return services().isEmpty() ? "n" + node : services().get(node);
+    }
+
+    /** Returns what the system's own deployment files decide. */
+    @API(status = API.Status.INTERNAL)
+    public Packaging packaging() {
+        return described.map(system -> system.descriptor().packaging()).orElse(Packaging.NONE);
     }
 
     /** The file of the Compose project, if the system is one. */
@@ -187,7 +193,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     public List<String> warnings() {
         Stream<String> timers = described.flatMap(system -> system.descriptor().timing()).stream()
                 .flatMap(timing -> timeouts.stream().flatMap(chosen -> timing.warning(name(), chosen).stream()));
-        return Stream.concat(timers, compose().stream().flatMap(file -> file.stack().warnings().stream())).toList();
+        return Stream.concat(timers, packaging().warnings().stream()).toList();
     }
 
     /** What of it shapes its trials. */
@@ -202,7 +208,7 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
                 system.descriptor().timing().filter(timing -> timing.timer() == FollowerTimer.LAST_CONTACT)
                         .isPresent(),
                 system.descriptor().roles().leaderless(),
-                system.descriptor().compose().map(ComposeFile::failover).orElse(0L));
+                system.descriptor().packaging().failover());
     }
 
     private static boolean has(DescribedSystem system, Share share) {

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.SystemFiles;
 import dev.longhaul.chaos.system.Timing;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +126,7 @@ final class SystemChoices {
         if (word.equals(SHIPPED)) {
             return timing.usual();
         }
-        if (system.descriptor().compose().isPresent()) {
+        if (system.descriptor().packaging().has(SystemTrait.OWN_TIMEOUTS)) {
             throw new BadChoice(TIMEOUTS, word, "the timeouts of " + system.name() + " are in its Compose file. Use '"
                     + SHIPPED + "', or compare two copies of the project.");
         }

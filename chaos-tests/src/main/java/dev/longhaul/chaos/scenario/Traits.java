@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
+import org.apiguardian.api.API;
+
 /**
  * What of a system shapes its trials and what they take.
  *
@@ -21,8 +23,14 @@ public record Traits(boolean readsLocally, boolean steadiesLate, boolean isSetUp
     }
 
     /** Whether each service and region fails in turn, and only clients judge the outcome. */
-    public boolean isCompose() {
+    @API(status = API.Status.INTERNAL)
+    public boolean faultsServices() {
         return failover > 0;
+    }
+
+    /** The released name of {@link #faultsServices()}. */
+    public boolean isCompose() {
+        return faultsServices();
     }
 
     /** One that has a leader. */

@@ -160,7 +160,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Returns the longest wait for a leader, and for recovery after healing, in nanoseconds. */
     public long leaderWait() {
-        return Math.max(10 * SECOND, traits.isCompose() ? 3 * traits.failover() : 10 * timeouts.max());
+        return Math.max(10 * SECOND, traits.faultsServices() ? 3 * traits.failover() : 10 * timeouts.max());
     }
 
     /** Returns how long a trial waits for all nodes to follow a new leader, or for the old one to step down. */
@@ -199,7 +199,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** How many of {@code planned} trials of this kind are likely to run: where no round can succeed, the first of each kind show it. */
     public int likely(TrialKind kind, int planned) {
-        return !traits.isCompose() && cap(kind) > 0 && election() >= cap(kind) ? Math.min(1, planned) : planned;
+        return !traits.faultsServices() && cap(kind) > 0 && election() >= cap(kind) ? Math.min(1, planned) : planned;
     }
 
     /** @deprecated use {@link TrialType#estimate} */

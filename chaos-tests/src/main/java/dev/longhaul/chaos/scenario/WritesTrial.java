@@ -72,7 +72,8 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
     }
 
     private static long window(Trials trials) {
-        long share = ALL_WINDOWS / (trials.traits().isCompose() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
+        long share = ALL_WINDOWS
+                / (trials.traits().faultsServices() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
         // Bulk simulations have the default settings and no mode. Their seeds must keep their results.
         boolean planned = trials.settings().isIn(Mode.RUN) || trials.isDecision();
         if (planned && trials.isBuiltIn() && trials.hasBudget() && !trials.settings().isIn(Mode.SIMULATED)) {
@@ -113,7 +114,7 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
     private void warmUp(Cluster cluster) {
         Workload chosen = trials.workload();
         // A product is warm after its setup, and could need minutes to recover from the high warm-up rate.
-        double rate = trials.traits().isSetUp() || trials.traits().isCompose()
+        double rate = trials.traits().isSetUp() || trials.traits().faultsServices()
                 ? chosen.rate()
                 : WARM_UP_RATE / trials.world().clients().size();
         Load warming = cluster.start(writes(rate, name + (chosen.distribution().isOwn() ? "-" : "-warm-")));
@@ -138,7 +139,7 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
     private void write(Cluster cluster, TrialSteps course) {
         Workload chosen = trials.workload();
         // The fault trials of a Compose project have no calm period in which to measure reads.
-        Workload measured = trials.traits().isCompose()
+        Workload measured = trials.traits().faultsServices()
                 ? chosen.withKeyPrefix(name + "-")
                 : writes(chosen.rate(), name + "-");
         Load running = cluster.start(measured.withOpTimeout(Math.max(measured.opTimeout(), chosen.opTimeout())));

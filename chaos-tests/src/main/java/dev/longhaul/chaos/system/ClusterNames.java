@@ -50,10 +50,8 @@ final class ClusterNames {
         SecureRandom random = new SecureRandom();
         system.secrets().forEach((name, length) -> keep(name, DrawnSecret.of(length, random)));
         system.requirements().secrets(variable -> Optional.ofNullable(System.getenv(variable))).forEach(this::keep);
-        system.compose().ifPresent(file -> {
-            file.values().forEach(this::keep);
-            everKept.addAll(file.stack().project().secrets());
-        });
+        system.packaging().values().forEach(this::keep);
+        everKept.addAll(system.packaging().secrets());
     }
 
     /** The cluster gets a fill, and a shorter log if catch-up trials are planned. Call this before a node starts. */
@@ -72,7 +70,7 @@ final class ClusterNames {
 
     /** How messages call a process: by its Compose service, or as nodes call each other. */
     String label(int process) {
-        return system.compose().isPresent() ? kind(process).name() : node(process);
+        return system.packaging().services().isEmpty() ? node(process) : kind(process).name();
     }
 
     SystemDescriptor system() {
@@ -148,7 +146,7 @@ final class ClusterNames {
 
     /** The kind of a process. */
     ProcessKind kind(int process) {
-        if (system.compose().isPresent()) {
+        if (!system.packaging().services().isEmpty()) {
             return system.processes().get(process);
         }
         return process < ground.size()

@@ -4,9 +4,12 @@ import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -23,7 +26,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record ComposeFile(ComposeStack stack, String topology, long failover, Map<Integer, List<Integer>> endpoints,
         List<List<Endpoint>> steps, List<Endpoint> leaderAt, Map<String, String> values,
-        Map<String, List<String>> images) {
+        Map<String, List<String>> images) implements Packaging {
     /** The key that marks such a file. */
     static final String KEY = "compose";
     /** In {@link #endpoints}: the nodes for every region that has no entry, which use the nearest one first. */
@@ -43,6 +46,7 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
      *
      * @throws IllegalArgumentException if the topology has too few regions
      */
+    @Override
     public World place(String name, World other) {
         boolean single = other.nodes().stream().distinct().count() == 1;
         return other.placed(name,
@@ -65,7 +69,7 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
         return endpoints.values().stream().flatMap(List::stream).distinct().toList();
     }
 
-    /** Builds and pulls the project's images, and returns why that failed; empty if it did not. */
+    @Override
     public Optional<String> build() {
         try {
             stack.build();
@@ -74,6 +78,47 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
         } catch (EngineException failed) {
             return Optional.of("cannot start: " + new Redaction(stack.project().secrets()).apply(failed.getMessage()));
         }
+    }
+
+    @Override
+    public List<String> services() {
+        return stack.names();
+    }
+
+    @Override
+    public Optional<String> summary() {
+        return Optional.of("Compose project with the services " + String.join(", ", services()));
+    }
+
+    @Override
+    public Optional<String> defaultTopology() {
+        return Optional.of(topology);
+    }
+
+    @Override
+    public boolean sideBySide() {
+        return !stack.hasStaticSubnet();
+    }
+
+    @Override
+    public List<String> privileges() {
+        return stack.privileges();
+    }
+
+    @Override
+    public List<String> warnings() {
+        return stack.warnings();
+    }
+
+    @Override
+    public List<Path> inputs() {
+        return Stream.concat(Stream.of(stack.project().source().directory()), stack.project().source().files().stream())
+                .toList();
+    }
+
+    @Override
+    public Set<String> secrets() {
+        return stack.project().secrets();
     }
 
     /** The values are secrets. */

@@ -57,8 +57,8 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
         return descriptor.processes().stream().allMatch(ProcessKind::isOwnNode);
     }
 
-    /** Whether this is a Compose project in which not even a client uses the built-in node's image. */
-    public boolean isComposeOnly() {
+    /** Whether the packet router's image is the only one of Longhaul's that the system and its clients need. */
+    public boolean needsRouterOnly() {
         return descriptor.compose().isPresent() && descriptor.containers().stream().noneMatch(ProcessKind::isOwnNode);
     }
 
@@ -90,7 +90,7 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     @Override
     public List<Companion> beside(World world) {
         List<Companion> beside = new ArrayList<>();
-        if (descriptor.compose().isPresent()) {
+        if (descriptor.packaging().placesNodes()) {
             return beside;
         }
         for (ProcessKind kind : descriptor.processes().subList(1, descriptor.processes().size())) {

@@ -137,6 +137,12 @@ public record SystemDescriptor(String name, String title, String version, String
         return all;
     }
 
+    /** Returns what the system's own deployment files decide. */
+    @API(status = API.Status.INTERNAL)
+    public Packaging packaging() {
+        return compose.isPresent() ? compose.get() : Packaging.NONE;
+    }
+
     /** Returns the file from which this descriptor was read. */
     public String file() {
         return spots.file();

@@ -17,6 +17,7 @@ import dev.longhaul.results.measure.PartialOutage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.List;
@@ -110,7 +111,7 @@ final class Reported {
     }
 
     boolean compose() {
-        return analysis.run().header().compose(cell);
+        return analysis.run().header().has(cell, SystemTrait.SERVICE_FAULTS);
     }
 
     /** Returns the requirements and objectives that the system missed. */

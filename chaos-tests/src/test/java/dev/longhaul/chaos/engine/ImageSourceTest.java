@@ -112,7 +112,7 @@ class ImageSourceTest {
         labelsOfPresent.put(ImageNames.JRE, Map.of());
         ImageNames packets = links(LinkServer.PACKETS);
         assertFalse(Images.steps(client, packets).toString().contains("toxiproxy"));
-        assertEquals(List.of("builds longhaul/packets"), Images.steps(client, packets.withComposeOnly(true)));
+        assertEquals(List.of("builds longhaul/packets"), Images.steps(client, packets.withRouterOnly(true)));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.longhaul.results.check;
 import dev.longhaul.results.check.linearizability.Limits;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,8 @@ final class SafetyChecks {
     /** Longhaul numbers the terms of a Compose project itself, so they could never show two leaders in one term. */
     private List<RunEvent> withRealTerms() {
         Set<String> polled = run.trials().stream()
-                .filter(trial -> run.header() != null && run.header().compose(trial.cell())).map(TrialRecord::cluster)
+                .filter(trial -> run.header() != null && run.header().has(trial.cell(), SystemTrait.HIDDEN_ELECTIONS))
+                .map(TrialRecord::cluster)
                 .collect(Collectors.toSet());
         return polled.isEmpty()
                 ? run.events()

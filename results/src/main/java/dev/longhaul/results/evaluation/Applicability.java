@@ -3,6 +3,7 @@ package dev.longhaul.results.evaluation;
 import dev.longhaul.results.decision.ScheduleOutages;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 import java.util.Optional;
@@ -38,19 +39,19 @@ public final class Applicability {
 
     /** Returns whether an objective is about leaders, and so meant for the other systems of the run. */
     boolean isForOthers(Criterion objective, Cell cell) {
-        return lacksLeader(objective, cell) && !run.compose(cell)
+        return lacksLeader(objective, cell) && !run.has(cell, SystemTrait.HIDDEN_ELECTIONS)
                 && cells().anyMatch(other -> !lacksLeader(objective, other) && !isReference(other));
     }
 
     private boolean lacksLeader(Criterion objective, Cell cell) {
         return run.leaderless(cell) && (objective == Criterion.SPURIOUS_ELECTIONS
-                || objective == Criterion.TIME_TO_LEADER && !run.compose(cell));
+                || objective == Criterion.TIME_TO_LEADER && !run.has(cell, SystemTrait.HIDDEN_ELECTIONS));
     }
 
     /** Returns why the run cannot measure an objective in a configuration. */
     public Optional<String> obstacle(Criterion objective, Cell cell) {
         if (lacksLeader(objective, cell)) {
-            return Optional.of(run.compose(cell)
+            return Optional.of(run.has(cell, SystemTrait.HIDDEN_ELECTIONS)
                     ? "Longhaul cannot see the elections of a Compose project"
                     : "the system has no leader");
         }
@@ -67,11 +68,12 @@ public final class Applicability {
             case LATENCY -> needs(cell, TrialKind.OPERATIONS::equals, "the Operations or Throughput suite");
             case TIME_TO_LEADER -> failovers(cell);
             case TIME_TO_FIRST_WRITE -> failovers(cell).or(this::idle);
-            case WRITE_FACTOR -> run.compose(cell) || run.backendDescription().existingCluster()
-                    ? Optional.of("Longhaul does not know the minimum write latency of this system")
-                    : needs(cell, TrialKind.WRITES::equals, "the WriteLatency suite")
-                            .filter(any -> cells().noneMatch(other -> other.world().equals(cell.world())
-                                    && other.system().equals(cell.system()) && plans(other, TrialKind.WRITES)));
+            case WRITE_FACTOR ->
+                run.has(cell, SystemTrait.HIDDEN_ELECTIONS) || run.backendDescription().existingCluster()
+                        ? Optional.of("Longhaul does not know the minimum write latency of this system")
+                        : needs(cell, TrialKind.WRITES::equals, "the WriteLatency suite")
+                                .filter(any -> cells().noneMatch(other -> other.world().equals(cell.world())
+                                        && other.system().equals(cell.system()) && plans(other, TrialKind.WRITES)));
             default -> Optional.empty();
         };
     }
@@ -88,7 +90,7 @@ public final class Applicability {
 
     private Optional<String> failovers(Cell cell) {
         return needs(cell, kind -> kind == TrialKind.KILL || kind == TrialKind.CUT_OFF
-                || kind == TrialKind.REGION_LOSS && run.compose(cell),
+                || kind == TrialKind.REGION_LOSS && run.has(cell, SystemTrait.SERVICE_FAULTS),
                 "the kills or partitions of the TimeToLeader suite");
     }
 

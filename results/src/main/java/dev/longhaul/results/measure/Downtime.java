@@ -3,6 +3,7 @@ package dev.longhaul.results.measure;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -81,7 +82,9 @@ public final class Downtime {
         boolean heldToLimit = log.probed() && heal - fault.inEffect() >= trial.cap();
         boolean resumed = !heldToLimit && log.requests().stream()
                 .anyMatch(one -> one.t() >= fault.inEffect() && one.end() <= heal && one.writes() && succeeded(one));
-        long end = resumed && !run.compose(trial.cell()) ? Math.max(heal, end(trial, log)) : heal;
+        long end = resumed && !run.has(trial.cell(), SystemTrait.SERVICE_FAULTS)
+                ? Math.max(heal, end(trial, log))
+                : heal;
         return between(fault.inEffect(), end, log, !run.leaderless(trial.cell()));
     }
 

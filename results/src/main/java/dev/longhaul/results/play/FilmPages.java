@@ -3,6 +3,7 @@ package dev.longhaul.results.play;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.FileFailure;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ public final class FilmPages {
         if (scene.trial.outcome() == TrialRecord.Outcome.FAILED_TO_START) {
             return "The cluster fails to start" + where;
         }
-        String who = scene.compose
+        String who = scene.traits.contains(SystemTrait.SERVICE_FAULTS)
                 ? scene.fault().map(FaultRecord::nodes).filter(nodes -> nodes.size() == 1)
                         .map(nodes -> "Service " + scene.names.all(nodes)).orElse("A region")
                 : scene.leaderless ? "A node" : "The leader";

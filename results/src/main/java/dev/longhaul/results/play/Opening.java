@@ -1,5 +1,6 @@
 package dev.longhaul.results.play;
 
+import dev.longhaul.results.record.SystemTrait;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -9,7 +10,7 @@ final class Opening {
     }
 
     static String text(Scene scene, long t) {
-        if (scene.compose) {
+        if (scene.traits.contains(SystemTrait.HIDDEN_ELECTIONS)) {
             return scene.leaders(t).stream().findFirst().map(node -> scene.names.node(node) + " claims leadership. ")
                     .orElse("") + "The clients’ requests show whether the project is available.";
         }

@@ -12,11 +12,13 @@ import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.RunLine;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** What a run recorded of one trial, and from when to when it is worth watching. */
@@ -32,7 +34,7 @@ final class Scene {
     /** Whether Longhaul's own nodes stood there, whose protocol is known to the letter. */
     final boolean own;
     final boolean leaderless;
-    final boolean compose;
+    final Set<SystemTrait> traits;
     final boolean simulated;
     final FollowerTimer timer;
     final Names names;
@@ -59,7 +61,7 @@ final class Scene {
         simulated = run.header().backendDescription().simulated();
         timer = FollowerTimer.of(run.header(), trial.cell());
         names = new Names(world.nodes(), run.header().services(trial.cell()));
-        compose = run.header().compose(trial.cell());
+        traits = SystemTrait.of(run.header().services(trial.cell()));
         Predicate<RunLine> cluster = line -> line.cluster().equals(trial.cluster());
         List<RunEvent> events = run.events().stream().filter(cluster).toList();
         nodes = new Standings(world.nodes().size(), world.nonVoters(), events,

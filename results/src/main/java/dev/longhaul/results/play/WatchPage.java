@@ -3,6 +3,7 @@ package dev.longhaul.results.play;
 import dev.longhaul.results.chart.Svg;
 import dev.longhaul.results.chart.Theme;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +36,8 @@ final class WatchPage {
         MapLayout layout = film.layout();
         TrialRecord trial = film.scene().trial;
         return new WatchPage(film, new Drawing(film, layout), FilmJson.of(film, layout)).page(
-                (film.scene().compose ? trial.cell().world() : cell(trial.cell())) + ", trial " + trial.trial()
+                (film.scene().traits.contains(SystemTrait.OWN_TIMEOUTS) ? trial.cell().world() : cell(trial.cell()))
+                        + ", trial " + trial.trial()
                         + (film.scene().simulated ? ", simulated" : ""),
                 title, lesson, Legend.of(film), notes(film));
     }
@@ -139,7 +141,7 @@ final class WatchPage {
     private static String notes(Film film) {
         Scene scene = film.scene();
         StringBuilder html = new StringBuilder("<p>");
-        html.append(text((scene.compose
+        html.append(text((scene.traits.contains(SystemTrait.HIDDEN_ELECTIONS)
                 ? "Times come from Longhaul’s own records. "
                 : "Times, roles and terms come from the nodes’ " + (scene.own ? "event records. " : "logs. "))
                 + (!film.followed()

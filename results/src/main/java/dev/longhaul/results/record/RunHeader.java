@@ -147,14 +147,20 @@ public record RunHeader(int format, String id, String startedAt, String command,
         return system(cell).map(SystemRecord::services).orElse(List.of());
     }
 
-    /** Returns whether the configuration is a Compose project. Its timeouts are then only a failover estimate. */
+    /** Returns whether the configuration's system has a trait. */
+    @API(status = API.Status.INTERNAL)
+    public boolean has(Cell cell, SystemTrait trait) {
+        return SystemTrait.of(services(cell)).contains(trait);
+    }
+
+    /** Returns whether the configuration is a Compose project. Longhaul's own code asks {@link #has} instead. */
     public boolean compose(Cell cell) {
         return !services(cell).isEmpty();
     }
 
     /** Returns the configuration's label for people. A Compose project has no timeouts to show. */
     public String label(Cell cell) {
-        return compose(cell) ? cell.world() + EarlierVariant.note(cell.system()) : cell.label();
+        return has(cell, SystemTrait.OWN_TIMEOUTS) ? cell.world() + EarlierVariant.note(cell.system()) : cell.label();
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.longhaul.chaos.engine.Images;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.network.Overheads;
 import dev.longhaul.chaos.runtime.ClusterSpec;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.runtime.RunContext;
 import dev.longhaul.chaos.runtime.RuntimeProvider;
 import dev.longhaul.links.embedded.Settings;
@@ -41,7 +42,8 @@ sealed class RunPlaceFacade implements RunPlace permits ProcessRunPlace, Contain
         Layout layout = new Layout(world, system);
         Settings proxy = Settings.defaults().withSeed(links.seed())
                 .withStallWatch(links.stallThreshold(), links.stalled()::stalled);
-        return ClusterPlace.of(provider.create(new ClusterSpec(cluster, layout, system, proxy)), layout, overheads);
+        return ClusterPlace.of(NodeRuntimes.create(provider, new ClusterSpec(cluster, layout, system, proxy)), layout,
+                overheads);
     }
 
     @Override

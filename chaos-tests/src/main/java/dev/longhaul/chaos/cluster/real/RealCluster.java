@@ -20,6 +20,7 @@ import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.runtime.ClusterSpec;
 import dev.longhaul.chaos.runtime.NodeRuntime;
+import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.workload.LoadSite.ClientSite;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
@@ -70,7 +71,7 @@ public final class RealCluster extends RealTimeCluster {
         this.options = options;
         Journal journal = journal();
         layout = new Layout(world, system);
-        runtime = backend.provider().create(new ClusterSpec(id, layout, system,
+        runtime = NodeRuntimes.create(backend.provider(), new ClusterSpec(id, layout, system,
                 Settings.defaults().withSeed(streams.named("links").seed()).withStallWatch(lateness(options),
                         (due, length) -> late(backend, id, journal, due, length, "links")),
                 options.fill().isPresent()));

@@ -133,6 +133,11 @@ final class WarmPool implements NodeRuntime {
     }
 
     @Override
+    public boolean managesData() {
+        return runtime.managesData();
+    }
+
+    @Override
     public void wipe(int node) {
         runtime.wipe(node);
     }

@@ -1,12 +1,15 @@
 package dev.longhaul.chaos.cluster.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.longhaul.chaos.cluster.Backend;
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Containers;
 import dev.longhaul.chaos.cluster.NodeRest;
 import dev.longhaul.chaos.cluster.Remains;
+import dev.longhaul.chaos.cluster.SystemUnderTest;
 import dev.longhaul.chaos.cluster.own.NodeClocks;
 import dev.longhaul.chaos.cluster.own.OwnSystem;
 import dev.longhaul.chaos.cluster.place.Janitor;
@@ -14,34 +17,45 @@ import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.cluster.place.Programs;
 import dev.longhaul.chaos.cluster.place.RunFolder;
+import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.engine.Engine;
 import dev.longhaul.chaos.engine.Host;
 import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.engine.LinkServer;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.runtime.ClusterSpec;
 import dev.longhaul.chaos.runtime.NodeRuntime;
 import dev.longhaul.chaos.runtime.NodeRuntimes;
 import dev.longhaul.chaos.runtime.RunContext;
 import dev.longhaul.chaos.runtime.RuntimeProvider;
+import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.links.embedded.Settings;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +70,10 @@ class NodeRuntimeContractIT {
     private final NodeRest rest = new NodeRest();
     private final String label = UUID.randomUUID().toString();
     private final AtomicInteger coldStarts = new AtomicInteger();
+    @TempDir
+    private Path project;
+    private String peerPort = "peer";
+    private String restPort = "rest";
     private Launch builtInNode;
     private NodeRuntime runtime;
 
@@ -73,12 +91,52 @@ class NodeRuntimeContractIT {
     @ParameterizedTest(name = "{0}, warm pool: {1}")
     @MethodSource("cases")
     void keepsTheContract(String name, boolean warm) throws Exception {
-        RuntimeProvider provider = find(name);
+        check(find(name, ImageNames.DEFAULTS), warm,
+                () -> new OwnSystem(builtInNode, rest, new NodeClocks(Programs.bootId(), rest)));
+    }
+
+    static Stream<Named<NodeRuntimes.Orchestrator>> orchestrators() {
+        return NodeRuntimes.ORCHESTRATORS.stream().map(one -> Named.of(one.name(), one));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("orchestrators")
+    void anOrchestratorKeepsTheContract(NodeRuntimes.Orchestrator orchestrator) throws Exception {
+        Map<String, Callable<SystemUnderTest>> systems = Map.of("compose", this::composeProject);
+        assertThat(systems).as("a system of built-in nodes for each orchestrator").containsKey(orchestrator.name());
+        check(find(orchestrator.host().name(), ImageNames.DEFAULTS.with(LinkServer.PACKETS)), false,
+                systems.get(orchestrator.name()));
+    }
+
+    private SystemUnderTest composeProject() throws IOException {
+        Containers.requireCompose();
+        peerPort = "7000";
+        restPort = ComposeStack.CLIENT_PORT;
+        Files.writeString(project.resolve("compose.yaml"), """
+                name: contract
+                services:
+                  a: &node
+                    image: %s
+                    command: 0 --peers 0=127.0.0.1:7000 --listen 0.0.0.0:7000 --rest 0.0.0.0:8080 --data-dir /data
+                  b: *node
+                """.formatted(builtInNode.image()));
+        return DescribedSystem.load(Files.writeString(project.resolve("longhaul.yaml"), """
+                compose: compose.yaml
+                regions: {us-east-1: [a, b]}
+                clients: {connect: ["a:8080", "b:8080"]}
+                setup: [{at: ["a:7000", "b:7000"], ask: "GET /"}]
+                write: {ask: "PUT /kv/${key}", body: "${value}"}
+                read: {ask: "GET /kv/${key}"}
+                """).toString());
+    }
+
+    private void check(RuntimeProvider provider, boolean warm, Callable<SystemUnderTest> system) throws Exception {
         RunFolder folder = RunFolder.create();
         try (Janitor janitor = Janitor.start(label, folder.path(), provider.cleanupCommand(label))) {
             provider.open(new RunContext(label, folder, janitor, rest));
             try (provider; SpareStarter starter = new SpareStarter(new StartGate(System::nanoTime))) {
-                runCluster(provider, Optional.of(starter).filter(present -> warm));
+                builtInNode = provider.builtInNode();
+                runCluster(provider, system.call(), Optional.of(starter).filter(present -> warm));
             }
             // Checked before the janitor runs, which would hide a leak.
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(processesOfTheRun()).isEmpty());
@@ -89,20 +147,23 @@ class NodeRuntimeContractIT {
     }
 
     /** Only these two reasons skip a runtime. Any other runtime that is unavailable fails the test. */
-    private static RuntimeProvider find(String name) {
+    private static RuntimeProvider find(String name, ImageNames images) {
         Assumptions.assumeTrue(!name.equals("processes") || Host.isLinux(), "local processes need Linux");
         if (name.equals("containers")) {
             Containers.setup();
         }
-        return NodeRuntimes.choose(name, new NodeRuntimes.Options(ImageNames.DEFAULTS)).provider();
+        return NodeRuntimes.choose(name, new NodeRuntimes.Options(images)).provider();
     }
 
-    private void runCluster(RuntimeProvider provider, Optional<SpareStarter> starter) throws Exception {
+    private void runCluster(RuntimeProvider provider, SystemUnderTest system, Optional<SpareStarter> starter)
+            throws Exception {
         starter.ifPresent(present -> provider.expectKills());
-        builtInNode = provider.builtInNode();
-        OwnSystem system = new OwnSystem(builtInNode, rest, new NodeClocks(Programs.bootId(), rest));
-        NodeRuntime plain = provider.create(
-                new ClusterSpec("c1", new Layout(World.load("single-zone"), system), system, Settings.defaults()));
+        World world = World.load("single-zone");
+        if (system instanceof DescribedSystem described) {
+            world = described.descriptor().packaging().place(system.name(), world);
+        }
+        NodeRuntime plain = NodeRuntimes.create(provider,
+                new ClusterSpec("c1", new Layout(world, system), system, Settings.defaults()));
         Optional<WarmPool> pool = starter.map(present -> new WarmPool(countingStarts(plain), "c1", () -> starter));
         runtime = pool.isPresent() ? pool.get() : plain;
         List<NodeProcess> leftRunning;
@@ -123,14 +184,23 @@ class NodeRuntimeContractIT {
             assertThat(request(0, "GET")).as("the key after a restart").isEqualTo(200);
 
             kill(node);
-            runtime.wipe(0);
-            leftRunning = List.of(bystander, restart(pool, plain));
-            assertThat(request(0, "GET")).as("the key after a wipe").isEqualTo(404);
-            assertThat(shell(1, "ls " + runtime.dataDirectory(1)).printed()).as("another node's data").isNotBlank();
+            leftRunning = List.of(bystander, checkWipe(pool, plain));
         } finally {
             runtime.close();
         }
         await().atMost(PATIENCE).until(() -> leftRunning.stream().noneMatch(NodeProcess::alive));
+    }
+
+    private NodeProcess checkWipe(Optional<WarmPool> pool, NodeRuntime plain) throws InterruptedException {
+        if (runtime.managesData()) {
+            runtime.wipe(0);
+            assertThat(shell(1, "ls " + runtime.dataDirectory(1)).printed()).as("another node's data").isNotBlank();
+        } else {
+            assertThatThrownBy(() -> runtime.wipe(0)).isInstanceOf(ClusterFailure.class);
+        }
+        NodeProcess node = restart(pool, plain);
+        assertThat(request(0, "GET")).as("the key after a wipe").isEqualTo(runtime.managesData() ? 404 : 200);
+        return node;
     }
 
     private NodeRuntime countingStarts(NodeRuntime plain) {
@@ -143,10 +213,15 @@ class NodeRuntimeContractIT {
 
     /** Starts the node as a cluster of one, so that it accepts writes without its peers. */
     private NodeProcess start(int node) {
-        NodeRuntime.Address peer = runtime.address(node, "peer");
+        NodeRuntime.Address peer = runtime.address(node, peerPort);
         NodeProcess process = runtime.start(node, builtInNode.with(List.of("0", "--peers", "0=" + peer.advertised(),
-                "--listen", peer.bind(), "--rest", runtime.address(node, "rest").bind(), "--data-dir",
+                "--listen", peer.bind(), "--rest", runtime.address(node, restPort).bind(), "--data-dir",
                 runtime.dataDirectory(node))));
+        // As in a cluster, a thread follows the output. An orchestrator's process finds its container that way.
+        new Thread(new FutureTask<>(() -> {
+            process.lines(line -> {});
+            return null;
+        })).start();
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> responds(api(node)));
         assertThat(process.alive()).isTrue();
         return process;
@@ -166,9 +241,9 @@ class NodeRuntimeContractIT {
     }
 
     private void checkAddresses() throws InterruptedException {
-        assertThat(List.of(runtime.address(0, "peer"), runtime.address(0, "rest"), runtime.address(1, "rest")))
+        assertThat(List.of(runtime.address(0, peerPort), runtime.address(0, restPort), runtime.address(1, restPort)))
                 .extracting(NodeRuntime.Address::advertised).doesNotHaveDuplicates();
-        URI link = URI.create("tcp://" + runtime.network().connect(LinkId.client(0, 0), "rest"));
+        URI link = URI.create("tcp://" + runtime.network().connect(LinkId.client(0, 0), restPort));
         await().atMost(PATIENCE).until(() -> responds(new InetSocketAddress(link.getHost(), link.getPort())));
         if (runtime.ip(0).isPresent()) {
             assertThat(shell(0, "hostname -I").printed().split("\\s")).contains(runtime.ip(0).get());
@@ -179,7 +254,9 @@ class NodeRuntimeContractIT {
         Ran failed = shell(0, "echo out; echo err >&2; exit 3");
         assertThat(failed.status()).hasValue(3);
         assertThat(failed.printed()).contains("out", "err");
-        assertThat(shell(0, "test -d " + runtime.dataDirectory(0)).good()).as("sees the node's data").isTrue();
+        if (runtime.managesData()) {
+            assertThat(shell(0, "test -d " + runtime.dataDirectory(0)).good()).as("sees the node's data").isTrue();
+        }
         assertThat(shell(0, "yes | head -c 1000000").printed().length()).isBetween(1_000, 100_000);
         assertThat(runtime.exec(0, List.of("no-such-program"), PATIENCE).good()).isFalse();
         assertThat(runtime.exec(0, List.of("sleep", "1000"), BRIEFLY).status()).as("after the timeout").isEmpty();
@@ -209,7 +286,7 @@ class NodeRuntimeContractIT {
     }
 
     private InetSocketAddress api(int node) {
-        return runtime.address(node, "rest").direct().orElseThrow();
+        return runtime.address(node, restPort).direct().orElseThrow();
     }
 
     private boolean responds(InetSocketAddress address) {

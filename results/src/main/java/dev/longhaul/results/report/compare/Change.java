@@ -13,6 +13,7 @@ import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
@@ -45,7 +46,7 @@ record Change(Cell cell, String key, String scope, String name, String unit, Sid
             // The faults of a Compose project hit every service, so a median of all its trials describes none.
             List<Change> finer = cell.differences().stream().filter(
                     one -> one.figure() != Difference.Figure.TIME_TO_FIRST_WRITE
-                            || !first.header().compose(cell.cell()))
+                            || !first.header().has(cell.cell(), SystemTrait.SERVICE_FAULTS))
                     .map(one -> of(cell.cell(), one, first, second)).toList();
             List<Change> own = new ArrayList<>();
             Figures.all().stream().filter(figure -> finer.stream().noneMatch(one -> one.key.equals(figure.key())))

@@ -12,6 +12,7 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Document;
 import dev.longhaul.results.report.page.Facts;
@@ -123,7 +124,7 @@ public final class ProtocolsPage {
     }
 
     private String leader(Cell cell, Keys keys) {
-        return first.leaderless(cell) && !first.compose(cell)
+        return first.leaderless(cell) && !first.has(cell, SystemTrait.HIDDEN_ELECTIONS)
                 ? Words.NO_LEADER
                 : "leader in " + runs.steady(cell, keys).leader().orElse("an unknown region");
     }

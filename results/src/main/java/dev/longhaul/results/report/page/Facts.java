@@ -15,6 +15,7 @@ import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.EarlierVariant;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -128,7 +129,7 @@ public final class Facts {
 
     /** Returns the name of a configuration with its topology. A Compose project has no timeouts to show. */
     public String label(Cell cell) {
-        return header().compose(cell) ? header().label(cell) : Words.cell(cell);
+        return header().has(cell, SystemTrait.OWN_TIMEOUTS) ? header().label(cell) : Words.cell(cell);
     }
 
     /** Returns whether the run tested any system other than the built-in Raft node. */

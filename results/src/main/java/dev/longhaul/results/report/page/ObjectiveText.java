@@ -12,6 +12,7 @@ import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemTrait;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -70,7 +71,8 @@ public final class ObjectiveText {
         if (result.outcome() == Outcome.NOT_MEASURED || result.outcome() == Outcome.NOT_APPLICABLE) {
             return result.obstacle().isEmpty() ? "no valid trial measured it" : result.obstacle();
         }
-        if (result.outcome() == Outcome.UNDECIDED && run.compose(cell) && !result.obstacle().isEmpty()) {
+        if (result.outcome() == Outcome.UNDECIDED && run.has(cell, SystemTrait.HIDDEN_ELECTIONS)
+                && !result.obstacle().isEmpty()) {
             return result.obstacle();
         }
         if (result.finding().isPresent()) {

@@ -8,6 +8,7 @@ import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class Words {
 
     /** Returns the name of a trial kind in one configuration. A Compose project's partitions also hit regions. */
     public static String kind(TrialKind kind, RunHeader run, Cell cell) {
-        return run.compose(cell)
+        return run.has(cell, SystemTrait.SERVICE_FAULTS)
                 ? kind(kind).replace("leader partition", "partition").replace("leader ", "service ")
                 : kind(kind, run.leaderless(cell));
     }
@@ -54,7 +55,7 @@ public final class Words {
     /** Returns the name of a trial kind that fits every configuration of a run, or else the usual name. */
     public static String kind(TrialKind kind, RunHeader run) {
         List<Cell> cells = run.cells().stream().map(RunHeader.PlannedCell::cell).toList();
-        return !cells.isEmpty() && cells.stream().allMatch(run::compose)
+        return !cells.isEmpty() && cells.stream().allMatch(cell -> run.has(cell, SystemTrait.SERVICE_FAULTS))
                 ? kind(kind, run, cells.get(0))
                 : kind(kind, !cells.isEmpty() && cells.stream().allMatch(run::leaderless));
     }

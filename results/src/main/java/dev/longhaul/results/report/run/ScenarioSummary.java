@@ -8,6 +8,7 @@ import dev.longhaul.results.measure.Interval;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Schedules;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Grid;
@@ -140,7 +141,7 @@ final class ScenarioSummary {
                 "Did not recover", "Elections per hour", "Time without a leader");
         for (Schedules all : facts.schedules()) {
             String none = facts.header().leaderless(all.cell())
-                    ? facts.header().compose(all.cell()) ? "–" : Words.NO_LEADER
+                    ? facts.header().has(all.cell(), SystemTrait.HIDDEN_ELECTIONS) ? "–" : Words.NO_LEADER
                     : all.elections().nanos() == 0 ? "–" : "";
             Interval unsafe = all.unsafe().interval();
             table.row(facts.label(all.cell()), count(all.unsafe().n()),

@@ -6,6 +6,7 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.RoundTrips;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.report.page.ChoiceNames;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FaultText;
@@ -76,7 +77,8 @@ record Configurations(Facts facts, boolean projects) {
 
     /** Returns "us-eu-ap, 800-1200 ms" or "us-eu-ap, etcd", without the topology if the run has only one. */
     String name(Cell cell) {
-        if (facts.worlds().size() > 1 && cell.world().endsWith("/" + cell.system()) && facts.header().compose(cell)) {
+        if (facts.worlds().size() > 1 && cell.world().endsWith("/" + cell.system())
+                && facts.header().has(cell, SystemTrait.OWN_TIMEOUTS)) {
             return facts.label(cell);
         }
         return (facts.worlds().size() > 1 ? cell.world() + ", " : "") + setting(cell);

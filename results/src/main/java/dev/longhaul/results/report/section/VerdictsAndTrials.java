@@ -12,6 +12,7 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.ObjectiveText;
@@ -140,9 +141,10 @@ record VerdictsAndTrials(Configurations run) {
     private void row(Table table, TrialRecord trial, String figures, String reason) {
         table.row(trial.trial(), run.name(trial.cell()),
                 Words.kind(trial.kind(), run.facts().header(), trial.cell()),
-                trial.outcome() == TrialRecord.Outcome.CENSORED && run.facts().header().compose(trial.cell())
-                        ? "no write within the time limit"
-                        : Words.outcome(trial.outcome()),
+                trial.outcome() == TrialRecord.Outcome.CENSORED
+                        && run.facts().header().has(trial.cell(), SystemTrait.SERVICE_FAULTS)
+                                ? "no write within the time limit"
+                                : Words.outcome(trial.outcome()),
                 figures, reason);
     }
 
