@@ -120,9 +120,13 @@ final class Maintenance {
                 .findFirst().map(name -> system.name() + " has no procedure '" + name + "' under 'procedures'");
     }
 
-    /** Refuses operator steps that no system of the run can take. */
-    static void check(List<SystemChoice> systems, List<ScheduleChoice> schedules) {
+    /** Refuses operator steps that no system of the run can take, and gives the others a light workload. */
+    static void check(SettingValues values, List<SystemChoice> systems, List<ScheduleChoice> schedules) {
         for (ScheduleChoice choice : schedules) {
+            if (choice instanceof ScheduleChoice.Given given && !given.schedule().procedure().isEmpty()) {
+                // Starting containers loads the host, and a backlog of requests would then look like an outage.
+                values.defaultTo(Settings.CLIENT_RATE, "5");
+            }
             if (systems.stream().allMatch(system -> refusal(system, choice).isPresent())) {
                 throw new BadChoice(Settings.SYSTEMS.name(), systems.get(0).name(),
                         refusal(systems.get(0), choice).orElseThrow() + ". See docs/reference/procedures.md.");

@@ -289,7 +289,7 @@ final class RunConfigReader {
         values.defaultTo(Settings.SEED, Long.toString(defaultSeed));
         values.validate();
         systems = ApplicationChoices.apply(values, Maintenance.apply(values, systems));
-        Maintenance.check(systems, schedules);
+        Maintenance.check(values, systems, schedules);
         Map<String, Long> objectives = new TreeMap<>();
         for (Setting<Long> objective : Settings.OBJECTIVES) {
             values.find(objective).ifPresent(
