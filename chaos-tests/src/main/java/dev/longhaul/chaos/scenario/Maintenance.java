@@ -69,7 +69,7 @@ final class Maintenance {
                 values.set(Settings.SUITES, values.text(Settings.SUITES) + "," + Suite.MAINTENANCE.text());
             }
         }
-        if (values.has(Settings.SUITES) && isChosen(values)) {
+        if (values.has(TO) || values.has(Settings.SUITES) && isChosen(values)) {
             if (values.has(Settings.INSTALLATION)) {
                 throw values.error(Settings.SUITES,
                         "procedures never run on an existing cluster. Remove the Maintenance suite.");
