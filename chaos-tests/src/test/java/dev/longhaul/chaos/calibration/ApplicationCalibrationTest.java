@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.longhaul.chaos.Schemas;
 import dev.longhaul.chaos.experiment.Summary;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Plan;
@@ -76,6 +77,7 @@ class ApplicationCalibrationTest {
             result.faults(cluster, "t1").forEach(writer::accept);
             writer.accept(result.record(cluster, "t1", plan.cell(), kind, List.of(), 1, trials.cap(kind)));
         }
+        Schemas.check("measurements", directory.resolve("measurements.ndjson"));
         analysis = Analysis.of(RunReader.read(directory));
         return ApplicationFigures.of(analysis.run(), plan.cell());
     }
@@ -116,6 +118,7 @@ class ApplicationCalibrationTest {
         hostLoad = busy;
         run(HEALTHY, kind, "objective." + objective);
         Path report = Report.write(analysis, analysis.run().directory());
+        Schemas.check("metrics", report.resolveSibling("metrics.json"));
         assertThat(analysis.exitCode()).isEqualTo(exitCode);
         assertThat(Summary.of(analysis)).contains("s: " + outcome);
         assertThat(report).content().contains("<small>" + outcome + "</small>");

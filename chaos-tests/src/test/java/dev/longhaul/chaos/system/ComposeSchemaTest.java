@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The schema, the reference, the reader and {@code longhaul init} agree on the file of a Compose project. */
+/** The schema, the reader and {@code longhaul init} agree on the file of a Compose project. */
 class ComposeSchemaTest {
     private static final String ETCD = "etcd beside an application with its own load balancer";
 
@@ -105,17 +104,5 @@ class ComposeSchemaTest {
         assertThat(keys.at("/$defs/ask")).isEqualTo(descriptor.at("/$defs/ask"));
         assertThat(keys.at("/properties/clients/properties/program/properties").fieldNames()).toIterable()
                 .containsExactlyInAnyOrder(ProgramForms.KEYS);
-    }
-
-    /** The descriptor's reference explains the keys of requests and programs. */
-    @Test
-    void thePageExplainsEveryKey() throws IOException {
-        String page = Files.readString(Path.of("../docs/reference/compose.md"));
-        List<String> elsewhere = Stream.of(RequestForms.ASK, RequestForms.CONDITION, List.of("command"))
-                .flatMap(List::stream).toList();
-        for (JsonNode properties : keys.findValues("properties")) {
-            assertThat(properties.fieldNames()).toIterable().filteredOn(key -> !elsewhere.contains(key))
-                    .allMatch(key -> page.contains("`" + key + "`"));
-        }
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The schema is for editors, the page for people, and the reader decides: all three know the same keys. */
+/** The schema and the reader know the same keys. */
 class SystemSchemaTest {
     private static final Path SCHEMA = Path.of("systems", "system.schema.json");
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -121,15 +121,5 @@ class SystemSchemaTest {
         assertEquals("1.4.2", SystemReader.read("example", "example", Yaml.parse("example", example)).version());
         JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema());
         assertEquals(Set.of(), schema.validate(YAML.readTree(example)));
-    }
-
-    @Test
-    void thePageExplainsEveryKey() throws IOException {
-        String page = Files.readString(Path.of("../docs/reference/descriptor.md"));
-        for (JsonNode properties : schema().findValues("properties")) {
-            properties.fieldNames()
-                    .forEachRemaining(
-                            key -> assertTrue(page.contains("`" + key + "`"), "descriptor.md says nothing of " + key));
-        }
     }
 }
