@@ -35,6 +35,8 @@ public final class Downtime {
         FOLLOWED
     }
 
+    private static final int NEIGHBORS = 10;
+
     private final Span window;
     private final Overrun overrun;
     private final ServiceLog log;
@@ -193,12 +195,21 @@ public final class Downtime {
         Map<Span, Wait> waits = new LinkedHashMap<>();
         merged.stream().filter(span -> span.to() < window.to() || span.length() >= Wait.IN_FLIGHT)
                 .forEach(span -> between(span.from(), span.to(), log, true).of(probes)
-                        .ifPresent(wait -> waits.put(span, wait)));
+                        .filter(wait -> standsOut(probes, span, wait)).ifPresent(wait -> waits.put(span, wait)));
         partial(probes).forEach(outage -> waits.replaceAll((span, wait) -> span.contains(outage.from())
                 ? new Wait(Math.max(wait.least(), outage.to() - outage.from()),
                         Math.max(wait.most(), outage.to() - outage.from()), outage.over())
                 : wait));
         return waits;
+    }
+
+    /** Normal latency changes when the leader moves, so a mere delay must exceed the waits before and after it. */
+    private boolean standsOut(List<Operation> probes, Span span, Wait wait) {
+        int first = InOrder.before(probes, Operation::t, span.from());
+        int next = InOrder.before(probes, Operation::t, span.to());
+        return probes.subList(first, next).stream().anyMatch(Operation::failed) || !partial(probes.subList(first, next)).isEmpty()
+                || wait.least() > Math.max(normalWait(probes.subList(Math.max(0, first - NEIGHBORS), first)),
+                        normalWait(probes.subList(next, Math.min(probes.size(), next + NEIGHBORS))));
     }
 
     /** Returns the share of failed probes if one region's downtime is a partial outage. */

@@ -16,6 +16,7 @@ import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.procedure.Remedy;
 import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,9 +41,13 @@ class ProcedureRunTest {
     }
 
     private ProcedureRun measure(LongPredicate down) {
+        return measure(down, at -> 50);
+    }
+
+    private ProcedureRun measure(LongPredicate down, LongUnaryOperator latency) {
         List<Operation> probes = LongStream.range(1, 300).map(index -> 200 * index)
                 .mapToObj(at -> new Probe(at * MS, "c9", "p1", "us", Probe.Kind.WRITE, "k" + at, false,
-                        down.test(at) ? Probe.Result.FAILED : Probe.Result.OK, (at + 50) * MS, 0).request())
+                        down.test(at) ? Probe.Result.FAILED : Probe.Result.OK, (at + latency.applyAsLong(at)) * MS, 0).request())
                 .toList();
         return new ProcedureRun(trial, ProcedureRun.steps(run.withSteps(steps), trial,
                 new ServiceLog(probes, 200 * MS, Lateness.of(run), List.of())));
@@ -68,6 +73,14 @@ class ProcedureRunTest {
         ProcedureRun found = measure(at -> at >= 29_800 && at < 40_000);
         assertEquals(0, found.downtime(true).longest());
         assertEquals(10_250 * MS, found.downtime(false).longest());
+    }
+
+    @Test
+    void aFartherLeaderIsNoOutageButAStallIs() {
+        // Every other probe opens a connection. The leader moves next to the client at 30 s.
+        LongUnaryOperator usual = at -> (at < 30_000 ? 70 : 1) * (at % 400 == 0 ? 6 : 1);
+        assertEquals(0, measure(at -> false, usual).downtime(true).longest());
+        assertEquals(1000 * MS, measure(at -> false, at -> at >= 9000 && at < 10_000 ? 10_000 - at : usual.applyAsLong(at)).downtime(true).longest(), 200 * MS);
     }
 
     @Test

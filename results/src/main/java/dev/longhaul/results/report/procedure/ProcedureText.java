@@ -1,6 +1,7 @@
 package dev.longhaul.results.report.procedure;
 
 import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.ProcedureRun;
@@ -198,7 +199,11 @@ public record ProcedureText(Facts facts) {
         Optional.of(summary()).filter(rows -> !rows.isEmpty()).map(ProcedureText::grid).ifPresent(section::grid);
         section.note(legend());
         notes().forEach(section::text);
-        timelines().stream().filter(any -> withSteps).map(ProcedureText::grid).forEach(section::grid);
+        timelines().stream().filter(any -> withSteps).forEach(rows -> {
+            Table table = new Table(rows.get(0), new ArrayList<>());
+            rows.stream().skip(1).forEach(row -> table.row(row.toArray()));
+            section.table(rows.get(0).get(0), table);
+        });
     }
 
     private static Grid grid(List<List<String>> rows) {
