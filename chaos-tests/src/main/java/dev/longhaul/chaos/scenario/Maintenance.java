@@ -91,7 +91,7 @@ final class Maintenance {
     /** Returns the systems with the image of {@link #FROM}. */
     static List<SystemChoice> apply(SettingValues values, List<SystemChoice> systems) {
         long images = systems.stream().filter(system -> !system.isOwnNode())
-                .map(system -> system.described().orElseThrow().images().get(0)).distinct().count();
+                .flatMap(system -> system.described().orElseThrow().images().stream().limit(1)).distinct().count();
         if (images != 1 && (values.has(FROM) || values.has(TO))) {
             throw values.error(values.has(TO) ? TO : FROM,
                     "an image belongs to one product. Select it with -Dsystems.");
