@@ -2,6 +2,7 @@ package dev.longhaul.chaos.engine;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.HostConfig;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -59,9 +61,18 @@ final class ClientContainer extends Process {
      * @throws EngineException if the program does not start; its container is removed
      */
     static Process start(Owner owner, String network, String image, ClientLaunch launch) {
-        return EngineException.translating("starting the client program from image " + image, () -> {
+        return start(owner, "the client program", image, launch,
+                create -> create.getHostConfig().withNetworkMode("container:" + network));
+    }
+
+    /** Starts any program. The caller places its container in namespaces, and may add capabilities. */
+    static Process start(Owner owner, String what, String image, ClientLaunch launch,
+            Consumer<CreateContainerCmd> place) {
+        return EngineException.translating("starting " + what + " from image " + image, () -> {
             byte[] files = archive(launch.files());
-            ClientContainer container = new ClientContainer(owner.client(), create(owner, network, image, launch));
+            CreateContainerCmd create = create(owner, image, launch);
+            place.accept(create);
+            ClientContainer container = new ClientContainer(owner.client(), create.exec().getId());
             try {
                 container.run(files);
                 return container;
@@ -73,17 +84,16 @@ final class ClientContainer extends Process {
         });
     }
 
-    private static String create(Owner owner, String network, String image, ClientLaunch launch) {
+    private static CreateContainerCmd create(Owner owner, String image, ClientLaunch launch) {
         List<String> command = launch.command();
         return owner.client().createContainerCmd(image).withLabels(owner.labels())
                 .withEntrypoint(command.get(0)).withCmd(command.subList(1, command.size()))
                 .withEnv(launch.environment().entrySet().stream().map(set -> set.getKey() + "=" + set.getValue())
                         .toList())
                 .withWorkingDir(ClientLaunch.FOLDER).withStdinOpen(true).withStdInOnce(true).withAttachStdin(true)
-                .withHostConfig(HostConfig.newHostConfig().withNetworkMode("container:" + network)
+                .withHostConfig(HostConfig.newHostConfig()
                         .withCapDrop(Capability.ALL).withSecurityOpts(List.of("no-new-privileges"))
-                        .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE)))
-                .exec().getId();
+                        .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE)));
     }
 
     /** Attaches before the start, so that no output is lost. */

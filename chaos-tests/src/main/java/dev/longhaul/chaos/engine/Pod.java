@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -141,6 +142,13 @@ public final class Pod {
     /** The helper that can signal the node; empty if the node's container has its own PID namespace. */
     public Optional<PodHelper> helper() {
         return helper.filter(present -> container != null && container.sharesPids());
+    }
+
+    /** Starts a disk injector beside the running node, from the image of the idle container. */
+    public DiskInjector diskInjector(BiConsumer<String, String> hits) {
+        NodeContainer running = latest().orElseThrow(() -> new EngineException("the node is not running"));
+        return new DiskInjector(owner, holder.getContainerInfo().getConfig().getImage(), running.id(),
+                helper().isPresent(), hits);
     }
 
     /** Returns the IPv4 addresses to which a TCP connection is retransmitting. Only pods with packet links can tell. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -166,6 +167,11 @@ public final class ServicePods implements PacketEnds, AutoCloseable {
         }
         return EngineException.translating("inspecting image " + serviceImage, () -> !NodeDefinition
                 .needsPid1(owner.client(), new Launch(serviceImage, entryPoint, command, Map.of(), Map.of())));
+    }
+
+    /** Starts a disk injector beside a running service, which may share the PID namespace of its pod. */
+    public DiskInjector diskInjector(String service, boolean inPod, BiConsumer<String, String> hits) {
+        return new DiskInjector(owner, image, container(service), inPod, hits);
     }
 
     /** See {@link Pod#kernel()}. */

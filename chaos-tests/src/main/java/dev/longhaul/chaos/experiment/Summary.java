@@ -23,6 +23,7 @@ import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.run.Headline;
+import dev.longhaul.results.report.section.DiskSection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +52,8 @@ public final class Summary {
         }
         ProcedureText procedures = new ProcedureText(facts);
         if (procedures.isWholeRun()) {
-            return Stream.of(procedures(procedures), application(application), limits(facts), objectives(facts))
+            return Stream.of(procedures(procedures), disks(facts),
+                    application(application), limits(facts), objectives(facts))
                     .filter(part -> !part.isEmpty()).collect(Collectors.joining(NEWLINE));
         }
         FigureTables figures = new FigureTables(facts);
@@ -63,8 +65,8 @@ public final class Summary {
                 table(ScenarioTables.faults(analysis.run(), scenarios)), ServedTable.restarts(analysis.run()),
                 table(ServedTable.of(analysis.run())),
                 table(ScenarioTables.clientRegions(analysis.run(), scenarios)), procedures(procedures),
-                application(application), limits(facts),
-                objectives(facts))
+                disks(facts),
+                application(application), limits(facts), objectives(facts))
                 .filter(table -> !table.isEmpty())
                 .collect(Collectors.joining(NEWLINE));
     }
@@ -115,6 +117,11 @@ public final class Summary {
                 .collect(Collectors.joining(NEWLINE))
                 + Stream.concat(Stream.of(text.legend()), text.notes().stream()).filter(note -> !note.isEmpty())
                         .map(note -> TerminalText.paragraph(note) + NEWLINE).collect(Collectors.joining());
+    }
+
+    private static String disks(Facts facts) {
+        return new DiskSection(facts).answers().stream().map(line -> TerminalText.paragraph(ascii(line)) + NEWLINE)
+                .collect(Collectors.joining());
     }
 
     private static String limits(Facts facts) {

@@ -28,4 +28,12 @@ public sealed interface DiskTrouble {
             return FaultKind.DISK_FULL;
         }
     }
+
+    /** Writes and syncs fail with EIO. Only products support this. */
+    record IoError() implements DiskTrouble {
+        @Override
+        public FaultKind kind() {
+            return FaultKind.DISK_ERROR;
+        }
+    }
 }

@@ -61,7 +61,7 @@ public enum FaultKind {
     /** No sync of a disk comes back. */
     DISK_STALL("every fsync on the target's disk blocks until the fault is healed"),
     /** A disk takes nothing more. */
-    DISK_FULL("the target's disk is full, so its process exits at the next write"),
+    DISK_FULL("the target's disk is full, so every write fails (ENOSPC)"),
     /** A machine loses its power: what was not synced may be torn. */
     POWER_CUT("the target loses power: unsynced data may be lost in whole or in part, which can leave a torn record"),
     /** Links lose several packets in a row. */
@@ -72,7 +72,9 @@ public enum FaultKind {
     REORDER("a percentage of the packets on the target's links takes twice the link's delay, so later packets overtake"
             + " them"),
     /** Links drop large packets. */
-    MTU("the target's links drop packets above a size in bytes, with or without an ICMP error");
+    MTU("the target's links drop packets above a size in bytes, with or without an ICMP error"),
+    /** A disk fails. */
+    DISK_ERROR("every write and fsync on the target's disk fails (EIO); not for the built-in node");
 
     private final String told;
 
@@ -105,6 +107,11 @@ public enum FaultKind {
     /** Whether it acts on single IP packets, which proxies and the simulation never see. */
     public boolean needsPackets() {
         return this == BURST_LOSS || this == DUPLICATE || this == REORDER || this == MTU;
+    }
+
+    /** Whether only a product in containers can have it, and the built-in node cannot. */
+    public boolean needsProduct() {
+        return this == DISK_ERROR;
     }
 
     /** How many nodes a cluster must have for it. */

@@ -38,6 +38,8 @@ public final class Faults {
     private final Timeouts timeouts;
     private final Streams random;
     private final RandomGenerator phases;
+    /** The faults whose heal showed that no node had met them. */
+    private final List<String> ineffective = new ArrayList<>();
     private int played;
 
     Faults(Cluster cluster, TestTrials trials, TestCluster nodes, Loads loads, Streams random, Timeouts timeouts) {
@@ -228,6 +230,7 @@ public final class Faults {
      * Heals all faults, by probe, and waits until all nodes are up and one leads, and, if clients write, for an acknowledged write.
      *
      * @throws AssertionError if one of them does not come within max(10 s, 10 T_max)
+     * @throws IllegalStateException if a disk fault on a product changed none of its calls
      */
     public void heal() {
         loads.goOn();
@@ -235,6 +238,7 @@ public final class Faults {
             return;
         }
         boolean links = mend();
+        requireEffects();
         long deadline = cluster.now() + nodes.cap();
         boolean up = links && cluster.await(deadline, ClusterView::allUp);
         if (!up) {
@@ -269,6 +273,15 @@ public final class Faults {
         return sound;
     }
 
+    /** Fails the test if a heal has shown that a fault did not take effect. */
+    void requireEffects() {
+        if (!ineffective.isEmpty()) {
+            String why = String.join("; ", ineffective);
+            ineffective.clear();
+            throw new IllegalStateException(why);
+        }
+    }
+
     private void windowEnds() {
         OpenTrial open = trials.open();
         if (open.kind() != TrialKind.SCHEDULE && open.kind() != TrialKind.QUIET && !nodes.leads()) {
@@ -280,6 +293,10 @@ public final class Faults {
     private boolean one(Effect effect) {
         Effect after = cluster.heal(effect);
         trials.healed(effect, after);
+        if (!after.tookEffect()) {
+            ineffective.add(refusal(after));
+            trials.open().faultFailed(refusal(after));
+        }
         return after.healed() > 0;
     }
 

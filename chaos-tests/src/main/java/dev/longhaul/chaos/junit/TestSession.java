@@ -200,6 +200,7 @@ final class TestSession implements AutoCloseable {
             close(harness);
         }
         if (failure.isEmpty()) {
+            faults.requireEffects();
             return Optional.empty();
         }
         new FailedTest(test, Stream.of(List.of(failure.get().toString()), lastWords(), printed).flatMap(List::stream)

@@ -113,7 +113,9 @@ final class TestTrials {
         int index = faults.stream().map(OpenFault::effect).toList().indexOf(before);
         OpenFault tried = new OpenFault(faults.get(index).trial(), after);
         faults.set(index, tried);
-        if (after.healed() > 0) {
+        if (!after.tookEffect()) {
+            faults.remove(index);
+        } else if (after.healed() > 0) {
             faults.remove(index);
             recording.accept(TrialResult.fault(after, cluster, tried.trial()));
         }
@@ -142,7 +144,10 @@ final class TestTrials {
         Trials usual = new Trials(choice.timeouts(), cluster.world(), true);
         TrialKind kind = cluster.view().isLeaderless() ? TrialKind.SCHEDULE : trial.kind();
         return trial.result(cluster.now(), calibration).record(cluster, trial.name, choice.cell(), kind,
-                trial.ranProcedure ? List.of(Suite.SAFETY.text(), Suite.MAINTENANCE.text()) : Suite.fedBy(kind, List.of(), EnumSet.allOf(Suite.class)), choice.seed(), usual.cap(kind));
+                trial.ranProcedure
+                        ? List.of(Suite.SAFETY.text(), Suite.MAINTENANCE.text())
+                        : Suite.fedBy(kind, List.of(), EnumSet.allOf(Suite.class)),
+                choice.seed(), usual.cap(kind));
     }
 
     /** All so far, with the trial under way as if it ended now, and faults in effect as if their healing began now. */

@@ -124,15 +124,18 @@ final class Members {
 
     /** A later start must not hide a crash. After a fault, a schedule may expect one, but not on a new image. */
     void requireNoCrash(boolean afterFault) {
-        List<Integer> crashed = everyNode().filter(node -> control.crash(node).isPresent() && !crashedEarlier.contains(node)
-                && !isHit(node) && (!afterFault || control.change(node).image().isPresent())).toList();
+        List<Integer> crashed = everyNode()
+                .filter(node -> control.crash(node).isPresent() && !crashedEarlier.contains(node)
+                        && !isHit(node) && (!afterFault || control.change(node).image().isPresent()))
+                .toList();
         if (!crashed.isEmpty()) {
             throw blame(crashed, problem(crashed).orElseThrow());
         }
     }
 
     private boolean isHit(int node) {
-        return faults.get().stream().anyMatch(effect -> effect.nodes().contains(node) && effect.fault().kind().nature().hits() != FaultNature.Hits.PROCESS);
+        return faults.get().stream().anyMatch(effect -> effect.nodes().contains(node)
+                && effect.fault().kind().nature().hits() != FaultNature.Hits.PROCESS);
     }
 
     boolean anyCrashed(List<Integer> nodes) {

@@ -124,8 +124,8 @@ public final class ProcedurePlayer {
         for (Action action : steps.actions()) {
             timers.sleep(begun + action.at() - cluster.now());
             if (action.verb() != Action.Verb.WAIT) {
- members.requireNoCrash(log.isIncident());
- }
+                members.requireNoCrash(log.isIncident());
+            }
             switch (action.verb()) {
                 case FAULT -> inject(action, begun);
                 case HEAL -> log.run(Purpose.HEALING, action.describe(""), () -> {
@@ -217,7 +217,8 @@ public final class ProcedurePlayer {
     private void heal(Effect effect) {
         if (active.remove(effect)) {
             boolean ends = effect.fault().kind().nature().leader() == FaultNature.Leader.ENDS;
-            List<Integer> down = effect.nodes().stream().filter(node -> ends && !control.hasProcess(node) && !control.isStopped(node)).toList();
+            List<Integer> down = effect.nodes().stream()
+                    .filter(node -> ends && !control.hasProcess(node) && !control.isStopped(node)).toList();
             down.forEach(node -> control.stop(node, Duration.ZERO));
             faults.heal().accept(effect);
             down.forEach(this::resume);
@@ -319,7 +320,8 @@ public final class ProcedurePlayer {
                 String last = failure.get();
                 throw members.problem(List.of(node)).map(problem -> members.blame(List.of(node), problem + "; " + last))
                         .orElseGet(() -> action.isSet("health") && !last.matches("(?s).* status 40\\d\\b.*")
- ? members.blame(List.of(node), last) : StepFailure.mistake(last));
+                                ? members.blame(List.of(node), last)
+                                : StepFailure.mistake(last));
             }
             timers.sleep(RETRY);
         }

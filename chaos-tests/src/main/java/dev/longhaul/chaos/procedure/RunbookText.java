@@ -20,7 +20,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class RunbookText {
 
-    private static final List<String> IN_TITLE = List.of("do", "fault", "step", "target", "name", "until", "unplanned", "health");
+    private static final List<String> IN_TITLE = List.of("do", "fault", "step", "target", "name", "until", "unplanned",
+            "health");
 
     private RunbookText() {
     }

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.compose.Mounts;
 import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.compose.RunningProject.State;
 import dev.longhaul.chaos.engine.ClientLaunch;
+import dev.longhaul.chaos.engine.DiskInjector;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.chaos.engine.LinkServer;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -210,6 +212,18 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
     @Override
     public Optional<String> clientContainer(int region) {
         return Optional.of(pods.clientPod(region));
+    }
+
+    @Override
+    public DiskInjector diskInjector(int node, BiConsumer<String, String> hits) {
+        ComposeService service = stack.nodes().get(node).service();
+        if (service.definition().has("pid") || stack.services().stream()
+                .anyMatch(other -> other.text("pid").equals("service:" + service.service()))) {
+            throw new ClusterFailure(service.name() + " shares its PID namespace, so a disk fault would also hit other"
+                    + " processes. Remove 'pid' from the Compose file");
+        }
+        boolean inPod = definition.path("services").path(service.name()).has("pid");
+        return ClusterFailure.ofEngine(() -> pods.diskInjector(service.name(), inPod, hits));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.SystemUnderTest.Port;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.engine.ClientLaunch;
+import dev.longhaul.chaos.engine.DiskInjector;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.chaos.engine.NodeContainer;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import org.apiguardian.api.API;
 
 /** A cluster in the containers of a {@link PodSet}. Its proxy or packet router runs in the pods' gateway. */
@@ -146,6 +148,11 @@ public final class ContainerRuntime implements NodeRuntime {
     @Override
     public Optional<String> clientContainer(int region) {
         return shape.carriesPackets() ? Optional.of(pods.clientPod(region)) : Optional.empty();
+    }
+
+    @Override
+    public DiskInjector diskInjector(int node, BiConsumer<String, String> hits) {
+        return ClusterFailure.ofEngine(() -> pods.pod(node).diskInjector(hits));
     }
 
     @Override

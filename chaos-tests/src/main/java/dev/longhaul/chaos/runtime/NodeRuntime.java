@@ -5,6 +5,7 @@ import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.engine.ClientLaunch;
+import dev.longhaul.chaos.engine.DiskInjector;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.LaunchChange;
 import dev.longhaul.chaos.engine.Ran;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import org.apiguardian.api.API;
 
 /**
@@ -83,6 +85,11 @@ public interface NodeRuntime extends AutoCloseable {
     /** The Compose project that this runtime runs, if it runs one. */
     default Optional<RunningProject> project() {
         return Optional.empty();
+    }
+
+    /** Starts a {@link DiskInjector} for a running node. The caller must close it. */
+    default DiskInjector diskInjector(int node, BiConsumer<String, String> hits) {
+        throw new ClusterFailure("disk faults on a product need containers. Use -Dcluster=containers");
     }
 
     /** The last lines of a node's output, joined by {@code " | "}; empty if the node has never started. */

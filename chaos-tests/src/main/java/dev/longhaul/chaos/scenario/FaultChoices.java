@@ -79,7 +79,8 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
         if (right.equals(EACH)) {
             Set<FaultKind> each = ProxyChoice.eachFault(values, backend, systems);
             return ScheduleChoice.words().stream().map(ScheduleChoice.Named::new)
-                    .filter(named -> each.contains(named.kind()) && named.refusal(worlds, backend).isEmpty())
+                    .filter(named -> each.contains(named.kind()) && !named.kind().needsProduct()
+                            && named.refusal(worlds, backend).isEmpty())
                     .map(ScheduleChoice.class::cast);
         }
         ScheduleChoice named = new ScheduleChoice.Named(right);

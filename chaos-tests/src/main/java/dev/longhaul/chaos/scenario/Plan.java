@@ -131,6 +131,14 @@ public record Plan(List<WorldPlan> worlds) {
         Plan plan = new Plan(
                 config.worlds().stream().flatMap(world -> placed(config, world).stream()).toList());
         if (plan.cells().isEmpty()) {
+            SystemChoice first = config.systems().get(0);
+            List<LeftOut> refused = new ArrayList<>();
+            rounds(new Configuration(config, first.place(config.worlds().get(0)), first, true),
+                    first.nodeTimeouts(first.middle()), refused);
+            if (!refused.isEmpty()) {
+                throw new BadChoice(Settings.SYSTEMS.name(), first.name(),
+                        refused.get(0).why() + ". Choose another fault or system.");
+            }
             throw new BadChoice("suites", config.suites().stream().map(Suite::text).collect(Collectors.joining(",")),
                     "the selected faults and suites leave no trial to run. Select other"
                             + " faults, for example -Dfaults=each for the Safety suite.");
@@ -252,7 +260,7 @@ public record Plan(List<WorldPlan> worlds) {
         for (ScheduleChoice choice : choices) {
             SystemChoice system = configuration.system();
             Maintenance.refusal(system, choice)
-                    .or(() -> system.running().flatMap(any -> system.refusal(choice, all.first(choice))))
+                    .or(() -> system.refusal(choice, all.first(choice)))
                     .ifPresentOrElse(
                             why -> never.add(new LeftOut(ScheduleTrial.TYPE.kind(), all.count(), why, SkipCause.OTHER)),
                             () -> possible.add(choice));

@@ -63,9 +63,16 @@ public final class SchedulePlayer {
             }
             if (begins) {
                 Due next = due.remove();
+                long asked = cluster.now();
                 int number = hands.apply(next.fault(), begun + next.at());
+                // A product's disk injector takes a while to start, which must not shorten the fault.
+                long late = next.fault() instanceof Fault.Disk && cluster.control().isPresent()
+                        ? cluster.now() - asked
+                        : 0;
+                long postponed = open.isEmpty() ? late : 0;
+                begun += postponed;
                 if (next.lasts() != Schedule.TO_THE_END) {
-                    open.add(new Open(next.end(), number));
+                    open.add(new Open(next.end() + late - postponed, number));
                 }
             } else {
                 hands.heal(open.remove().number());

@@ -220,7 +220,7 @@ public final class Settings {
             .of(CLIENT, "client.rate", "N", ClientChoices::rate)
             .byDefault("20").defaultIn(DEPLOYMENTS, "1")
             .help("Requests per second from each client, 0.1 to 1000. With a Compose project, with operator "
- + "steps or in a decision run, the default is 5."));
+                    + "steps or in a decision run, the default is 5."));
     /** The value is empty if each region has its own keys. */
     public static final Setting<OptionalInt> CLIENT_KEYS = add(SEPARATE, Setting
             .of(CLIENT, "client.keys", "N", ClientChoices::keys).byDefault("4").defaultIn(DEPLOYMENTS, "100")

@@ -1,5 +1,6 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.schedule.Placement;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
@@ -13,6 +14,7 @@ import dev.longhaul.chaos.workload.Mix.Share;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.FollowerTimer;
 import dev.longhaul.results.record.Timeouts;
@@ -235,13 +237,18 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
      * @param schedule the first of them
      */
     Optional<String> refusal(ScheduleChoice choice, Schedule schedule) {
-        if (described.isPresent() && choice instanceof ScheduleChoice.Drawn) {
-            return Optional.of("random schedules include clock and disk faults, which " + name() + " does not support");
+        if (running().isEmpty()) {
+            return schedule.steps().stream().map(step -> step.fault().kind()).filter(FaultKind::needsProduct)
+                    .findFirst().map(kind -> "the built-in node does not support " + kind.text());
+        }
+        if (choice instanceof ScheduleChoice.Drawn) {
+            return Optional.of("random schedules include clock faults, which " + name() + " does not support");
         }
         return described.flatMap(system -> schedule.steps().stream().map(step -> step.fault().kind())
                 .filter(kind -> !system.supports().contains(kind)).findFirst()
                 .map(kind -> system.name() + " does not support " + kind.text()
-                        + ", because Longhaul does not control its clock or disk"))
+                        + ", which needs the built-in Raft node"
+                        + (kind.nature().hits() == FaultNature.Hits.DISK ? " or a product" : "")))
                 .or(() -> schedule.workload().flatMap(workload -> lacks(workload.mix())));
     }
 }

@@ -411,7 +411,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
                 application.faultBegan(applied);
             }
             return applied;
-        }, effect -> effects.set(effects.indexOf(effect), cluster.heal(effect)));
+        }, effect -> healNow(effects.indexOf(effect)));
     }
 
     /** Whether a fault of {@link #apply} did. */
@@ -427,7 +427,16 @@ final class TrialSteps implements SchedulePlayer.Hands {
             if (effects.stream().filter(TrialSteps::isActive).count() == 1) {
                 recovery.healBegins(clients);
             }
-            effects.set(number, cluster.heal(effect));
+            healNow(number);
+        }
+    }
+
+    /** Only the heal of a disk fault shows whether the product has met it. */
+    private void healNow(int number) {
+        Effect ended = cluster.heal(effects.get(number));
+        effects.set(number, ended);
+        if (!ended.tookEffect()) {
+            invalid(TrialCause.FAULT_FAILED, ended.fault().kind().text() + " did not take effect: " + ended.proof());
         }
     }
 

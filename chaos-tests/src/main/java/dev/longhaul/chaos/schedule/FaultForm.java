@@ -63,6 +63,7 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
                 values -> new DiskTrouble.Slow(values.get(Parameter.DELAY).longValue())));
         forms.add(disk(FaultKind.DISK_STALL, List.of(), values -> new DiskTrouble.Stall()));
         forms.add(disk(FaultKind.DISK_FULL, List.of(), values -> new DiskTrouble.Full()));
+        forms.add(disk(FaultKind.DISK_ERROR, List.of(), values -> new DiskTrouble.IoError()));
         forms.add(nodes(FaultKind.POWER_CUT, List.of(), (target, values) -> new Fault.PowerCut(target)));
         Map<String, FaultForm> byWord = new LinkedHashMap<>();
         forms.forEach(form -> byWord.put(form.word(), form));

@@ -29,6 +29,7 @@ public sealed interface ScheduleChoice {
         Set<FaultKind> kinds = Capability
                 .faults(Capability.of(backend.equals(Backend.CONTAINERS) ? LinkServer.TOXIPROXY : LinkServer.LONGHAUL));
         kinds.retainAll(Backend.supports(backend));
+        kinds.removeIf(FaultKind::needsProduct);
         return kinds;
     }
 

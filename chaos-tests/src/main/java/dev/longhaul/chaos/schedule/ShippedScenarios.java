@@ -14,7 +14,7 @@ import java.util.Optional;
 final class ShippedScenarios {
 
     static final ProjectFiles FILES = new ProjectFiles("scenarios",
-            List.of("blocked-audit", "lost-key-server", "lost-quorum", "manual-unseal"));
+            List.of("bad-disk", "blocked-audit", "lost-key-server", "lost-quorum", "manual-unseal"));
 
     private ShippedScenarios() {
     }

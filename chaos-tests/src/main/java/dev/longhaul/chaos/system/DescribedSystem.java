@@ -33,8 +33,7 @@ import org.apiguardian.api.API;
  */
 public record DescribedSystem(SystemDescriptor descriptor, List<String> images) implements ForeignSystem {
     /** What only Longhaul's own node lets be reached. */
-    private static final Set<FaultNature.Hits> INSIDE = EnumSet.of(FaultNature.Hits.CLOCK, FaultNature.Hits.DISK,
-            FaultNature.Hits.MACHINE);
+    private static final Set<FaultNature.Hits> INSIDE = EnumSet.of(FaultNature.Hits.CLOCK, FaultNature.Hits.MACHINE);
 
     /**
      * By the name of a descriptor, or the path of a file; with the first of its images.
@@ -158,7 +157,8 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
     @Override
     public Set<FaultKind> supports() {
         Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
-        kinds.removeIf(kind -> INSIDE.contains(kind.nature().hits()));
+        kinds.removeIf(kind -> INSIDE.contains(kind.nature().hits())
+                || isOwnNode() && kind.nature().hits() == FaultNature.Hits.DISK);
         return Collections.unmodifiableSet(kinds);
     }
 

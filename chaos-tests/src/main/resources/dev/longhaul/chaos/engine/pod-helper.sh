@@ -12,9 +12,17 @@ if [ $$ != 1 ] || [ -z "${EPOCHREALTIME:-}" ]; then
     exit
 fi
 
+# The disk injector shares the namespace, but is no part of the node. It must answer while the node is paused.
+node_exists() {
+    for file in /proc/[0-9]*/comm; do
+        [ "$file" != /proc/1/comm ] && read -r name <"$file" && [ "$name" != longhaul-disk ] && return
+    done 2>/dev/null
+}
+
 all_stopped() {
     for file in /proc/[0-9]*/stat; do
         [ "$file" != /proc/1/stat ] && read -r stat <"$file" || continue
+        case $stat in *"(longhaul-disk)"*) kill -s CONT "${stat%% *}"; continue ;; esac
         case ${stat##*) } in [TtZ]*) ;; *) return 1 ;; esac
     done 2>/dev/null
 }
@@ -29,6 +37,8 @@ while read -r signal; do
     time=$EPOCHREALTIME
     if [ "$signal" = TCP ]; then
         result=to$(retransmitting)
+    elif [ "$signal" = 0 ]; then
+        node_exists || result=no
     else
         kill -s "$signal" -- -1 2>/dev/null || result=no
     fi

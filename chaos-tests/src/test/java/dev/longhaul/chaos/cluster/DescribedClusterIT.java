@@ -59,7 +59,7 @@ class DescribedClusterIT {
                 assertTrue(cluster.heal(cut).healed() > 0, cut::toString);
                 assertTrue(load.stop().acknowledged() > 0);
             }
-            assertFalse(cluster.supports().contains(FaultKind.DISK_FULL));
+            assertFalse(cluster.supports().contains(FaultKind.CLOCK_STEP));
         }
     }
 

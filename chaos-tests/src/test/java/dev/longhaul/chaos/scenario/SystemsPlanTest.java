@@ -120,11 +120,12 @@ class SystemsPlanTest {
 
     @Test
     void faultsFromInsideANodeAreLeftOutOfOthersWithTheReason() {
-        List<CellPlan> cells = cells("systems", "longhaul,etcd", "faults", "pause,disk_full,random");
-        assertEquals(List.of(3, 1), cells.stream().map(cell -> cell.count(TrialKind.SCHEDULE)).toList());
+        List<CellPlan> cells = cells("systems", "longhaul,etcd", "faults",
+                "pause,disk_full,disk_error,clock_step,random");
+        assertEquals(List.of(4, 3), cells.stream().map(cell -> cell.count(TrialKind.SCHEDULE)).toList());
         Set<String> why = cells.get(1).never().stream().map(LeftOut::why).collect(Collectors.toSet());
-        assertEquals(Set.of("etcd does not support disk_full, because Longhaul does not control its clock or disk",
-                "random schedules include clock and disk faults, which etcd does not support"), why);
+        assertEquals(Set.of("etcd does not support clock_step, which needs the built-in Raft node",
+                "random schedules include clock faults, which etcd does not support"), why);
     }
 
     @Test

@@ -86,7 +86,8 @@ class DrawnScheduleTest {
                 before = step.earliest();
             }
         }
-        assertEquals(FaultForm.ALL.values().stream().filter(form -> !form.kind().needsPackets()).map(FaultForm::word)
+        assertEquals(FaultForm.ALL.values().stream().filter(form -> Backend.supports("simulated").contains(form.kind()))
+                .map(FaultForm::word)
                 .collect(Collectors.toSet()), words);
         assertTrue(targets.add(Target.Between.class), "drawing two sites would change the schedule of every seed");
         assertEquals(Set.of(Target.class.getPermittedSubclasses()), targets);

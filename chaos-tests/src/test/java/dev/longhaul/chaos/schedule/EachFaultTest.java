@@ -52,7 +52,8 @@ class EachFaultTest {
     }
 
     static Stream<String> words() {
-        return ScheduleChoice.words().stream().filter(word -> !new ScheduleChoice.Named(word).kind().needsPackets());
+        return ScheduleChoice.words().stream()
+                .filter(word -> Backend.supports("simulated").contains(new ScheduleChoice.Named(word).kind()));
     }
 
     private int awaitLeader() {

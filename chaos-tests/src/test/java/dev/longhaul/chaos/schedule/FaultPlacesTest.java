@@ -55,7 +55,7 @@ class FaultPlacesTest {
         Fault fault = Usual.of(form.word(), TIMEOUTS, 5).steps().get(0).fault();
         assertEquals(Set.copyOf(form.parameters()), ScheduleWriter.values(fault).keySet(),
                 "ScheduleWriter.values() of " + form.word());
-        boolean lasts = fault.kind() != FaultKind.CLOCK_STEP;
+        boolean lasts = fault.kind() != FaultKind.CLOCK_STEP && !fault.kind().needsProduct();
         assertFalse(BentNode.bends(fault) && lasts && BentNode.of(0, List.of(fault)).isSound(),
                 "BentNode.of() does not know " + form.word());
         if (fault instanceof Fault.OnLinks links) {

@@ -30,6 +30,7 @@ class FaultTableTest {
         assertEquals(all, Backend.supports(Backend.CONTAINERS));
         assertEquals(all, Capability.faults(Capability.of(LinkServer.PACKETS)));
         Set<FaultKind> proxied = Capability.faults(Capability.of(LinkServer.LONGHAUL));
+        proxied.removeIf(FaultKind::needsProduct);
         assertEquals(proxied, Backend.supports(Backend.PROCESSES));
         assertEquals(proxied, Backend.supports(Backend.SIMULATED));
     }

@@ -95,6 +95,7 @@ class InstallationFileTest {
             "127.0.0.1:8201 | 127.0.0.1 | invalid address '127.0.0.1'. Use HOST:PORT",
             "bao-1 | a; rm | may contain only letters, digits",
             "bao-1 | n1 | duplicate node name 'n1'",
+            "kill: { | disk_stall: { | unknown key",
             "kill: { | kil: { | unknown key; did you mean 'kill'?"})
     void whatIsWrongIsToldAtItsPlace(String from, String to, String told) throws IOException {
         assertTrue(WHOLE.contains(from), from);

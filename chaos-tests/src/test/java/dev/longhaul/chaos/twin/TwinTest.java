@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.cluster.Backend;
 import dev.longhaul.chaos.scenario.Clients;
 import dev.longhaul.chaos.schedule.ScheduleChoice;
 import dev.longhaul.regions.World;
@@ -14,9 +15,9 @@ import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.SimulatedCell;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
-import dev.longhaul.results.record.SimulatedCell;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -159,7 +160,7 @@ class TwinTest {
         World five = World.load("global-5");
         Cell cell = new Cell("global-5", new Timeouts(800 * MILLI, 1600 * MILLI, 200 * MILLI), "all");
         for (String fault : ScheduleChoice.words()) {
-            if (new ScheduleChoice.Named(fault).kind().needsPackets()) {
+            if (!Backend.supports("simulated").contains(new ScheduleChoice.Named(fault).kind())) {
                 continue;
             }
             SimulatedCell twin = Twin.measure(five, cell, under(fault, 3, 0, Clients.WORKING), 13);

@@ -133,7 +133,8 @@ final class Criteria {
         Outcome otherwise = valid.contains(TrialRecord.Outcome.NOT_RECOVERED) ? Outcome.MISSED : Outcome.UNDECIDED;
         // Exit code 2 means a mistaken operator step, so a failure after correct ones needs another.
         Limit limit = new Limit(0, false, all.stream().anyMatch(TrialRecord::ranProcedure));
-        return Optional.of(CriterionResult.of(Criterion.SCHEDULES, asPlanned ? Outcome.CONFIRMED : otherwise).with(limit))
+        return Optional
+                .of(CriterionResult.of(Criterion.SCHEDULES, asPlanned ? Outcome.CONFIRMED : otherwise).with(limit))
                 .filter(any -> !all.isEmpty());
     }
 

@@ -106,7 +106,8 @@ final class FaultWords {
             case DISK_SLOW -> part("disk", fault) + " become" + s + " slow.";
             case DISK_STALL -> part("disk", fault) + " stall" + s + ", which blocks all disk writes.";
             case DISK_FULL -> part("disk", fault) + (s.isEmpty() ? " are" : " is")
-                    + " full. The next disk write stops the process.";
+                    + " full. " + (scene.own ? "The next disk write stops the process." : "All disk writes fail.");
+            case DISK_ERROR -> part("disk", fault) + " fail" + s + " with I/O errors.";
             default -> Names.capital(nodes) + (s.isEmpty() ? " are" : " is") + " hit by a fault: " + kind(fault) + ".";
         };
     }
@@ -123,7 +124,7 @@ final class FaultWords {
             return nature.cuts() ? "The partition heals and messages flow again." : "The links return to normal.";
         }
         return switch (nature) {
-            case DISK_SLOW, DISK_STALL, DISK_FULL ->
+            case DISK_SLOW, DISK_STALL, DISK_FULL, DISK_ERROR ->
                 part("disk", fault) + (fault.nodes().size() == 1 ? " returns" : " return") + " to normal.";
             case CLOCK_RATE ->
                 part("clock", fault) + (fault.nodes().size() == 1 ? " runs" : " run") + " at normal speed again.";

@@ -45,6 +45,7 @@ public enum FaultNature {
     DUPLICATE(Links.IMPAIRED, Leader.MAY_STAY),
     REORDER(Links.IMPAIRED, Leader.MAY_STAY),
     MTU(Links.IMPAIRED, Leader.MAY_STAY),
+    DISK_ERROR(Hits.DISK, Leader.ENDS_WHEN_IT_WRITES),
     /** None of these: a word of a newer run, or a trial that is about no single fault. */
     OTHER(Hits.UNKNOWN, Leader.MAY_STAY);
 

@@ -34,7 +34,7 @@ public final class BackendFactory {
     public static Set<FaultKind> supports(String name) {
         Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
         NodeRuntimes.named(name).ifPresent(type -> kinds.retainAll(type.faults()));
-        kinds.removeIf(kind -> kind.needsPackets() && !NodeRuntimes.canRunImages(name));
+        kinds.removeIf(kind -> (kind.needsPackets() || kind.needsProduct()) && !NodeRuntimes.canRunImages(name));
         return Collections.unmodifiableSet(kinds);
     }
 

@@ -79,7 +79,9 @@ public record OwnSystem(Launch start, NodeRest nodes, NodeClocks clocks, String 
 
     @Override
     public Set<FaultKind> supports() {
-        return EnumSet.allOf(FaultKind.class);
+        Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
+        kinds.removeIf(FaultKind::needsProduct);
+        return kinds;
     }
 
     @Override

@@ -35,6 +35,8 @@ public final class ClusterNode implements Life.Listener {
     private boolean starting;
     private boolean closing;
     private volatile boolean crashed;
+    /** Held from the record of an exit until it is known to be a crash. */
+    private final Object exiting = new Object();
     private volatile boolean wasUp;
     private volatile boolean held;
     private volatile LaunchChange change = LaunchChange.NONE;
@@ -294,6 +296,19 @@ public final class ClusterNode implements Life.Listener {
 
     @Override
     public void endedByItself(Life ended, long at) {
+        synchronized (exiting) {
+            recordExit(ended, at);
+        }
+    }
+
+    /** Like {@link #crashed()}, but waits while an exit is being recorded. */
+    boolean exitedByItself() {
+        synchronized (exiting) {
+            return crashed;
+        }
+    }
+
+    private void recordExit(Life ended, long at) {
         String error = deployment.lastError(id);
         dead(ended, at);
         String status = "an unknown status";

@@ -87,7 +87,8 @@ final class Healer {
             return goOn(effect);
         }
         if (BentNode.bends(fault)) {
-            return straighten(effect);
+            return nodeFaults.productDisks.map(disks -> restartCrashed(disks.end(effect)))
+                    .orElseGet(() -> straighten(effect));
         }
         if (!linkFaults.has(effect)) {
             return startAgain(effect, now());
@@ -96,6 +97,16 @@ final class Healer {
         return fault instanceof Fault.RegionLoss && connected.healed() != 0
                 ? startAgain(effect, connected.healBegun())
                 : connected;
+    }
+
+    /** A product may exit on any disk fault. A node that another fault has killed stays down. */
+    private Effect restartCrashed(Effect ended) {
+        List<Integer> crashed = ended.nodes().stream().filter(id -> nodes.get(id).exitedByItself()).toList();
+        if (crashed.isEmpty()) {
+            return ended;
+        }
+        long up = startAgain(Effect.none(ended.fault(), crashed, 0, ""), now()).healed();
+        return ended.healed(ended.healBegun(), up, up > 0 ? "restarted after an exit" : "the restart failed");
     }
 
     /** Those whose disk was full may have ended of it: there is room again. */

@@ -38,6 +38,8 @@ final class NodeFaults {
     /** What came of taking a fault away. */
     record Ended(boolean all, String how) {}
 
+    /** Present for a product, which cannot inject faults into itself. */
+    final Optional<ProductDisks> productDisks;
     private final long origin;
     private final Journal journal;
     private final List<ClusterNode> nodes;
@@ -52,7 +54,9 @@ final class NodeFaults {
      * @param nodes filled later
      * @param tails draws what power cuts leave
      */
-    NodeFaults(int size, long origin, Journal journal, List<ClusterNode> nodes, NodeRest rest, RandomGenerator tails) {
+    NodeFaults(int size, long origin, Journal journal, List<ClusterNode> nodes, NodeRest rest, RandomGenerator tails,
+            Optional<ProductDisks> productDisks) {
+        this.productDisks = productDisks;
         this.origin = origin;
         this.journal = journal;
         this.nodes = nodes;
@@ -68,6 +72,9 @@ final class NodeFaults {
 
     /** In effect when the last of its nodes was told; each says afterwards what it was told. */
     Effect begin(Fault fault, List<Integer> targets, long planned) {
+        if (productDisks.isPresent()) {
+            return productDisks.get().begin(fault, targets, planned);
+        }
         long begun = now();
         long inEffect = 0;
         List<Integer> hit = new ArrayList<>();

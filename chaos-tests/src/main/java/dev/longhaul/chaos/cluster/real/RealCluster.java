@@ -82,7 +82,9 @@ public final class RealCluster extends RealTimeCluster {
         LinkFaults linkFaults = new LinkFaults(layout, backend.origin(), journal, links, streams.named("moves"),
                 system.rest().isPresent());
         nodeFaults = new NodeFaults(world.nodes().size(), backend.origin(), journal, nodes, backend.rest(),
-                streams.named("tails").generator());
+                streams.named("tails").generator(), system.rest().isPresent()
+                        ? Optional.empty()
+                        : Optional.of(new ProductDisks(runtime, world.nodes().size(), backend.origin(), journal)));
         injector = new Injector(id, backend.origin(), journal, nodes, traffic,
                 new Roles(world, streams.named("faults").generator()), linkFaults, nodeFaults);
         healer = new Healer(id, backend.origin(), journal, nodes, links, system.rest(), injector, linkFaults,
@@ -264,7 +266,8 @@ public final class RealCluster extends RealTimeCluster {
 
     @Override
     public Optional<NodeControl> control() {
-        return deployment.operatorRequests().map(requests -> new RealControl(this, journal(), deployment, requests, reconfigured));
+        return deployment.operatorRequests()
+                .map(requests -> new RealControl(this, journal(), deployment, requests, reconfigured));
     }
 
     @Override
@@ -400,6 +403,7 @@ public final class RealCluster extends RealTimeCluster {
             companions.closing();
         }
         try {
+            nodeFaults.productDisks.ifPresent(ProductDisks::close);
             pool.retire(this::releaseNodes);
             injector.killRest();
         } finally {

@@ -2,6 +2,7 @@ package dev.longhaul.chaos.cluster.real;
 
 import dev.longhaul.chaos.cluster.place.NodeProcess;
 import dev.longhaul.chaos.engine.ClientLaunch;
+import dev.longhaul.chaos.engine.DiskInjector;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.engine.Ran;
 import dev.longhaul.chaos.network.Network;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -125,6 +127,11 @@ final class WarmPool implements NodeRuntime {
     @Override
     public Process startClient(OptionalInt region, ClientLaunch launch) {
         return runtime.startClient(region, launch);
+    }
+
+    @Override
+    public DiskInjector diskInjector(int node, BiConsumer<String, String> hits) {
+        return runtime.diskInjector(node, hits);
     }
 
     @Override

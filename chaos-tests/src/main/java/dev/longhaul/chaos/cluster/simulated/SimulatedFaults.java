@@ -60,6 +60,9 @@ final class SimulatedFaults {
 
     /** Why nobody of those aimed at can be hit; empty if somebody can. */
     private String refusal(Fault fault, Aim aim, List<Integer> hit) {
+        if (fault.kind().needsProduct()) {
+            return "the simulation does not support this fault, which needs a product in containers";
+        }
         if (CutLinks.which(fault) != null) {
             return links.refusal(fault, aim);
         }

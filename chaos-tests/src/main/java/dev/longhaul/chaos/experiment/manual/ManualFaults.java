@@ -186,11 +186,14 @@ final class ManualFaults {
         }
         Effect healed = cluster.heal(fault.effect());
         active.remove(number);
-        if (healed.healed() == 0) {
+        if (!healed.tookEffect()) {
+            outcome.add(false, "Fault " + number + " has ended, and had no effect: " + healed.proof());
+        } else if (healed.healed() == 0) {
             outcome.add(false, "Fault " + number + " has ended, but the cluster has not recovered: " + healed.proof());
         } else {
             unattended.add(healed);
-            outcome.add(true, "Fault " + number + " is healed: " + fault.text());
+            outcome.add(true, "Fault " + number + " is healed: " + fault.text()
+                    + (healed.fault() instanceof Fault.Disk ? " (" + healed.proof() + ")" : ""));
         }
     }
 

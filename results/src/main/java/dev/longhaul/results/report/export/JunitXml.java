@@ -108,8 +108,8 @@ public final class JunitXml {
         if (trials.stream().anyMatch(t -> t.trial().kind() == TrialKind.SCHEDULE)
                 && !facts.evaluation(cell).result(Criterion.SCHEDULES).orElseThrow().met()) {
             return new Case(suite, name, seconds,
- facts.evaluation(cell).result(Criterion.SCHEDULES).orElseThrow().failsRun() ? "failure" : "error",
- "A schedule did not run as planned, or the cluster did not recover from it");
+                    facts.evaluation(cell).result(Criterion.SCHEDULES).orElseThrow().failsRun() ? "failure" : "error",
+                    "A schedule did not run as planned, or the cluster did not recover from it");
         }
         boolean none = trials.stream().noneMatch(t -> t.trial().valid() && !unmeasured(t.trial()));
         String skipped = none

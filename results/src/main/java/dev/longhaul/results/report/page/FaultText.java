@@ -63,6 +63,10 @@ public final class FaultText {
             case SLOW -> "added latency";
             case GROWING -> "growing latency";
             case ONE_LINK -> "link failure";
+            case DISK_SLOW -> "slow disk";
+            case DISK_STALL -> "stalled disk";
+            case DISK_FULL -> "full disk";
+            case DISK_ERROR -> "disk I/O errors";
             case POWER_CUT -> "power loss";
             case REFUSE -> "refused connections";
             default -> fault.kind().replace('_', ' ');

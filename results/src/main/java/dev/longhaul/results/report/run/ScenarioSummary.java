@@ -19,6 +19,7 @@ import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.ProcedureText;
+import dev.longhaul.results.report.section.DiskSection;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,6 +94,7 @@ final class ScenarioSummary {
                     + "), which had the worst result.");
         }
         top.strip(SafetySummary.checks(facts));
+        new DiskSection(facts).summarize(top);
         if (!shown.regions().isEmpty()) {
             top.heading("What clients saw").grid(clients(shown))
                     .note("The RTO limits write and read downtime, except for clients that a fault isolates.");

@@ -20,6 +20,7 @@ public final class ReportSections {
     public static void addTo(Document page, Facts facts, boolean judged) {
         Configurations all = new Configurations(facts, true);
         new FaultsSection(all).write(page.section("faults", "Faults"));
+        new DiskSection(facts).write(page.section("disks", "Disk faults"));
         // The next sections assume that all nodes are alike and that the leader is known, unlike in a Compose project.
         Configurations run = new Configurations(facts, false);
         new FailoverSection(run).write(page.section("failover", "Failover"));
