@@ -7,6 +7,7 @@ import dev.longhaul.chaos.schedule.ScheduleReader;
 import dev.longhaul.chaos.system.InstallationFile;
 import dev.longhaul.chaos.system.InstalledSystem;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.text.UserPaths;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,6 +90,13 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
             throw new BadChoice(PROPERTY, word, why);
         });
         return Stream.of(named);
+    }
+
+    /** A product may never sync, and an engine may forbid tracing, so {@code each} spares the disks of products. */
+    static Optional<String> unwanted(SettingValues values, ScheduleChoice choice) {
+        return choice instanceof ScheduleChoice.Named named && named.kind().nature().hits() == FaultNature.Hits.DISK
+                && values.get(Settings.FAULTS).stream().noneMatch(word -> !UserPaths.isPath(word) && right(word).equals(named.word()))
+                ? Optional.of("a product gets the fault " + named.word() + " only if -Dfaults names it") : Optional.empty();
     }
 
     private static String right(String word) {

@@ -215,4 +215,10 @@ class SystemsPlanTest {
         assertRefused("mine does not support the election timeout 150-300", "systems", mine.toString(), "timeouts",
                 "150-300");
     }
+
+    @Test
+    void eachFaultSparesTheDisksOfAProduct() {
+        assertEquals(3, cells("systems", "etcd", "faults", "each").get(0).never().stream()
+                .filter(left -> left.why().contains("only if -Dfaults names it")).count());
+    }
 }

@@ -31,7 +31,6 @@ final class ProductDisk implements AutoCloseable {
     static final class Active {
         final Fault fault;
         final AtomicLong hits = new AtomicLong();
-        volatile long firstHit;
         volatile String firstCall = "";
         /** Why the fault was absent from a running node; empty if it never was. */
         volatile String lapse = "";
@@ -61,7 +60,6 @@ final class ProductDisk implements AutoCloseable {
         for (Active active : faults) {
             if (active.fault.kind().text().equals(kind)) {
                 if (active.hits.get() == 0) {
-                    active.firstHit = System.nanoTime();
                     active.firstCall = call;
                 }
                 active.hits.incrementAndGet();

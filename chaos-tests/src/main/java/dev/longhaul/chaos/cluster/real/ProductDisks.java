@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /** Injects disk faults into a product from outside. A fault counts only on the nodes whose calls it has changed. */
 final class ProductDisks implements AutoCloseable {
-    /** A node may still be exiting after its first failed call, and the heal must then restart it. */
+    /** A node may still be exiting after a failed or stalled call, and the heal must then restart it. */
     private static final long EXIT_WITHIN = TimeUnit.SECONDS.toNanos(3);
 
     private final long origin;
@@ -66,8 +66,8 @@ final class ProductDisks implements AutoCloseable {
         List<Integer> hit = effect.nodes().stream().filter(node -> ended.get(node).hits.get() > 0).toList();
         String proof = effect.nodes().stream().map(node -> "node " + node + ": " + evidence(ended.get(node)))
                 .collect(Collectors.joining("; "));
-        if (fails(effect.fault())) {
-            hit.forEach(node -> journal.await(ended.get(node).firstHit - origin + EXIT_WITHIN,
+        if (effect.fault().kind() != FaultKind.DISK_SLOW) {
+ hit.forEach(node -> journal.await(healed + EXIT_WITHIN,
                     view -> !view.node(node).up()));
         }
         return hit.isEmpty() || ended.values().stream().anyMatch(one -> !one.lapse.isEmpty())
