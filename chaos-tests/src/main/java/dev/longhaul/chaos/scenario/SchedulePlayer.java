@@ -63,11 +63,10 @@ public final class SchedulePlayer {
             }
             if (begins) {
                 Due next = due.remove();
-                long asked = cluster.now();
                 int number = hands.apply(next.fault(), begun + next.at());
-                // A product's disk injector takes a while to start, which must not shorten the fault.
+                // Neither the start of a product's disk injector nor a slow heal before it may shorten the fault.
                 long late = next.fault() instanceof Fault.Disk && cluster.control().isPresent()
-                        ? cluster.now() - asked
+                        ? cluster.now() - begun - next.at()
                         : 0;
                 long postponed = open.isEmpty() ? late : 0;
                 begun += postponed;

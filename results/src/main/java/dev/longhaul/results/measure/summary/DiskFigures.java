@@ -92,7 +92,8 @@ public record DiskFigures(TrialRecord trial, FaultRecord fault, Optional<Integer
                         .filter(wait -> !wait.isEmpty()).max(Comparator.comparingLong(Sample::longest))
                         .orElse(Sample.EMPTY),
                 byRegion.keySet().stream().filter(region -> endsDown(active, byRegion.get(region), log)).toList(),
-                byRegion.size(), latency(writes, 0, calmUntil), latency(writes, fault.inEffect(), fault.healBegun()),
+                byRegion.size(), latency(writes, earlier.from(), calmUntil),
+                latency(writes, fault.inEffect(), fault.healBegun()),
                 all.stream().anyMatch(other -> !other.equals(fault) && other.t() < fault.healBegun()
                         && (other.healBegun() == 0 || other.healBegun() > fault.t())),
                 byRegion.values().stream().anyMatch(own -> endsDown(earlier, own, log)));

@@ -66,6 +66,9 @@ public final class DiskSection {
             evidence.row(trial, fault, one.fault().proof());
         }
         section.table("Disk faults", table).details("Evidence that the faults took effect", evidence);
+        section.note(faults.isEmpty()
+                ? ""
+                : "Downtime here can count from the fault’s start, and so slightly exceed that of the whole schedule.");
         section.note(faults.size() > ROWS ? "The tables list the first " + ROWS + " disk faults." : "");
     }
 
