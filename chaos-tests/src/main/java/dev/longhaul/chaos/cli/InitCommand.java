@@ -2,9 +2,12 @@ package dev.longhaul.chaos.cli;
 
 import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
+import dev.longhaul.chaos.compose.init.ChartDraft;
 import dev.longhaul.chaos.compose.init.ComposeFiles;
 import dev.longhaul.chaos.compose.init.Draft;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.kubernetes.Manifests;
+import dev.longhaul.chaos.kubernetes.Release;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Setting;
@@ -30,11 +33,13 @@ import picocli.CommandLine.Parameters;
 /** {@code longhaul init}: drafts the file that stretches a Compose project. */
 @Command(name = "init", mixinStandardHelpOptions = true, description = {
         "Writes longhaul.yaml, which assigns the services of a Docker Compose project to regions.",
+        "With --chart or --manifests, it does the same for a release on Kubernetes.",
         "The command places the services, and fills in the requests for products that it knows. It starts no"
                 + " container."}, footer = {
                         "  longhaul init",
                         "  longhaul init compose.yaml compose.ha.yaml --regions three-az",
-                        "  longhaul init --profile cluster --output vault.yaml"})
+                        "  longhaul init --profile cluster --output vault.yaml",
+                        "  longhaul init --chart ./openbao --values ha.yaml"})
 final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
     private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
     private static final String OUTPUT = "--output";
@@ -68,6 +73,9 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
     private boolean force;
 
     @Mixin
+    private ChartOptions kubernetes;
+
+    @Mixin
     private PropertyOptions properties;
 
     InitCommand() {
@@ -95,17 +103,51 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
         if (worlds.size() != 1) {
             throw new BadChoice(TOPOLOGY.name(), topology, "name one topology. A run can use others with -Dregions.");
         }
+        List<String> regions = worlds.get(0).nodes().stream().distinct().toList();
+        Optional<Release> release = kubernetes.release();
+        if (release.isPresent()) {
+            draft(release.get(), topology, regions);
+            return 0;
+        }
         List<Path> files = files();
         Path file = output.orElseGet(() -> files.get(0).resolveSibling(Draft.FILE));
         check(files, file);
         ComposeProject project = load(files);
         Draft draft = new Draft(project,
-                UserPaths.isPath(topology) ? "./" + Draft.relative(UserPaths.find(topology), file) : topology,
-                worlds.get(0).nodes().stream().distinct().toList(), file, chosen(project));
+                written(topology, file), regions, file, chosen(project));
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.writeString(file, draft.text());
-        print(draft, file);
+        print(draft.plan(), draft.hazards(), draft.gaps(), file, "");
         return 0;
+    }
+
+    private static String written(String topology, Path file) {
+        return UserPaths.isPath(topology) ? "./" + Draft.relative(UserPaths.find(topology), file) : topology;
+    }
+
+    private void draft(Release release, String topology, List<String> regions) throws IOException {
+        if (!named.isEmpty() || !profiles.isEmpty() || directory.isPresent()) {
+            throw new BadFile("--chart and --manifests cannot be combined with a Compose file or its options.");
+        }
+        Path file = output.orElse(Path.of(Draft.FILE));
+        for (Path input : release.inputs()) {
+            if (Files.exists(file) && Files.exists(input) && Files.isSameFile(input, file)) {
+                throw new BadOption(OUTPUT, file.toString(), "that file is part of the release. Choose another name.");
+            }
+        }
+        check(List.of(), file);
+        try {
+            Manifests manifests = release.render();
+            ChartDraft draft = new ChartDraft(release, manifests, service);
+            String text = draft.text(written(topology, file), regions, file);
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            Files.writeString(file, text);
+            print(draft.plan(),
+                    manifests.privileged().stream().map(pods -> pods + " could take control of the host.").toList(),
+                    Draft.gaps(text), file, " -Dprivileged");
+        } catch (EngineException rejected) {
+            throw new BadFile(rejected.getMessage());
+        }
     }
 
     private List<ComposeService> chosen(ComposeProject project) {
@@ -165,17 +207,17 @@ final class InitCommand implements Callable<Integer>, Flags.TakesProperties {
         }
     }
 
-    private static void print(Draft draft, Path file) {
+    private static void print(List<String> plan, List<String> hazards, List<String> gaps, Path file, String flags) {
         Path here = Path.of("").toAbsolutePath();
         String path = (file.startsWith(here) ? here.relativize(file) : file).toString();
         String word = path.matches("[\\w./][\\w./-]*") ? path : Template.shellWord(path);
         System.out.println("Wrote " + path + " with this plan:");
-        draft.plan().forEach(System.out::println);
-        draft.hazards().forEach(hazard -> System.out.println("Warning: " + hazard));
-        draft.gaps().forEach(gap -> System.out.println("TODO in " + gap));
-        System.out.println((draft.gaps().isEmpty() ? "Check" : "Resolve each TODO, and check")
+        plan.forEach(System.out::println);
+        hazards.forEach(hazard -> System.out.println("Warning: " + hazard));
+        gaps.forEach(gap -> System.out.println("TODO in " + gap));
+        System.out.println((gaps.isEmpty() ? "Check" : "Resolve each TODO, and check")
                 + " the guesses in the file's comments. Then try the file, and run the test:");
-        System.out.println("  longhaul systems --try " + word);
-        System.out.println("  longhaul run " + word);
+        System.out.println("  longhaul systems --try " + word + flags);
+        System.out.println("  longhaul run " + word + flags);
     }
 }

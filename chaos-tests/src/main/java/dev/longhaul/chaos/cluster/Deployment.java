@@ -6,6 +6,7 @@ import dev.longhaul.chaos.workload.Answer;
 import dev.longhaul.chaos.workload.Transport;
 import dev.longhaul.chaos.workload.Wires;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.RunEvent;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,21 @@ public interface Deployment {
      * @param run the run directory; empty if there is none
      */
     default void keepLogs(Optional<Path> run, String cluster) {
+    }
+
+    /** Takes what a deployment learns about its cluster as a whole. */
+    @API(status = API.Status.INTERNAL)
+    interface Observer {
+        /** Records a text without secrets for the report. */
+        void note(RunEvent.Note.Kind kind, String text);
+
+        /** Ends the cluster for a reason that does not count against the system. */
+        void failed(ClusterFailure why);
+    }
+
+    /** Called once, before any process starts. */
+    @API(status = API.Status.INTERNAL)
+    default void reportTo(Observer observer) {
     }
 
     /** Takes the output of the next start of a process, line by line. */

@@ -10,6 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 
 /**
  * One cluster's order of events: each line goes to the sink and into the view under one lock, and whoever waits is told. Failures of the
@@ -123,5 +124,21 @@ public final class Journal {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Returns an observer that records a deployment's notes and failures here. */
+    @API(status = API.Status.INTERNAL)
+    public Deployment.Observer observer(String cluster) {
+        return new Deployment.Observer() {
+            @Override
+            public void note(RunEvent.Note.Kind kind, String text) {
+                publish(new RunEvent.Note(now.getAsLong(), cluster, trial, RunEvent.NO_NODE, kind, text));
+            }
+
+            @Override
+            public void failed(ClusterFailure why) {
+                fail(why);
+            }
+        };
     }
 }

@@ -158,6 +158,13 @@ public final class ComposeProject {
         values.keySet().removeAll(ambiguous);
     }
 
+    /** For a generated project: sets what requests can use, and hides further secrets. */
+    public void replaceValues(Map<String, String> usable, Set<String> hidden) {
+        values.clear();
+        values.putAll(usable);
+        hidden.forEach(secrets::add);
+    }
+
     public Source source() {
         return source;
     }

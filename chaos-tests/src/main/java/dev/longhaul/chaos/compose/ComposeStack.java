@@ -31,15 +31,21 @@ import org.apiguardian.api.API;
  * @param jobs init containers, sidecars and other services that no fault targets
  * @param images the image of each container, by its name
  * @param shared the targets of mounts that several regions may write, because they carry no cluster data
+ * @param platform present if the services are only the machines on which the system runs
  */
 @API(status = API.Status.INTERNAL)
 public record ComposeStack(ComposeProject project, List<Node> nodes, List<ComposeService> jobs,
-        Map<String, String> images, List<String> shared) {
+        Map<String, String> images, List<String> shared, Optional<Platform> platform) {
     /** The name of the port to which clients connect. Other ports of a node are named by their number. */
     public static final String CLIENT_PORT = "client";
     /** How the name of each image that {@link #build()} makes begins. */
     public static final String BUILT_IMAGE = "longhaul/compose:";
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
+
+    public ComposeStack(ComposeProject project, List<Node> nodes, List<ComposeService> jobs, Map<String, String> images,
+            List<String> shared) {
+        this(project, nodes, jobs, images, shared, Optional.empty());
+    }
 
     /**
      * A service that has a region.
@@ -59,6 +65,11 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
         return Stream.concat(nodes.stream().map(Node::service), jobs.stream()).toList();
     }
 
+    /** The services that have a network namespace of their own: the nodes, followed by the platform's hub. */
+    public List<Node> hosts() {
+        return Stream.concat(nodes.stream(), platform.flatMap(Platform::hub).stream()).toList();
+    }
+
     /** The names of the nodes, by node id. */
     public List<String> names() {
         return nodes.stream().map(node -> node.service().name()).toList();
@@ -68,7 +79,7 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
     public ComposeStack withImages(List<String> resolved) {
         List<ComposeService> all = services();
         return new ComposeStack(project, nodes, jobs, IntStream.range(0, all.size()).boxed()
-                .collect(Collectors.toMap(index -> all.get(index).name(), resolved::get)), shared);
+                .collect(Collectors.toMap(index -> all.get(index).name(), resolved::get)), shared, platform);
     }
 
     /** The engine allows a static subnet only once, so only one cluster of such a stack can run at a time. */
@@ -78,12 +89,13 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
 
     /** Names each service that needs {@code -Dprivileged}, with the reason. */
     public List<String> privileges() {
-        return Hazards.privileges(project, services());
+        return platform.map(Platform::privileges).orElseGet(() -> Hazards.privileges(project, services()));
     }
 
     /** The lines that tell the user about ignored and doubtful keys, and about a static subnet. */
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>(Hazards.warnings(project, services()));
+        List<String> warnings = new ArrayList<>(
+                platform.map(Platform::warnings).orElseGet(() -> Hazards.warnings(project, services())));
         if (hasStaticSubnet()) {
             warnings.add(project.name() + " has a static subnet, so a run uses one cluster at a time.");
         }
@@ -141,6 +153,7 @@ public record ComposeStack(ComposeProject project, List<Node> nodes, List<Compos
      * @throws EngineException if an image is unavailable
      */
     public void pull(Map<String, List<String>> candidates) {
+        platform.ifPresent(Platform::pull);
         for (ComposeService service : services()) {
             String platform = project.platform(service);
             String cure = "load the image, or change it in the service " + service.service();

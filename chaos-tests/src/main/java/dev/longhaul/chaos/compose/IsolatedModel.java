@@ -52,13 +52,13 @@ public final class IsolatedModel {
 
     /** The pod of a node. */
     public PodPlan pod(int node, Map<String, String> sysctls) {
-        ComposeService service = stack.nodes().get(node).service();
+        ComposeService service = stack.hosts().get(node).service();
         Map<String, String> ownSysctls = service.mapping("sysctls");
         ownSysctls.keySet().removeIf(name -> !name.startsWith("net."));
         return new PodPlan(attachments(service), service.text("hostname"), service.text("domainname"),
                 service.texts("extra_hosts").stream().map(entry -> entry.replaceFirst("=", ":")).toList(),
                 new PodPlan.Dns(service.texts("dns"), service.texts("dns_search"), service.texts("dns_opt")),
-                ownSysctls, sysctls, stack.nodes().get(node).ports());
+                ownSysctls, sysctls, stack.hosts().get(node).ports());
     }
 
     private Map<String, PodPlan.Attachment> attachments(ComposeService service) {
@@ -112,7 +112,7 @@ public final class IsolatedModel {
 
     private ObjectNode service(ComposeService service, ServicePods pods, String copies) {
         ObjectNode copy = service.definition().deepCopy();
-        int node = stack.names().indexOf(service.name());
+        int node = stack.hosts().stream().map(host -> host.service().name()).toList().indexOf(service.name());
         copy.remove(REMOVED).remove(ComposeKeys.IGNORED.keys("services"));
         copy.put("image", stack.images().get(service.name())).put("container_name", pods.container(service.name()));
         ComposeStack.furtherImages(copy,

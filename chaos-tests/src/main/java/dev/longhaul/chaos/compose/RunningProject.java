@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.apiguardian.api.API;
 
 /** What the container engine knows about the services of a cluster that Compose has started. */
@@ -29,4 +30,18 @@ public interface RunningProject {
 
     /** Describes a way around the links that the nodes have had or used in this recent period; empty if none. */
     Optional<String> bypass(Duration period);
+
+    /** Present if the system runs in the pods of a platform. */
+    default Optional<RunningPlatform> platform() {
+        return Optional.empty();
+    }
+
+    /** From now on, {@link #bypass} reports only later changes of the nodes' addresses and routes. */
+    default void acceptWiring() {
+    }
+
+    /** Says which nodes can forward a region's connections now. Empty if the nodes themselves are under test. */
+    default Optional<IntPredicate> balancer(int client) {
+        return Optional.empty();
+    }
 }

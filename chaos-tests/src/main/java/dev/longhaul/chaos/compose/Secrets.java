@@ -15,9 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Collects the values of a project that no output may show. */
-final class Secrets {
+@API(status = API.Status.INTERNAL)
+public final class Secrets {
     private static final Pattern NAME = Pattern.compile("(?i)pass|secret|token|key|credential|licen[cs]e"
             + "|(?<=.)(?<!^old)pwd|(?:auth|authorization|_pw|_pin|salt|pepper|cookie|jwt|psk)$");
     /** Stricter than {@link #NAME}, because free text has options such as {@code --key-prefix}. */
@@ -41,7 +43,7 @@ final class Secrets {
 
     private final Set<String> values = new HashSet<>();
 
-    Set<String> values() {
+    public Set<String> values() {
         return Set.copyOf(values);
     }
 
@@ -51,7 +53,7 @@ final class Secrets {
         }
     }
 
-    void addVariable(String name, String value) {
+    public void addVariable(String name, String value) {
         if (NAME.matcher(name).find()) {
             add(value);
             // A variable such as RAFT_AUTH may hold user:password. One such as VALKEY_HOST holds host:port.
@@ -62,7 +64,7 @@ final class Secrets {
     }
 
     /** Adds a Compose secret, and the parts that a service may take from it. */
-    void addWithParts(String secret) {
+    public void addWithParts(String secret) {
         add(secret);
         captures(PARTS, secret).forEach(this::add);
         search(secret);
@@ -81,7 +83,7 @@ final class Secrets {
         part.forEach(this::search);
     }
 
-    void search(String text) {
+    public void search(String text) {
         // A reference to a variable or a file is not the password itself.
         captures(EMBEDDED, text).filter(value -> !value.matches("[$/].*")).forEach(value -> {
             add(value);

@@ -54,6 +54,10 @@ final class ComposeTry {
         for (int node = 0; node < stack.nodes().size(); node++) {
             restart(node);
         }
+        if (stack.platform().isPresent()) {
+            // The roles of generated services need no check.
+            return;
+        }
         checkJobs();
         // This comes last, because a product need not recover from the loss of a whole group.
         findUnused();

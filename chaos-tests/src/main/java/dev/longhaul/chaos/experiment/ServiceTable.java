@@ -9,6 +9,7 @@ import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
+import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
@@ -41,6 +42,7 @@ final class ServiceTable {
                         ServiceText.otherFigures(figures).stream()
                                 .map(figure -> figure.label() + ": " + FigureText.terminal(figure, figures) + ".")
                                 .collect(Collectors.joining(" ")),
+                        ProbeText.connections(facts, figures),
                         "Lost writes: " + ServiceText.lostWrites(figures) + ". Stale reads: "
                                 + ServiceText.staleReads(figures) + ".",
                         (Words.sentence(ServiceText.singlePoints(project)) + ". " + ServiceText.lowerBound(project))

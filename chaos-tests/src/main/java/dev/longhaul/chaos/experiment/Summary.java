@@ -11,6 +11,7 @@ import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.HarnessFailure;
 import dev.longhaul.results.record.MergedParts;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.report.Report;
@@ -19,6 +20,7 @@ import dev.longhaul.results.report.application.ApplicationText;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ProbeText;
+import dev.longhaul.results.report.page.SystemNotes;
 import dev.longhaul.results.report.page.TerminalText;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.ProcedureText;
@@ -90,6 +92,8 @@ public final class Summary {
         HarnessFailure.summary(analysis.run().header()).or(() -> Unmeasured.told(analysis))
                 .filter(problem -> !headline.contains(problem)).map(TerminalText::paragraph).ifPresent(lines::add);
         MergedParts.missing(analysis.run().header()).map(TerminalText::paragraph).ifPresent(lines::add);
+        SystemNotes.of(facts, RunEvent.Note.Kind.WARNING)
+                .forEach(note -> lines.add(TerminalText.paragraph("Warning: " + note)));
         Path decision = report.resolveSibling(Report.DECISION);
         if (Files.exists(decision)) {
             lines.add("decision page: " + decision.toAbsolutePath().normalize());

@@ -1,5 +1,7 @@
 package dev.longhaul.chaos.fault;
 
+import org.apiguardian.api.API;
+
 /** Something that is done to a cluster. */
 public sealed interface Fault {
     /** Its kind. */
@@ -150,4 +152,8 @@ public sealed interface Fault {
             return FaultKind.POWER_CUT;
         }
     }
+
+    /** A fault of the pods that run on the target. */
+    @API(status = API.Status.INTERNAL)
+    record OnPods(FaultKind kind, Target target) implements Fault {}
 }

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.fault;
 import dev.longhaul.results.record.FaultNature;
 import java.util.Locale;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** The kinds of {@link Fault}; {@link #text()} is how schedules and the run directory spell them. */
 public enum FaultKind {
@@ -74,7 +75,13 @@ public enum FaultKind {
     /** Links drop large packets. */
     MTU("the target's links drop packets above a size in bytes, with or without an ICMP error"),
     /** A disk fails. */
-    DISK_ERROR("every write and fsync on the target's disk fails (EIO); not for the built-in node");
+    DISK_ERROR("every write and fsync on the target's disk fails (EIO); not for the built-in node"),
+    /** The main process of a node's pods ends without warning. */
+    POD_KILL("the main process of each pod on the target node is killed (SIGKILL), and Kubernetes restarts it"),
+    /** A node's pods are deleted. */
+    POD_DELETE("the pods on the target node are deleted with their grace period, and Kubernetes replaces them"),
+    /** A node's pods are evicted, and it takes no others. */
+    DRAIN("the target node is cordoned until the heal, and its pods are evicted if their disruption budget allows");
 
     private final String told;
 
@@ -104,14 +111,20 @@ public enum FaultKind {
         };
     }
 
-    /** Whether it acts on single IP packets, which proxies and the simulation never see. */
+    /** Whether it needs packet links: it acts on single IP packets or on pods. */
     public boolean needsPackets() {
-        return this == BURST_LOSS || this == DUPLICATE || this == REORDER || this == MTU;
+        return this == BURST_LOSS || this == DUPLICATE || this == REORDER || this == MTU || needsPods();
+    }
+
+    /** Whether it acts on pods, which only a system on Kubernetes has. */
+    @API(status = API.Status.INTERNAL)
+    public boolean needsPods() {
+        return this == POD_KILL || this == POD_DELETE || this == DRAIN;
     }
 
     /** Whether only a product in containers can have it, and the built-in node cannot. */
     public boolean needsProduct() {
-        return this == DISK_ERROR;
+        return this == DISK_ERROR || needsPods();
     }
 
     /** How many nodes a cluster must have for it. */

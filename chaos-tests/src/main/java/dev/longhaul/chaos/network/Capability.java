@@ -73,6 +73,7 @@ public enum Capability {
             case SLOW, GROWING, JITTER, ROUTE_FLAP -> capabilities.contains(DELAY);
             case BANDWIDTH -> capabilities.contains(BANDWIDTH);
             case RESET, REFUSE -> capabilities.contains(REFUSAL);
+            case POD_KILL, POD_DELETE, DRAIN -> capabilities.contains(PACKETS);
             default -> !kind.nature().onLinks() || capabilities.contains(kind.needsPackets() ? PACKETS : PARTITION);
         };
     }

@@ -33,7 +33,7 @@ import org.apiguardian.api.API;
 public final class ProcedurePlayer {
 
     public static final String UNSUPPORTED = "operator steps need a product or a Compose project that Longhaul"
-            + " starts itself";
+            + " starts itself, outside Kubernetes";
     private static final long SECOND = 1_000_000_000;
     private static final long RETRY = SECOND / 2;
     /** A wait repeats a request that hangs for this long. */

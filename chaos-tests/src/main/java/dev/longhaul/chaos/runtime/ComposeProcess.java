@@ -54,6 +54,11 @@ final class ComposeProcess implements NodeProcess {
         }
     }
 
+    /** Unlike {@link #alive()}, this never waits for the engine. */
+    boolean isEnding() {
+        return killed || exited;
+    }
+
     private void adopt(NodeContainer started) {
         current = Optional.of(signals.apply(started));
         container = Optional.of(started);

@@ -9,6 +9,8 @@ import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.compose.Hazards;
 import dev.longhaul.chaos.compose.IsolatedModel;
 import dev.longhaul.chaos.compose.Mounts;
+import dev.longhaul.chaos.compose.Platform;
+import dev.longhaul.chaos.compose.RunningPlatform;
 import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.compose.RunningProject.State;
 import dev.longhaul.chaos.engine.ClientLaunch;
@@ -24,6 +26,7 @@ import dev.longhaul.chaos.network.Gateway;
 import dev.longhaul.chaos.network.Network;
 import dev.longhaul.chaos.network.packet.PacketNetwork;
 import dev.longhaul.links.LinkException;
+import dev.longhaul.regions.LinkId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -66,8 +70,9 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
     private final Map<Integer, ComposeProcess> processes = new ConcurrentHashMap<>();
     private final Map<Integer, Consumer<String>> crashListeners = new ConcurrentHashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private List<String> wiring = List.of();
-    private Network network;
+    private final Optional<RunningPlatform> platform;
+    private volatile List<String> wiring = List.of();
+    private PacketNetwork network;
     private ObjectNode definition;
     private CompletableFuture<ComposeCli.Result> up;
 
@@ -85,6 +90,8 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
         model = new IsolatedModel(stack, mounts);
         pods = new ServicePods(provider.setup().engine(), gateway.image().name(), label, cluster.name());
         containers = pods.containers();
+        platform = stack.platform().map(
+                one -> one.attach(new Platform.Host(pods, cluster.layout().world().nodes(), label, provider.folder())));
         subnets = model.networks().stream().flatMap(plan -> plan.subnet().stream()).toList();
         ClusterFailure.whileDoing("waiting for the subnets " + subnets, this::reserveSubnets);
     }
@@ -106,15 +113,35 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
     public void prepare() {
         ClusterFailure.ofEngine(() -> {
             pods.open(model.networks(),
-                    nodes().mapToObj(node -> model.pod(node, cluster.sysctls().getOrDefault(node, Map.of()))).toList(),
+                    IntStream.range(0, stack.hosts().size())
+                            .mapToObj(node -> model.pod(node, cluster.sysctls().getOrDefault(node, Map.of()))).toList(),
                     cluster.layout().world().clients().size());
             provider.recordKernel(cluster.system().name(), () -> pods.kernel(0));
             definition = model.model(pods,
                     mounts.copied().isEmpty() ? "" : containers.copy(mounts.copied(), mounts.sourcesInCopy()));
-            wiring = stack.privileges().isEmpty() ? List.of() : nodes().mapToObj(pods::wiring).toList();
+            acceptWiring();
         });
         network = new PacketNetwork(pods, provider.networkDescription(false),
-                (node, port) -> ServicePods.forwardedPort(node), cluster.proxySettings(), pods);
+                (node, port) -> ServicePods.forwardedPort(node), cluster.proxySettings(), pods)
+                .withHub(stack.platform().flatMap(Platform::hub).isPresent()
+                        ? cluster.layout().world().nodes()
+                        : List.of());
+    }
+
+    @Override
+    public Optional<IntPredicate> balancer(int client) {
+        return platform.map(running -> node -> !processes.get(node).isEnding() && running.forwards(node)
+                && network.isOpen(LinkId.client(client, node)));
+    }
+
+    @Override
+    public void acceptWiring() {
+        wiring = stack.privileges().isEmpty() ? List.of() : nodes().mapToObj(pods::wiring).toList();
+    }
+
+    @Override
+    public Optional<RunningPlatform> platform() {
+        return platform;
     }
 
     @Override
@@ -148,6 +175,7 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
         ComposeProcess process = new ComposeProcess(service, () -> started(service),
                 last -> ClusterFailure.ofEngine(() -> containers.restart(last)), container -> signals(node, container),
                 status -> crashListeners.getOrDefault(node, unheard -> {}).accept(status));
+        platform.ifPresent(running -> running.restarted(node));
         exited.ifPresentOrElse(process::restart, this::up);
         processes.put(node, process);
         return process;
@@ -260,7 +288,7 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
 
     @Override
     public List<String> hints() {
-        List<String> hints = new ArrayList<>();
+        List<String> hints = new ArrayList<>(platform.map(RunningPlatform::hints).orElse(List.of()));
         stack.jobs().forEach(job -> status(job).filter(status -> status.exitCode() != 0)
                 .ifPresent(status -> hints.add("The job " + job.name() + " exited with status " + status.exitCode()
                         + ". Last output: " + status.container().printed())));
@@ -306,6 +334,7 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
         if (closed.getAndSet(true)) {
             return;
         }
+        platform.ifPresent(RunningPlatform::close);
         synchronized (this) {
             Optional.ofNullable(up).ifPresent(running -> running.cancel(true));
         }

@@ -16,6 +16,7 @@ import dev.longhaul.chaos.network.packet.PacketNetwork;
 import dev.longhaul.chaos.network.toxiproxy.ToxiproxyNetwork;
 import dev.longhaul.results.record.BackendDescription;
 import dev.longhaul.results.record.LinkKind;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -53,6 +54,10 @@ public final class ContainerProvider implements RuntimeProvider {
 
     String label() {
         return run.label();
+    }
+
+    Path folder() {
+        return run.folder().path();
     }
 
     public ContainerSetup setup() {

@@ -220,8 +220,8 @@ final class RunConfigReader {
             List<String> privileges = system.packaging().privileges();
             if (!privileges.isEmpty() && !values.get(Settings.PRIVILEGED)) {
                 throw new BadChoice(Settings.SYSTEMS.name(), system.name(), "these services could take control of the"
-                        + " engine's host: " + String.join(", ", privileges) + ". Pass -Dprivileged if you trust them,"
-                        + " or list them under 'without'.");
+                        + " engine's host: " + String.join(", ", privileges) + ". Pass -Dprivileged if you trust them."
+                        + " In a Compose project, you can also list them under 'without'.");
             }
             if (backend().equals(Backend.SIMULATED) && system.isOwnNode() && !system.isSimulated()) {
                 throw new BadChoice(Settings.CLUSTER.name(), backend(),

@@ -103,7 +103,8 @@ public final class Settings {
                     + "`all`. A deployment is a system with specific settings and node placement. To test Longhaul's "
                     + "built-in node alongside the deployments, add `-Dsystems=longhaul`."));
     public static final Setting<Boolean> PRIVILEGED = add(POOLED, Setting.flag(SUBJECT, "privileged")
-            .help("Allows [Compose services](compose.md#safety) that could take control of the host, such as "
+            .help("Allows [Kubernetes nodes](../guides/kubernetes.md#safety), and "
+                    + "[Compose services](compose.md#safety) that could take control of the host, such as "
                     + "privileged containers or those that mount the Docker socket."));
     public static final Setting<InstalledSystem> INSTALLATION = add(SETUP, Setting
             .of(SUBJECT, "installation", "FILE", Parsers::existingCluster).spelled("existing-cluster", "installation")

@@ -247,8 +247,8 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
         return described.flatMap(system -> schedule.steps().stream().map(step -> step.fault().kind())
                 .filter(kind -> !system.supports().contains(kind)).findFirst()
                 .map(kind -> system.name() + " does not support " + kind.text()
-                        + ", which needs the built-in Raft node"
-                        + (kind.nature().hits() == FaultNature.Hits.DISK ? " or a product" : "")))
+                        + ", which needs " + (kind.needsPods() ? "Kubernetes" : "the built-in Raft node")
+                        + (kind.nature().hits() == FaultNature.Hits.DISK ? " or a product outside Kubernetes" : "")))
                 .or(() -> schedule.workload().flatMap(workload -> lacks(workload.mix())));
     }
 }

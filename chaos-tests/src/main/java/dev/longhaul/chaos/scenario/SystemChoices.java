@@ -127,7 +127,7 @@ final class SystemChoices {
             return timing.usual();
         }
         if (system.descriptor().packaging().has(SystemTrait.OWN_TIMEOUTS)) {
-            throw new BadChoice(TIMEOUTS, word, "the timeouts of " + system.name() + " are in its Compose file. Use '"
+            throw new BadChoice(TIMEOUTS, word, "the timeouts of " + system.name() + " are in its own files. Use '"
                     + SHIPPED + "', or compare two copies of the project.");
         }
         Timeouts wanted = timeouts(TIMEOUTS, word);

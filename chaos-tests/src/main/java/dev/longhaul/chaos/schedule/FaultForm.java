@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * How a schedule spells one fault.
@@ -65,6 +66,8 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
         forms.add(disk(FaultKind.DISK_FULL, List.of(), values -> new DiskTrouble.Full()));
         forms.add(disk(FaultKind.DISK_ERROR, List.of(), values -> new DiskTrouble.IoError()));
         forms.add(nodes(FaultKind.POWER_CUT, List.of(), (target, values) -> new Fault.PowerCut(target)));
+        Stream.of(FaultKind.values()).filter(FaultKind::needsPods)
+                .forEach(kind -> forms.add(nodes(kind, List.of(), (target, values) -> new Fault.OnPods(kind, target))));
         Map<String, FaultForm> byWord = new LinkedHashMap<>();
         forms.forEach(form -> byWord.put(form.word(), form));
         return byWord;
@@ -148,7 +151,11 @@ record FaultForm(String word, FaultKind kind, String told, boolean aimed, boolea
         return Backend.supports(backend).contains(kind)
                 ? Optional.empty()
                 : Optional.of("the '" + backend + "' backend does not support the fault '" + word + "'. "
-                        + (kind.needsPackets() ? Capability.USE_PACKETS : "Select another backend with -Dcluster."));
+                        + (kind.needsPods()
+                                ? "It needs a system on Kubernetes."
+                                : kind.needsPackets()
+                                        ? Capability.USE_PACKETS
+                                        : "Select another backend with -Dcluster."));
     }
 
     /** Whether its nodes start again as soon as they are dead, so that it lasts no time. */

@@ -20,14 +20,32 @@ final class ClusterSetUp {
     private final SystemDescriptor system;
     private final ClusterNames names;
     private final List<InetSocketAddress> nodes;
-    private final Connector connector;
+    private final Sender sender;
+    private final IntFunction<String> labels;
+
+    /** Sends a request to the recipient with this number. */
+    interface Sender {
+        HttpAnswer send(int recipient, HttpAsked asked, Duration within) throws IOException, InterruptedException;
+    }
 
     /** @param nodes where each answers clients */
     ClusterSetUp(SystemDescriptor system, ClusterNames names, List<InetSocketAddress> nodes, Connector connector) {
+        this(system, names, nodes, (node, asked, within) -> connector.ask(nodes.get(node), asked, within),
+                names::label);
+    }
+
+    private ClusterSetUp(SystemDescriptor system, ClusterNames names, List<InetSocketAddress> nodes, Sender sender,
+            IntFunction<String> labels) {
         this.system = system;
         this.names = names;
         this.nodes = List.copyOf(nodes);
-        this.connector = connector;
+        this.sender = sender;
+        this.labels = labels;
+    }
+
+    /** Returns a setup whose recipients are not the nodes. */
+    ClusterSetUp through(Sender other, IntFunction<String> recipients) {
+        return new ClusterSetUp(system, names, nodes, other, recipients);
     }
 
     /**
@@ -137,7 +155,7 @@ final class ClusterSetUp {
             Map<String, String> values = variables.apply(node);
             asked = step.ask().with(values);
             try {
-                HttpAnswer answer = connector.ask(nodes.get(node), asked,
+                HttpAnswer answer = sender.send(node, asked,
                         Duration.ofNanos(Math.min(left, LONGEST_REQUEST)));
                 if (step.until().holds(answer, values)) {
                     step.keep().forEach((name, place) -> names.keep(name, answer.text(place)));
@@ -157,7 +175,7 @@ final class ClusterSetUp {
             node = candidates.get((candidates.indexOf(node) + 1) % candidates.size());
             Thread.sleep(PAUSE_MILLIS);
         }
-        throw new SystemFailure(system.name() + " " + trouble + ": " + names.label(node)
+        throw new SystemFailure(system.name() + " " + trouble + ": " + labels.apply(node)
                 + " did not give the expected response to " + names.withoutSecrets(asked.toString()) + " within "
                 + BigDecimal.valueOf(step.within(), 9).stripTrailingZeros().toPlainString() + " s. Last response: "
                 + names.withoutSecrets(last));

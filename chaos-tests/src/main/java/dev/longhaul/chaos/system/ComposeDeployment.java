@@ -4,9 +4,11 @@ import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.OperatorRequests;
 import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.cluster.Withdrawable;
+import dev.longhaul.chaos.compose.RunningPlatform;
 import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.compose.RunningProject.State;
 import dev.longhaul.chaos.engine.Launch;
+import dev.longhaul.chaos.simulation.Observer;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
 import dev.longhaul.chaos.workload.Transport.Call;
 import java.io.IOException;
@@ -46,6 +48,7 @@ final class ComposeDeployment extends DescribedNodes {
     /** The services that have recovered only when they answer a read. */
     private volatile List<Integer> readable = List.of();
     private volatile ClusterLogs logs;
+    private volatile Optional<PlatformPods> pods = Optional.empty();
     private volatile boolean usable;
     /** Why a service failed before the first fault. It explains every later failure of the setup. */
     private volatile Optional<String> firstFailure = Optional.empty();
@@ -62,6 +65,11 @@ final class ComposeDeployment extends DescribedNodes {
     public void keepLogs(Optional<Path> run, String cluster) {
         logs = new ClusterLogs(names,
                 run.map(at -> at.resolve("logs").resolve(cluster + "-" + ClusterLogs.fileName(system.name()))));
+    }
+
+    @Override
+    public void reportTo(Observer observer) {
+        pods = project.platform().map(platform -> new PlatformPods(this, platform, observer));
     }
 
     @Override
@@ -121,6 +129,10 @@ final class ComposeDeployment extends DescribedNodes {
             } catch (ClusterFailure failed) {
                 throw failed(shown(failed.getMessage()) + logs.explain() + hints(), failed.getCause());
             }
+            if (pods.isPresent() && !process.ending()) {
+                // The node is Longhaul's own, so its exit is no result of the product.
+                throw failed("the node " + names.label(node) + " exited." + explain(node).orElseThrow(), null);
+            }
             if (!usable && !process.ending()) {
                 throw failed("the service " + names.label(node) + " exited before the first fault. If that is"
                         + " intended, list it under 'jobs'." + explain(node).orElseThrow(), null);
@@ -150,14 +162,31 @@ final class ComposeDeployment extends DescribedNodes {
         run(SetUpStep::restart, target -> target.node() == node, "setup failed after a restart", goesOn);
     }
 
+    void runRestartSteps(String pod) throws InterruptedException {
+        run(SetUpStep::restart, target -> target.pod().equals(pod), "setup failed after a restart", () -> true);
+    }
+
     void await(int node, State least, BooleanSupplier goesOn) throws InterruptedException {
         while (project.state(node).compareTo(least) < 0 && goesOn.getAsBoolean()) {
             Thread.sleep(POLL_MILLIS);
         }
     }
 
-    Optional<Endpoint> leaderEndpoint(int node) {
-        return file.leaderAt().stream().filter(target -> target.node() == node).findFirst();
+    boolean mayLead(int node) {
+        return file.leaderAt().stream().anyMatch(target -> target.node() == node || target.isPod());
+    }
+
+    /** Sends the leader request to a service, or to the pods that run on it; empty if that is inconclusive. */
+    Optional<Boolean> claimsLeadership(int node) throws InterruptedException {
+        List<Optional<Boolean>> claims = new ArrayList<>();
+        for (Endpoint target : file.leaderAt()) {
+            if (node == project.platform().map(platform -> platform.nodeOf(target.pod()).orElse(-1))
+                    .orElse(target.node())) {
+                claims.add(claimsLeadership(target));
+            }
+        }
+        return Optional.of(claims.contains(Optional.of(true)))
+                .filter(leads -> leads || !claims.contains(Optional.empty()));
     }
 
     boolean setupEnded() {
@@ -191,13 +220,20 @@ final class ComposeDeployment extends DescribedNodes {
     /** Sends the leader request; empty if the service does not respond. */
     Optional<Boolean> claimsLeadership(Endpoint target) throws InterruptedException {
         Poll poll = system.roles().polls().get(0);
-        Map<String, String> values = names.of(target.node());
+        Map<String, String> values = target.isPod() ? pods.orElseThrow().variables(target) : names.of(target.node());
         try {
             return Optional.of(poll.when()
-                    .holds(connector.ask(address(target), poll.ask().with(values), Duration.ofSeconds(1)), values));
+                    .holds(ask(target, poll.ask().with(values), Duration.ofSeconds(1)), values));
         } catch (IOException silent) {
             return Optional.empty();
         }
+    }
+
+    private HttpAnswer ask(Endpoint target, Ask.HttpAsked asked, Duration within)
+            throws IOException, InterruptedException {
+        return target.isPod()
+                ? pods.orElseThrow().send(target, asked, within)
+                : connector.ask(address(target), asked, within);
     }
 
     private InetSocketAddress address(Endpoint target) {
@@ -205,12 +241,19 @@ final class ComposeDeployment extends DescribedNodes {
     }
 
     private Void runSteps() throws InterruptedException {
+        if (pods.isPresent()) {
+            pods.get().install(project);
+        }
         run(step -> true, target -> true, "setup failed", this::allRun);
+        if (pods.isPresent()) {
+            pods.get().awaitReady();
+        }
         return null;
     }
 
     /** Whether no service has failed so far. */
     boolean allRun() {
+        project.platform().flatMap(RunningPlatform::stuck).ifPresent(why -> failed(shown(why), null));
         return firstFailure.isEmpty();
     }
 
@@ -219,11 +262,13 @@ final class ComposeDeployment extends DescribedNodes {
         for (int index = 0; index < system.setUp().size(); index++) {
             SetUpStep step = system.setUp().get(index);
             List<Endpoint> targets = file.steps().get(index).stream().filter(at).toList();
-            if (chosen.test(step) && !targets.isEmpty()) {
+            String place = trouble + " at " + system.spots().at("setup[" + (index + 1) + "]");
+            if (chosen.test(step) && !targets.isEmpty() && pods.isPresent()) {
+                pods.orElseThrow().ask(step, targets, place, goesOn);
+            } else if (chosen.test(step) && !targets.isEmpty()) {
                 List<InetSocketAddress> addresses = new ArrayList<>(nodes);
                 targets.forEach(target -> addresses.set(target.node(), address(target)));
                 List<Integer> ids = targets.stream().map(Endpoint::node).toList();
-                String place = trouble + " at " + system.spots().at("setup[" + (index + 1) + "]");
                 for (List<Integer> group : step.at() == SetUpStep.At.EACH
                         ? ids.stream().map(List::of).toList()
                         : List.of(ids)) {
@@ -249,6 +294,7 @@ final class ComposeDeployment extends DescribedNodes {
     public void rehearse() {
         explaining(() -> new ComposeProof(this, file, project).run());
         explaining(this::findReadable);
+        project.platform().ifPresent(platform -> ClusterFailure.ofEngine(platform::beginNotes));
         usable = true;
     }
 
@@ -281,7 +327,9 @@ final class ComposeDeployment extends DescribedNodes {
 
     @Override
     public Optional<String> unhealthy() {
-        return watches.values().stream().flatMap(watch -> watch.missing().stream()).findFirst();
+        return watches.values().stream().flatMap(watch -> watch.missing().stream()).findFirst()
+                .or(() -> project.platform().flatMap(RunningPlatform::unready)
+                        .map(what -> shown(what) + ", and did not recover"));
     }
 
     @Override
@@ -307,6 +355,10 @@ final class ComposeDeployment extends DescribedNodes {
 
     @Override
     public Optional<OperatorRequests> operatorRequests() {
+        if (pods.isPresent()) {
+            // The steps would stop or replace a worker, and not the product.
+            return Optional.empty();
+        }
         Map<Integer, InetSocketAddress> members = new HashMap<>();
         file.leaderAt().forEach(target -> members.put(target.node(), address(target)));
         if (members.isEmpty()) {
@@ -333,6 +385,7 @@ final class ComposeDeployment extends DescribedNodes {
     @Override
     public void end() {
         steps.cancel(true);
+        pods.ifPresent(PlatformPods::end);
         super.end();
         logs.write();
     }

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.system;
 
 import dev.longhaul.chaos.compose.ComposeStack;
+import dev.longhaul.chaos.compose.Platform;
 import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.regions.World;
 import dev.longhaul.regions.Yaml;
@@ -33,11 +34,21 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
     static final int ANY_REGION = -1;
 
     /** A port of a node, named as for {@link ComposeStack.Node#port}. */
-    public record Endpoint(int node, String port) {}
+    public record Endpoint(int node, String port, String pod) {
+        public Endpoint(int node, String port) {
+            this(node, port, "");
+        }
 
-    /** Whether a YAML document describes a Compose project. */
+        /** A platform's pod has no fixed node. The port leads to it from whichever node it runs on. */
+        boolean isPod() {
+            return !pod.isEmpty();
+        }
+    }
+
+    /** Whether a YAML document describes a Compose project, or a release on Kubernetes. */
     public static boolean is(Yaml document) {
-        return document instanceof Yaml.Mapping mapping && mapping.fields().containsKey(KEY);
+        return document instanceof Yaml.Mapping mapping
+                && (mapping.fields().containsKey(KEY) || mapping.fields().containsKey(KubernetesPlacement.KEY));
     }
 
     /**
@@ -87,7 +98,8 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
 
     @Override
     public Optional<String> summary() {
-        return Optional.of("Compose project with the services " + String.join(", ", services()));
+        return Optional.of(stack.platform().map(Platform::summary)
+                .orElse("Compose project with the services " + String.join(", ", services())));
     }
 
     @Override
@@ -97,7 +109,7 @@ public record ComposeFile(ComposeStack stack, String topology, long failover, Ma
 
     @Override
     public boolean sideBySide() {
-        return !stack.hasStaticSubnet();
+        return !stack.hasStaticSubnet() && stack.platform().isEmpty();
     }
 
     @Override

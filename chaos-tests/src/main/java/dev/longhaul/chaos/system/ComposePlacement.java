@@ -26,13 +26,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads which services of a Compose project run in which region, and the ports to which Longhaul connects. */
-final class ComposePlacement {
+final class ComposePlacement implements ServicePlacement {
     private static final String REGIONS = "regions";
     private static final String CONNECT = "connect";
     /** Every node needs a port for clients. Nothing connects to this one, which is that of the discard service. */
     private static final int UNUSED_PORT = 9;
     private static final Pattern ENDPOINT = Pattern.compile("([^:\\s]+)(?::([1-9]\\d{0,4}))?");
-    private static final int MAX_PORT = 65_535;
+    static final int MAX_PORT = 65_535;
 
     private final Fields file;
     private final ComposeProject project;
@@ -82,7 +82,7 @@ final class ComposePlacement {
         }
     }
 
-    private static int position(Fields fields, String region, List<String> known) {
+    static int position(Fields fields, String region, List<String> known) {
         int position = region.matches("[1-9]\\d?") ? Integer.parseInt(region) - 1 : known.indexOf(region);
         if (position < 0 || position >= known.size()) {
             throw fields.error(region, "the topology has no such region" + Nearest.hint(region, known) + " (regions: "
@@ -126,7 +126,8 @@ final class ComposePlacement {
     }
 
     /** Reads {@code clients.connect}. Call this before {@link #endpoints}. */
-    Map<Integer, List<Integer>> connect(Fields clients) {
+    @Override
+    public Map<Integer, List<Integer>> connect(Fields clients) {
         Map<Integer, List<Integer>> nodes = new LinkedHashMap<>();
         if (clients.value(CONNECT) instanceof Yaml.Mapping) {
             Fields byRegion = clients.fields(CONNECT);
@@ -158,7 +159,8 @@ final class ComposePlacement {
      *
      * @param needsPort whether the request goes to a port, which may be left out if clients use it
      */
-    List<Endpoint> endpoints(Fields fields, String key, boolean needsPort) {
+    @Override
+    public List<Endpoint> endpoints(Fields fields, String key, boolean needsPort) {
         List<Endpoint> endpoints = parse(fields, key, false);
         if (!needsPort) {
             return endpoints.stream().map(one -> new Endpoint(one.node(), ComposeStack.CLIENT_PORT)).toList();
@@ -197,7 +199,8 @@ final class ComposePlacement {
     }
 
     /** Call this after all endpoints have been read. */
-    ComposeStack stack(Function<ComposeService, String> image) {
+    @Override
+    public ComposeStack stack(Function<ComposeService, String> image) {
         List<ComposeStack.Node> nodes = new ArrayList<>();
         regions.forEach((service, region) -> nodes.add(new ComposeStack.Node(service, region,
                 Stream.concat(Stream.of(clientPorts.getOrDefault(nodes.size(), UNUSED_PORT)),

@@ -140,7 +140,7 @@ final class ComposeProof {
             leaders.clear();
             for (Endpoint target : file.leaderAt()) {
                 if (cluster.claimsLeadership(target).orElse(false)) {
-                    leaders.add(cluster.names.label(target.node()));
+                    leaders.add(target.isPod() ? target.pod() : cluster.names.label(target.node()));
                 }
             }
             return leaders.size() == 1;

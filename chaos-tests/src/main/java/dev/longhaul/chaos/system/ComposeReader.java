@@ -5,6 +5,7 @@ import dev.longhaul.chaos.compose.ComposeProject;
 import dev.longhaul.chaos.compose.ComposeService;
 import dev.longhaul.chaos.compose.ComposeStack;
 import dev.longhaul.chaos.engine.EngineException;
+import dev.longhaul.chaos.kubernetes.Kubernetes;
 import dev.longhaul.chaos.system.ComposeFile.Endpoint;
 import dev.longhaul.chaos.system.Operation.Kind;
 import dev.longhaul.chaos.system.SystemDescriptor.RoleSources;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 final class ComposeReader {
     static final List<String> KEYS = List.of(ComposeFile.KEY, "name", "title", "variables", "profiles", "images",
             "topology", "regions", "jobs", "without", "shared", "failover", "clients", "setup", "write", "read",
-            "leader", "category", "directory", ApplicationForms.KEY, NamedProcedures.KEY);
+            "leader", "category", "directory", ApplicationForms.KEY, NamedProcedures.KEY, KubernetesPlacement.KEY);
     static final String[] CLIENTS = {"connect", "tls", "headers", "jdbc", "libraries", "vendored", "program", "image",
             "environment", "copy"};
     private static final String DEFAULT_TOPOLOGY = "us-eu-ap";
@@ -49,6 +50,7 @@ final class ComposeReader {
     private final Fields file;
     private final Fields clients;
     private final Spots spots;
+    private final Optional<KubernetesPlacement> kubernetes;
     private final ComposeProject project;
     private final Map<String, String> values = new HashMap<>();
     private final Set<String> secrets = new HashSet<>();
@@ -58,7 +60,9 @@ final class ComposeReader {
         file = Fields.of(shownName, "", document, KEYS);
         clients = file.fields("clients", CLIENTS);
         spots = Spots.of(shownName, document);
-        project = loadProject();
+        kubernetes = Forms.optional(file, KubernetesPlacement.KEY,
+                key -> new KubernetesPlacement(file, this.path.getParent(), load(topology()), failover()));
+        project = kubernetes.map(KubernetesPlacement::project).orElseGet(this::loadProject);
         // Only the values that a request uses are secrets of the cluster. The others may be as common as "1".
         SECRET.matcher(document.toString()).results().map(match -> match.group(1))
                 .filter(project.values()::containsKey).forEach(name -> values.put(name, project.values().get(name)));
@@ -103,7 +107,9 @@ final class ComposeReader {
 
     private SystemDescriptor descriptor() {
         String topology = topology();
-        ComposePlacement placement = new ComposePlacement(file, project, load(topology));
+        ServicePlacement placement = kubernetes.isPresent()
+                ? kubernetes.get()
+                : new ComposePlacement(file, project, load(topology));
         Map<Integer, List<Integer>> endpoints = placement.connect(clients);
         ComposeRequests requests = new ComposeRequests(file, clients, placement, secrets,
                 endpoints.values().stream().flatMap(List::stream).distinct().toList());
@@ -114,7 +120,7 @@ final class ComposeReader {
         }
         List<Endpoint> leaderAt = requests.leaderTargets();
         ComposeStack stack = placement.stack(service -> images(service).get(0));
-        long failover = file.has("failover") ? file.duration("failover", SECOND, MAX_FAILOVER) : DEFAULT_FAILOVER;
+        long failover = failover();
         Stream<Ask> asks = Stream.of(Stream.of(write.ask()), requests.steps().stream().map(SetUpStep::ask),
                 requests.leader().stream().map(Poll::ask)).flatMap(each -> each);
         Set<String> methods = asks.map(Ask::method).collect(Collectors.toSet());
@@ -150,6 +156,11 @@ final class ComposeReader {
         return name;
     }
 
+    private long failover() {
+        long usual = file.has(KubernetesPlacement.KEY) ? Kubernetes.FAILOVER.toNanos() : DEFAULT_FAILOVER;
+        return file.has("failover") ? file.duration("failover", SECOND, MAX_FAILOVER) : usual;
+    }
+
     private String topology() {
         String text = file.has("topology") ? file.text("topology") : DEFAULT_TOPOLOGY;
         return UserPaths.isPath(text) ? path.resolveSibling(text).toString() : text;
@@ -170,6 +181,9 @@ final class ComposeReader {
     }
 
     private List<String> images(ComposeService service) {
+        if (kubernetes.isPresent()) {
+            return kubernetes.get().nodeImages();
+        }
         Optional<Fields> replaced = Forms.optional(file, "images", file::fields);
         List<String> valid = project.services().stream().flatMap(ComposeReader::imageKeys).distinct().toList();
         replaced.ifPresent(named -> named.keys().stream().filter(key -> !valid.contains(key)).findFirst()

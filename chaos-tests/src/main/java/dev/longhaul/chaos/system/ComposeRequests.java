@@ -36,7 +36,7 @@ final class ComposeRequests {
 
     private final Fields file;
     private final Fields clients;
-    private final ComposePlacement placement;
+    private final ServicePlacement placement;
     private final Set<String> secrets;
     private final List<SetUpStep> steps = new ArrayList<>();
     private final List<List<Endpoint>> stepTargets = new ArrayList<>();
@@ -47,7 +47,7 @@ final class ComposeRequests {
      * @param secrets the variables that requests can use; the secrets that steps keep are added
      * @param clientNodes where a step without a target is sent
      */
-    ComposeRequests(Fields file, Fields clients, ComposePlacement placement, Set<String> secrets,
+    ComposeRequests(Fields file, Fields clients, ServicePlacement placement, Set<String> secrets,
             List<Integer> clientNodes) {
         this.file = file;
         this.clients = clients;
@@ -88,7 +88,7 @@ final class ComposeRequests {
         keep.keySet().forEach(name -> secrets.add(ClusterNames.SECRET + name));
     }
 
-    private static boolean runsInService(Fields request) {
+    static boolean runsInService(Fields request) {
         return request.text("ask").startsWith(Command.IN_SERVICE + " ");
     }
 

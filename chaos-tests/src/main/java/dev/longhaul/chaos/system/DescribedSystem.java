@@ -159,6 +159,9 @@ public record DescribedSystem(SystemDescriptor descriptor, List<String> images) 
         Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
         kinds.removeIf(kind -> INSIDE.contains(kind.nature().hits())
                 || isOwnNode() && kind.nature().hits() == FaultNature.Hits.DISK);
+        // A disk fault would hit a pod's whole node.
+        boolean inPods = descriptor.compose().flatMap(file -> file.stack().platform()).isPresent();
+        kinds.removeIf(kind -> inPods ? kind.nature().hits() == FaultNature.Hits.DISK : kind.needsPods());
         return Collections.unmodifiableSet(kinds);
     }
 

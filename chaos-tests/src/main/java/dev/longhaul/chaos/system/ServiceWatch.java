@@ -94,7 +94,9 @@ final class ServiceWatch {
         }
         ifCurrent(() -> {
             told.answered(System.nanoTime());
-            cluster.leaderEndpoint(node).ifPresent(target -> observe(() -> pollLeadership(target)));
+            if (cluster.mayLead(node)) {
+                observe(this::pollLeadership);
+            }
         });
         if (recovering) {
             awaitRecovery();
@@ -121,11 +123,11 @@ final class ServiceWatch {
     }
 
     /** A service that does not respond keeps its last role, because a stale leader may be slow. */
-    private void pollLeadership(ComposeFile.Endpoint target) throws InterruptedException {
+    private void pollLeadership() throws InterruptedException {
         long interval = cluster.system.roles().polls().get(0).every();
         for (; process.alive(); TimeUnit.NANOSECONDS.sleep(interval)) {
             if (cluster.setupEnded()) {
-                cluster.claimsLeadership(target).ifPresent(leads -> ifCurrent(() -> claims(leads)));
+                cluster.claimsLeadership(node).ifPresent(leads -> ifCurrent(() -> claims(leads)));
             }
         }
     }

@@ -7,12 +7,15 @@ import dev.longhaul.results.record.HistoryLine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * What a load needs to know of the cluster it runs against.
@@ -57,13 +60,26 @@ public record LoadSite(String cluster, List<ClientSite> clients, LongSupplier no
      * @param distances nanoseconds of a round trip to each node and on to its farthest voting peer, by node id; what the client's patience goes by
      * @param nearest the nodes that serve clients, that with the shortest way to the client first
      * @param fixed whether the client knows only these nodes, as endpoints that it tries in turn
+     * @param balancer says which endpoints work, if they only forward connections and are not under test
      */
-    public record ClientSite(String region, List<Long> distances, List<Integer> nearest, boolean fixed) {
+    public record ClientSite(String region, List<Long> distances, List<Integer> nearest, boolean fixed,
+            Optional<IntPredicate> balancer) {
         private static final long LEAST_PATIENCE = 400_000_000;
 
         public ClientSite {
             distances = List.copyOf(distances);
             nearest = List.copyOf(nearest);
+        }
+
+        /** A client without a balancer. */
+        public ClientSite(String region, List<Long> distances, List<Integer> nearest, boolean fixed) {
+            this(region, distances, nearest, fixed, Optional.empty());
+        }
+
+        /** Returns this client with a balancer. */
+        @API(status = API.Status.INTERNAL)
+        public ClientSite balanced(IntPredicate works) {
+            return new ClientSite(region, distances, nearest, fixed, Optional.of(works));
         }
 
         /** A client that may use any node. */

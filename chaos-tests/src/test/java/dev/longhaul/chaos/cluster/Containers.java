@@ -81,6 +81,13 @@ public final class Containers {
         return Assumptions.abort(why);
     }
 
+    /** Ends the test where a tool or an image is missing. */
+    public static void require(boolean present, String otherwise) {
+        if (!present) {
+            leftOut(otherwise);
+        }
+    }
+
     /** Ends the test where there is no Docker Compose. */
     public static void requireCompose() {
         try {

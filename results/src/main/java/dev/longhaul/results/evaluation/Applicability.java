@@ -52,7 +52,7 @@ public final class Applicability {
     public Optional<String> obstacle(Criterion objective, Cell cell) {
         if (lacksLeader(objective, cell)) {
             return Optional.of(run.has(cell, SystemTrait.HIDDEN_ELECTIONS)
-                    ? "Longhaul cannot see the elections of a Compose project"
+                    ? "Longhaul cannot see the elections of a Compose project or chart"
                     : "the system has no leader");
         }
         return switch (objective) {

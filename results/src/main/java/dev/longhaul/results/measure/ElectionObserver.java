@@ -87,7 +87,8 @@ public final class ElectionObserver {
             noise.accept(stall);
             return;
         }
-        if (event instanceof RunEvent.ClockOffset || event instanceof RunEvent.Exited) {
+        if (event instanceof RunEvent.ClockOffset || event instanceof RunEvent.Exited
+                || event instanceof RunEvent.Note) {
             // of the harness, about the node: the node itself did nothing
             return;
         }

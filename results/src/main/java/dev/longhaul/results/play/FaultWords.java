@@ -101,6 +101,9 @@ final class FaultWords {
                 "The cluster is partitioned into two halves. Only " + first + " can reach both halves.";
             case RING -> "Each node can still reach a quorum, but no two nodes reach the same quorum.";
             case SWIZZLE -> "Nodes are repeatedly partitioned one by one and then reconnected in a different order.";
+            case POD_KILL -> "The main process of each pod on " + nodes + " is killed.";
+            case POD_DELETE -> "The pods on " + nodes + " are deleted.";
+            case DRAIN -> "The pods on " + nodes + " are evicted.";
             case CLOCK_STEP -> part("clock", fault) + " jump" + s + " ahead.";
             case CLOCK_RATE -> part("clock", fault) + " run" + s + " at the wrong speed.";
             case DISK_SLOW -> part("disk", fault) + " become" + s + " slow.";

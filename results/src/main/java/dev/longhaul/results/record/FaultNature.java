@@ -46,6 +46,10 @@ public enum FaultNature {
     REORDER(Links.IMPAIRED, Leader.MAY_STAY),
     MTU(Links.IMPAIRED, Leader.MAY_STAY),
     DISK_ERROR(Hits.DISK, Leader.ENDS_WHEN_IT_WRITES),
+    /** The node stays up during the faults of its pods. */
+    POD_KILL(Hits.PROCESS, Leader.MAY_STAY),
+    POD_DELETE(Hits.PROCESS, Leader.MAY_STAY),
+    DRAIN(Hits.PROCESS, Leader.MAY_STAY),
     /** None of these: a word of a newer run, or a trial that is about no single fault. */
     OTHER(Hits.UNKNOWN, Leader.MAY_STAY);
 

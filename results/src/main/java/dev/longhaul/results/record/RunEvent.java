@@ -64,6 +64,22 @@ public sealed interface RunEvent extends RunLine {
     @API(status = API.Status.INTERNAL)
     record Recovered(long t, String cluster, String trial, int node, boolean serves) implements RunEvent {}
 
+    /** What a system has reported about its cluster as a whole. No figure depends on it. */
+    @API(status = API.Status.INTERNAL)
+    record Note(long t, String cluster, String trial, int node, Kind kind, String text) implements RunEvent {
+        /** Where a note is shown. {@code longhaul up} prints all kinds. */
+        public enum Kind {
+            /** On the timeline. */
+            CHANGE,
+            /** Beside the system's figures. */
+            FACT,
+            /** At the top of each page. */
+            WARNING,
+            /** In no report, because it applies only while the cluster runs. */
+            ACCESS
+        }
+    }
+
     /** The node's process was stopped with SIGSTOP: it still counts as what it was. */
     record Paused(long t, String cluster, String trial, int node) implements RunEvent {}
 

@@ -101,6 +101,7 @@ final class RunFormat {
             @JsonSubTypes.Type(value = RunEvent.Up.class, name = "up"),
             @JsonSubTypes.Type(value = RunEvent.Exited.class, name = "exited"),
             @JsonSubTypes.Type(value = RunEvent.Recovered.class, name = "recovered"),
+            @JsonSubTypes.Type(value = RunEvent.Note.class, name = "note"),
             @JsonSubTypes.Type(value = RunEvent.Paused.class, name = "paused"),
             @JsonSubTypes.Type(value = RunEvent.Resumed.class, name = "resumed"),
             @JsonSubTypes.Type(value = RunEvent.ClockOffset.class, name = "clock_offset"),

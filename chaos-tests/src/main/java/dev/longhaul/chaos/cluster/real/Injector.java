@@ -53,10 +53,14 @@ final class Injector {
         return aimedAt;
     }
 
+    Aim aim(Fault fault) {
+        aimedAt = journal.view();
+        return roles.aim(fault, aimedAt);
+    }
+
     /** Carries a fault out on whom it hits now. */
     Effect apply(Fault fault, long planned) {
-        aimedAt = journal.view();
-        Aim aim = roles.aim(fault, aimedAt);
+        Aim aim = aim(fault);
         if (aim.hitsNobody()) {
             return Effect.none(fault, aim.nodes(), planned, aim.missing());
         }

@@ -14,6 +14,7 @@ import dev.longhaul.chaos.cluster.aim.Roles;
 import dev.longhaul.chaos.cluster.place.ClusterPlace;
 import dev.longhaul.chaos.cluster.place.Layout;
 import dev.longhaul.chaos.cluster.place.NodeProcess;
+import dev.longhaul.chaos.compose.RunningProject;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.FaultKind;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -119,6 +121,7 @@ public final class RealCluster extends RealTimeCluster {
         deployment = system.deploy(new ClusterGround(world().nodes().size(), Optional.of(layout), runtime, links),
                 options, streams());
         deployment.keepLogs(backend.notes().directory(), id());
+        deployment.reportTo(journal().observer(id()));
         if (deployment.asksByPrograms()) {
             inTurn(() -> deployment.begin(backend.notes()));
         }
@@ -205,7 +208,9 @@ public final class RealCluster extends RealTimeCluster {
             return Effect.none(fault, List.of(), planned, refusal.get());
         }
         quiet.before(fault, () -> view().recognisedTerm());
-        Effect effect = injector.apply(fault, planned);
+        Effect effect = fault.kind().needsPods()
+                ? podFaults().begin(fault, injector.aim(fault), planned)
+                : injector.apply(fault, planned);
         if (fault instanceof Fault.RegionLoss && effect.tookEffect()) {
             companions.lose(layout.with(effect.nodes()));
         }
@@ -220,7 +225,11 @@ public final class RealCluster extends RealTimeCluster {
         if (effect.fault() instanceof Fault.RegionLoss) {
             companions.comeBack(layout.with(effect.nodes()));
         }
-        return healer.heal(effect);
+        return effect.fault().kind().needsPods() && effect.tookEffect() ? podFaults().end(effect) : healer.heal(effect);
+    }
+
+    private PodFaults podFaults() {
+        return new PodFaults(runtime.project().flatMap(RunningProject::platform).orElseThrow(), deployment, this::now);
     }
 
     @Override
@@ -321,7 +330,9 @@ public final class RealCluster extends RealTimeCluster {
     protected List<ClientSite> clients() {
         return IntStream.range(0, world().clients().size()).mapToObj(client -> {
             ClientSite site = ClientSite.of(world(), client);
-            return deployment.endpoints(client, site.nearest()).map(site::through).orElse(site);
+            ClientSite connected = deployment.endpoints(client, site.nearest()).map(site::through).orElse(site);
+            Optional<IntPredicate> balancer = runtime.project().flatMap(project -> project.balancer(client));
+            return balancer.map(connected::balanced).orElse(connected);
         }).toList();
     }
 

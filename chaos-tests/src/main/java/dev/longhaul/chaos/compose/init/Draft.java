@@ -170,7 +170,12 @@ public final class Draft {
 
     /** The line number and first sentence of each comment that asks the user to check or complete the file. */
     public List<String> gaps() {
-        List<String> all = text().lines().map(line -> line.replaceFirst("^[ #]+", "")).toList();
+        return gaps(text());
+    }
+
+    /** The same for the text of any draft. */
+    public static List<String> gaps(String text) {
+        List<String> all = text.lines().map(line -> line.replaceFirst("^[ #]+", "")).toList();
         return Stream.iterate(0, line -> line + 1).limit(all.size()).filter(line -> all.get(line).startsWith("TODO"))
                 .map(line -> "line " + (line + 1) + String.join(" ", all.subList(line, all.size()))
                         .replaceFirst("TODO(.*?\\.)( .*)?$", "$1"))

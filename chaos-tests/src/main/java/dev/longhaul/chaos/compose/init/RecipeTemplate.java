@@ -6,11 +6,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Fills in a product's template. {@code recipes.yaml} explains the syntax. */
 final class RecipeTemplate {
     private static final Pattern VARIABLE = Pattern.compile("\\{\\{(\\w+)(?:\\|([^}]*))?}}");
+
+    private static final Pattern LOOP = Pattern.compile("(?s)@each (\\w+)\n(.*?)@done\n");
 
     private RecipeTemplate() {
     }
@@ -19,7 +22,10 @@ final class RecipeTemplate {
         Map<String, String> values = new HashMap<>(given);
         Deque<Boolean> conditions = new ArrayDeque<>();
         StringBuilder text = new StringBuilder();
-        for (String line : template.lines().toList()) {
+        String unrolled = LOOP.matcher(template).replaceAll(loop -> Matcher.quoteReplacement(
+                Stream.of(given.getOrDefault(loop.group(1), "").split(" ")).filter(word -> !word.isEmpty())
+                        .map(word -> loop.group(2).replace("{{each}}", word)).collect(Collectors.joining())));
+        for (String line : unrolled.lines().toList()) {
             String[] words = line.split(" ", 3);
             if (words[0].equals("@if")) {
                 conditions.push(Stream.of(line.split(" ")).skip(1)

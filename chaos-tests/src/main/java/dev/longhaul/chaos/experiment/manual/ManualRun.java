@@ -15,6 +15,8 @@ import dev.longhaul.chaos.system.DescribedSystem;
 import dev.longhaul.chaos.system.SystemDescriptor;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.RunLine;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -64,9 +66,10 @@ public final class ManualRun {
         try (ControlSocket socket = new ControlSocket(ControlDirectory.ofUser(), label);
                 Backend backend = Backend.open(config.backend(), config.images())) {
             Runtime.getRuntime().addShutdownHook(new Thread(backend::close, "longhaul-interrupted"));
+            system.warnings().forEach(out::println);
             out.println("Starting " + label + " in topology " + config.worlds().get(0).name() + " ...");
             Cell cell = new Cell(world.name(), system.name(), system.timeouts().get(0), config.protection());
-            serve(new RunSystems(config, backend).open(cell, world, new Streams(config.seed()), line -> {}), socket,
+            serve(new RunSystems(config, backend).open(cell, world, new Streams(config.seed()), this::note), socket,
                     label);
         }
     }
@@ -155,6 +158,12 @@ public final class ManualRun {
 
     private static List<String> states(ClusterView view) {
         return view.nodes().stream().map(node -> NodeTable.state(view, node.id())).toList();
+    }
+
+    private void note(RunLine line) {
+        if (line instanceof RunEvent.Note note) {
+            log((note.kind() == RunEvent.Note.Kind.WARNING ? "Warning: " : "") + note.text());
+        }
     }
 
     private void log(String line) {

@@ -47,6 +47,7 @@ public record ServiceSystem(NodeService service) implements ForeignSystem {
                 ? EnumSet.of(Hits.LINKS, Hits.PROCESS, Hits.REGION)
                 : EnumSet.of(Hits.LINKS);
         Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
+        kinds.removeIf(FaultKind::needsPods);
         kinds.removeIf(kind -> !reached.contains(kind.nature().hits()));
         return Collections.unmodifiableSet(kinds);
     }

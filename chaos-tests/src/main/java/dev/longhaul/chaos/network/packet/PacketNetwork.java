@@ -41,6 +41,7 @@ public final class PacketNetwork implements Network {
     private final ToIntBiFunction<Integer, String> nodePorts;
     private final Object overheadKey;
     private final Map<LinkId, LinkProfile> applied = new ConcurrentHashMap<>();
+    private volatile HubLinks hub = new HubLinks(List.of());
     private volatile boolean closed;
 
     /**
@@ -62,6 +63,12 @@ public final class PacketNetwork implements Network {
         } catch (LinkException silent) {
             throw new ClusterFailure(silent.getMessage(), silent);
         }
+    }
+
+    /** Links nodes in these regions to the pod that follows them. Call this before the first link is connected. */
+    public PacketNetwork withHub(List<String> regions) {
+        hub = new HubLinks(regions);
+        return this;
     }
 
     /** Extends a runtime's description by this network and its limitations. */
@@ -108,10 +115,17 @@ public final class PacketNetwork implements Network {
             partitionsNodes |= link.getKey().betweenNodes() && after.action() == Action.DROP
                     && (before == null || before.action() != Action.DROP);
         }
+        hub.given(this::isOpen)
+                .forEach((link, state) -> keys(link).forEach(key -> profiles.put(key, profile(state))));
         long firstCall = System.nanoTime();
         router.set(profiles);
         long lastReturn = System.nanoTime();
         return new Moment(firstCall, partitionsNodes ? lastReturn : firstCall, lastReturn);
+    }
+
+    /** Whether no fault blocks a link. */
+    public boolean isOpen(LinkId link) {
+        return !applied.containsKey(link) || applied.get(link).action() == Action.FORWARD;
     }
 
     private static LinkProfile profile(Impairment impairment) {

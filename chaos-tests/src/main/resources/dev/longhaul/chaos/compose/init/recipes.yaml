@@ -18,6 +18,7 @@
 #              the other services.
 #   template   A file in this directory, with {{NAME}} or {{NAME|DEFAULT}}, and the lines @if NAME !NAME ..., @else,
 #              @end and @set NAME "TEXT". Requests.java adds values about the nodes and the load balancer.
+#              The lines between @each NAME and @done are repeated for each word of the value, which is {{each}}.
 
 - name: OpenBao or Vault
   role: PRODUCT

@@ -8,11 +8,13 @@ import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -59,6 +61,16 @@ public record ProbedTrial(TrialRecord trial, long interval, List<Operation> prob
 
     public Optional<PartialOutage> longestPartial() {
         return partial.stream().map(Partial::outage).max(Comparator.comparingLong(one -> one.to() - one.from()));
+    }
+
+    /** The failed writes during the partial outages, by whether the probe had to open a connection. */
+    public Map<Boolean, Proportion> failedWritesByNewConnection(Run run) {
+        return run.probes().stream()
+                .filter(probe -> probe.trial().equals(trial.trial()) && probe.writes() && probe.measuresService())
+                .filter(probe -> partial.stream().anyMatch(one -> one.writes() && one.client().equals(probe.client())
+                        && probe.t() >= one.outage().from() && probe.t() <= one.outage().to()))
+                .collect(Collectors.groupingBy(Probe::newConnection, Collectors.collectingAndThen(
+                        Collectors.mapping(Probe::request, Collectors.toList()), ProbedTrial::failedShare)));
     }
 
     public long failed() {

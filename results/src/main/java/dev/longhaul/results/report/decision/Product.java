@@ -312,7 +312,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
 
     Answer timeouts() {
         if (project().isPresent()) {
-            return Answer.missing("As in the Compose file");
+            return Answer.missing("As in its deployment files");
         }
         if (facts.header().leaderless(cell())) {
             return Answer.missing("Leaderless");

@@ -131,7 +131,7 @@ record RecordScope(Facts facts, RecordInputs inputs) {
                 .note(system.image().isEmpty() || IMAGE_ID.matcher(system.image()).find() ? "" : "ID not recorded");
         Value configuration;
         if (existing || !system.services().isEmpty()) {
-            configuration = Value.of(existing ? "As configured in the cluster" : "As in the Compose file")
+            configuration = Value.of(existing ? "As configured in the cluster" : "As in its deployment files")
                     .note(String.join(", ", system.services()));
         } else if (system.leaderless()) {
             configuration = Value.of("Leaderless");

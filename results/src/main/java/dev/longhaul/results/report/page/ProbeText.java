@@ -5,11 +5,14 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.PartialOutage;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.summary.ProbedTrial;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialCause;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -28,6 +31,25 @@ public final class ProbeText {
     /** Returns "50% failed". */
     public static String partial(Proportion failed) {
         return Numbers.percent(failed.share()) + " failed";
+    }
+
+    /** Says which connections the longest partial outage of writes hit, or nothing if there was none. */
+    public static String connections(Facts facts, FigureSet figures) {
+        return figures.probedTrials().stream()
+                .filter(trial -> trial.partial().stream().anyMatch(ProbedTrial.Partial::writes))
+                .max(Comparator.comparingLong(trial -> trial.longestPartial().orElseThrow().length().longest()))
+                .map(trial -> {
+                    Map<Boolean, Proportion> failed = trial.failedWritesByNewConnection(facts.analysis.run());
+                    return failed.size() < 2
+                            ? ""
+                            : "In the longest partial outage (trial " + trial.trial().trial() + "), "
+                                    + counts(failed.get(true)) + " probe writes failed on new connections, and "
+                                    + counts(failed.get(false)) + " on the others.";
+                }).orElse("");
+    }
+
+    private static String counts(Proportion share) {
+        return Numbers.count(share.hits()) + " of " + Numbers.count(share.n());
     }
 
     /** Returns what a scenario's downtime alone does not say, or nothing. */

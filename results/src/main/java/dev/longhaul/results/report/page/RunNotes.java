@@ -6,6 +6,7 @@ import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.RoundTrips;
 import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.record.MergedParts;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.Shard;
 import java.time.OffsetDateTime;
@@ -79,6 +80,7 @@ public final class RunNotes {
         ImitatedTimers.addTo(top, facts.header());
         LinkNotes.warning(facts.header()).ifPresent(note -> top.warning(Prose.of(note)));
         addEarlierSettings(top, facts.header());
+        SystemNotes.of(facts, RunEvent.Note.Kind.WARNING).forEach(note -> top.warning(Prose.of(note)));
         HarnessNotes.details(facts.header()).forEach(note -> top.warning(Prose.of(note)));
         if (facts.analysis.trials().isEmpty() && HarnessNotes.title(facts.header()).isEmpty()) {
             facts.header().cells().stream()

@@ -81,6 +81,8 @@ final class EventLog {
                 entries.add(new Entry(change.t(), Words.sentence(node(change.node())) + " steps down"));
             } else if (event instanceof RunEvent.Down || event instanceof RunEvent.Exited) {
                 leaders.remove(event.node());
+            } else if (event instanceof RunEvent.Note note && note.kind() == RunEvent.Note.Kind.CHANGE) {
+                entries.add(new Entry(note.t(), note.text()));
             }
         }
     }

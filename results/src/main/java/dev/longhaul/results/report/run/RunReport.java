@@ -4,6 +4,7 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FailedTest;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationSection;
 import dev.longhaul.results.report.application.ApplicationText;
@@ -13,6 +14,7 @@ import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.RunNotes;
+import dev.longhaul.results.report.page.SystemNotes;
 import dev.longhaul.results.report.section.ReportSections;
 import dev.longhaul.results.report.size.DataSizeSection;
 import java.util.List;
@@ -84,6 +86,7 @@ public final class RunReport {
         } else {
             new Summary(facts).addTo(page.top());
         }
+        SystemNotes.of(facts, RunEvent.Note.Kind.FACT).forEach(page.top()::note);
         return page;
     }
 

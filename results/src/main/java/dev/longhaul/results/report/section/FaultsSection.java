@@ -9,11 +9,13 @@ import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.ServiceFault;
 import dev.longhaul.results.measure.ServiceFault.Target;
 import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
 import dev.longhaul.results.report.page.ServiceText;
+import dev.longhaul.results.report.page.SystemNotes;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,9 @@ record FaultsSection(Configurations run) {
                 new ServiceSummary(run.facts(), result).addTo(section);
             }
             project.worst().ifPresent(worst -> details(section, result, project, worst));
+            project.faults().stream().sorted(ServiceFaults.SEVERITY.reversed()).forEach(fault -> section
+                    .details("Timeline of the " + ServiceText.fault(fault) + " (" + fault.trial() + ")",
+                            changes(result, fault)));
             section.list(recoveries);
         }
     }
@@ -62,6 +67,18 @@ record FaultsSection(Configurations run) {
                 .filter(trial -> trial.trial().trial().equals(worst.trial()))
                 .flatMap(trial -> TimelineChart.of(run, trial, "timeline-" + id, ServiceText.fault(worst)).stream())
                 .forEach(section::chart);
+    }
+
+    /** What the system reported about its cluster during a trial. */
+    private Table changes(CellResult result, ServiceFault fault) {
+        Table table = new Table("Since the fault", "Fault", "Event");
+        run.facts().trials(result.cell(), fault.kind()).stream().map(one -> one.trial())
+                .filter(trial -> trial.trial().equals(fault.trial()))
+                .forEach(trial -> SystemNotes.notes(run.facts(), RunEvent.Note.Kind.CHANGE)
+                        .filter(note -> note.trial().equals(fault.trial()) && note.t() >= trial.phases().from())
+                        .forEach(note -> table.row(Tables.time(note.t() - trial.phases().from()),
+                                note.t() < trial.phases().to() ? "active" : "healed", note.text())));
+        return table;
     }
 
     private static Picture chart(String id, ServiceFaults project) {

@@ -52,10 +52,11 @@ public final class ServiceSummary {
         } else {
             section.error(verdict.text(" " + ServiceText.lowerBound(project)));
         }
-        section.grid(targets()).grid(latency()).strip(safety()).note(ServiceText.DOWNTIME
-                + (project.leaderSeen() ? "" : " Longhaul did not see which service was leader.")
-                + untested() + " "
-                + LatencySection.overheads(facts));
+        section.text(ProbeText.connections(facts, figures)).grid(targets()).grid(latency()).strip(safety())
+                .note(ServiceText.DOWNTIME
+                        + (project.leaderSeen() ? "" : " Longhaul did not see which service was leader.")
+                        + untested() + " "
+                        + LatencySection.overheads(facts));
     }
 
     private String untested() {

@@ -61,7 +61,8 @@ record VerdictsAndTrials(Configurations run) {
                     + "faster.");
         }
         if (!run.facts().projects().isEmpty()) {
-            section.text("A Compose project fails if it has a single point of failure: a service or region whose "
+            section.text("A Compose project or chart fails if it has a single point of failure: "
+                    + "a service or region whose "
                     + "fault stopped writes until the heal. Longhaul ignores isolated clients, and outages shorter "
                     + "than the project’s expected failover time. A project can pass only if every service and region "
                     + "was tested.");

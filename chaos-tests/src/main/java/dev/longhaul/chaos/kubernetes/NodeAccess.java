@@ -1,0 +1,102 @@
+package dev.longhaul.chaos.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.longhaul.chaos.compose.Platform;
+import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.engine.ServiceContainers;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** Runs commands in the containers of one cluster. kubectl runs only there, so it knows no other cluster. */
+final class NodeAccess {
+    static final String KUBECONFIG = "/etc/kubernetes/admin.conf";
+    private static final long RETRY_MILLIS = 1000;
+
+    private final Platform.Host host;
+    private final Set<Process> watches = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
+
+    NodeAccess(Platform.Host host) {
+        this.host = host;
+    }
+
+    private ProcessBuilder docker(List<String> first, String... more) {
+        ProcessBuilder docker = new ProcessBuilder("docker", "--host=" + Engine.address());
+        docker.command().addAll(first);
+        docker.command().addAll(List.of(more));
+        // The janitor kills every process that has the run's label in its environment.
+        docker.environment().put(Engine.RUN, host.label());
+        return docker;
+    }
+
+    private ProcessBuilder in(String node, String... command) {
+        return docker(List.of("exec", "--interactive", host.pods().container(node)), command);
+    }
+
+    private ProcessBuilder kubectlCommand(String... arguments) {
+        ProcessBuilder kubectl = in(Kubernetes.CONTROL_PLANE, "nsenter", "--net=/run/netns/node", "kubectl",
+                "--kubeconfig=" + KUBECONFIG);
+        kubectl.command().addAll(List.of(arguments));
+        return kubectl;
+    }
+
+    String shell(String node, String script) {
+        return Tool.run("", in(node, "sh", "-ec", script));
+    }
+
+    String kubectl(String input, String... arguments) {
+        return Tool.run(input, kubectlCommand(arguments));
+    }
+
+    Optional<ServiceContainers.Status> status(String node) {
+        return host.pods().containers().status(host.pods().container(node));
+    }
+
+    /** Copies an image from the host's engine, because the nodes reach no registry. */
+    void load(String node, String id, String name) {
+        Tool.run("", docker(List.of("save", id)),
+                in(node, "ctr", "--namespace=k8s.io", "images", "import", "--index-name=" + name, "-"));
+    }
+
+    /** Passes on the events of a resource until {@link #close()}, and reconnects whenever the watch has ended. */
+    void watch(String path, Consumer<JsonNode> events, Runnable interrupted) {
+        Tool.inBackground(() -> {
+            while (!closed) {
+                follow(path, events);
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
+                if (!closed) {
+                    interrupted.run();
+                }
+            }
+        });
+    }
+
+    private void follow(String path, Consumer<JsonNode> events) {
+        Process watch = Tool.start(kubectlCommand("get", "--raw=" + path + "?watch=true&timeoutSeconds=2592000")
+                .redirectError(ProcessBuilder.Redirect.DISCARD)).get(0);
+        watches.add(watch);
+        try (BufferedReader lines = watch.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null && !closed; line = lines.readLine()) {
+                events.accept(Documents.JSON.readTree(line));
+            }
+        } catch (IOException cutOff) {
+            // A fault may have killed the control plane.
+        } finally {
+            watches.remove(watch);
+            watch.destroyForcibly();
+        }
+    }
+
+    void close() {
+        closed = true;
+        watches.forEach(Process::destroyForcibly);
+    }
+}
