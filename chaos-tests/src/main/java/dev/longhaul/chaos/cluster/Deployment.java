@@ -188,6 +188,11 @@ public interface Deployment {
         return Optional.empty();
     }
 
+    /** After a wait for health in vain: throws {@link ClusterFailure} if a part that Longhaul supplies is to blame. */
+    @API(status = API.Status.INTERNAL)
+    default void requireOwnParts() {
+    }
+
     /** What a node has printed, as people may see it: without what was agreed at the set-up. */
     default String shown(String printed) {
         return printed;

@@ -49,6 +49,9 @@ public interface RunningPlatform {
     /** Names a node or pod that is not ready. */
     Optional<String> unready();
 
+    /** Like {@link #unready()}, without the product's own pods. */
+    Optional<String> broken();
+
     /** Gives the platform's reason why a pod will never start. */
     Optional<String> stuck();
 

@@ -128,13 +128,13 @@ final class ClusterState {
         return servers().stream().filter(pod -> pod.name().equals(name) && !pod.containers().isEmpty()).findFirst();
     }
 
-    synchronized void ended(PodState pod) {
-        ended.addAll(pod.containers());
+    synchronized void ended(List<String> containers) {
+        ended.addAll(containers);
     }
 
     synchronized void restarted(String node) {
         proxyStarts.remove(node);
-        pods.values().stream().filter(pod -> pod.node().equals(node)).forEach(this::ended);
+        pods.values().stream().filter(pod -> pod.node().equals(node)).map(PodState::containers).forEach(this::ended);
     }
 
     /** Describes what keeps the cluster from having this many ready nodes, and ready pods of the release. */

@@ -202,6 +202,11 @@ final class KubernetesCluster implements RunningPlatform {
     }
 
     @Override
+    public Optional<String> broken() {
+        return missing().filter(what -> what.matches("(node |pod (kube-proxy|coredns)-).*")).findFirst();
+    }
+
+    @Override
     public Optional<String> stuck() {
         return state.flatMap(seen -> seen.stuck(System.nanoTime()));
     }
@@ -241,7 +246,9 @@ final class KubernetesCluster implements RunningPlatform {
         for (PodState pod : pods) {
             try {
                 proofs.add(hit(fault, pod) + " " + pod.name());
-                state.orElseThrow().ended(pod);
+                // A kill leaves the sidecars running.
+                state.orElseThrow()
+                        .ended(fault == FaultKind.POD_KILL ? pod.containers().subList(0, 1) : pod.containers());
             } catch (EngineException refused) {
                 refusals.add(pod.name() + " was not hit: " + refused.getMessage());
             }

@@ -131,7 +131,13 @@ final class ComposeRuntime implements NodeRuntime, RunningProject {
     @Override
     public Optional<IntPredicate> balancer(int client) {
         return platform.map(running -> node -> !processes.get(node).isEnding() && running.forwards(node)
-                && network.isOpen(LinkId.client(client, node)));
+                && network.isOpen(LinkId.client(client, node)) && reachesPeer(node));
+    }
+
+    /** Clients still reach a partitioned node if their region has another, but it would fail a health check. */
+    private boolean reachesPeer(int node) {
+        return nodes().anyMatch(peer -> peer != node && network.isOpen(LinkId.nodes(node, peer))
+                && network.isOpen(LinkId.nodes(peer, node)));
     }
 
     @Override

@@ -95,8 +95,10 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
     /** A product may never sync, and an engine may forbid tracing, so {@code each} spares the disks of products. */
     static Optional<String> unwanted(SettingValues values, ScheduleChoice choice) {
         return choice instanceof ScheduleChoice.Named named && named.kind().nature().hits() == FaultNature.Hits.DISK
-                && values.get(Settings.FAULTS).stream().noneMatch(word -> !UserPaths.isPath(word) && right(word).equals(named.word()))
-                ? Optional.of("a product gets the fault " + named.word() + " only if -Dfaults names it") : Optional.empty();
+                && values.get(Settings.FAULTS).stream()
+                        .noneMatch(word -> !UserPaths.isPath(word) && right(word).equals(named.word()))
+                                ? Optional.of("a product gets the fault " + named.word() + " only if -Dfaults names it")
+                                : Optional.empty();
     }
 
     private static String right(String word) {

@@ -260,7 +260,8 @@ public record Plan(List<WorldPlan> worlds) {
         for (ScheduleChoice choice : choices) {
             SystemChoice system = configuration.system();
             Maintenance.refusal(system, choice)
-                    .or(() -> system.refusal(choice, all.first(choice)).or(() -> FaultChoices.unwanted(config.values(), choice)))
+                    .or(() -> system.refusal(choice, all.first(choice))
+                            .or(() -> FaultChoices.unwanted(config.values(), choice)))
                     .ifPresentOrElse(
                             why -> never.add(new LeftOut(ScheduleTrial.TYPE.kind(), all.count(), why, SkipCause.OTHER)),
                             () -> possible.add(choice));

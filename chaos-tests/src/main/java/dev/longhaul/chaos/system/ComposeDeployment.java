@@ -333,6 +333,13 @@ final class ComposeDeployment extends DescribedNodes {
     }
 
     @Override
+    public void requireOwnParts() {
+        project.platform().flatMap(RunningPlatform::broken).ifPresent(what -> {
+            throw new ClusterFailure("the platform under the product did not recover: " + shown(what));
+        });
+    }
+
+    @Override
     public Optional<String> restored() {
         return ClusterFailure.whileDoing("waiting for " + system.name() + " to recover", () -> {
             try {

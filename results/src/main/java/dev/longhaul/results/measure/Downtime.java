@@ -207,7 +207,8 @@ public final class Downtime {
     private boolean standsOut(List<Operation> probes, Span span, Wait wait) {
         int first = InOrder.before(probes, Operation::t, span.from());
         int next = InOrder.before(probes, Operation::t, span.to());
-        return probes.subList(first, next).stream().anyMatch(Operation::failed) || !partial(probes.subList(first, next)).isEmpty()
+        return probes.subList(first, next).stream().anyMatch(Operation::failed)
+                || !partial(probes.subList(first, next)).isEmpty()
                 || wait.least() > Math.max(normalWait(probes.subList(Math.max(0, first - NEIGHBORS), first)),
                         normalWait(probes.subList(next, Math.min(probes.size(), next + NEIGHBORS))));
     }

@@ -47,7 +47,8 @@ class ProcedureRunTest {
     private ProcedureRun measure(LongPredicate down, LongUnaryOperator latency) {
         List<Operation> probes = LongStream.range(1, 300).map(index -> 200 * index)
                 .mapToObj(at -> new Probe(at * MS, "c9", "p1", "us", Probe.Kind.WRITE, "k" + at, false,
-                        down.test(at) ? Probe.Result.FAILED : Probe.Result.OK, (at + latency.applyAsLong(at)) * MS, 0).request())
+                        down.test(at) ? Probe.Result.FAILED : Probe.Result.OK, (at + latency.applyAsLong(at)) * MS, 0)
+                        .request())
                 .toList();
         return new ProcedureRun(trial, ProcedureRun.steps(run.withSteps(steps), trial,
                 new ServiceLog(probes, 200 * MS, Lateness.of(run), List.of())));
@@ -80,7 +81,10 @@ class ProcedureRunTest {
         // Every other probe opens a connection. The leader moves next to the client at 30 s.
         LongUnaryOperator usual = at -> (at < 30_000 ? 70 : 1) * (at % 400 == 0 ? 6 : 1);
         assertEquals(0, measure(at -> false, usual).downtime(true).longest());
-        assertEquals(1000 * MS, measure(at -> false, at -> at >= 9000 && at < 10_000 ? 10_000 - at : usual.applyAsLong(at)).downtime(true).longest(), 200 * MS);
+        assertEquals(1000 * MS,
+                measure(at -> false, at -> at >= 9000 && at < 10_000 ? 10_000 - at : usual.applyAsLong(at))
+                        .downtime(true).longest(),
+                200 * MS);
     }
 
     @Test

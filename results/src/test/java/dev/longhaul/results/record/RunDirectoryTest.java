@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.testdata.SyntheticRun;
+import dev.longhaul.results.testdata.SyntheticTwins;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,15 +24,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import com.fasterxml.jackson.databind.ObjectMapper;
-
-import dev.longhaul.results.record.Operation.Outcome;
-import dev.longhaul.results.testdata.SyntheticRun;
-import dev.longhaul.results.testdata.SyntheticTwins;
 
 class RunDirectoryTest {
     private static final Run RUN = part(SyntheticTwins.with(SyntheticRun.of(3)));
@@ -60,7 +57,8 @@ class RunDirectoryTest {
                 new RunEvent.Up(8, "c1", "t1", 0), new RunEvent.Paused(9, "c1", "t1", 0),
                 new RunEvent.Exited(9, "c1", "t1", 0, "status 1", ""), new RunEvent.Recovered(9, "c1", "t1", 0, true),
                 new RunEvent.Resumed(10, "c1", "t1", 0), new RunEvent.ClockOffset(11, "c1", "t1", 0, -40, 3),
-                new RunEvent.InvariantBroken(12, "c1", "t1", 0, "one vote", "one vote at 1 ms, node 0: twice"));
+                new RunEvent.InvariantBroken(12, "c1", "t1", 0, "one vote", "one vote at 1 ms, node 0: twice"),
+                new RunEvent.Note(13, "c1", "t1", RunEvent.NO_NODE, RunEvent.Note.Kind.CHANGE, "x"));
         assertEquals(RunEvent.class.getPermittedSubclasses().length,
                 events.stream().map(Object::getClass).distinct().count());
         assertEquals(events, RunReader.read(write(base.resolve("run"), withEvents(events))).events());

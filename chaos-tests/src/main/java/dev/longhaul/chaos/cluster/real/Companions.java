@@ -144,6 +144,9 @@ final class Companions {
                 journal.check();
                 failure = deployment.unhealthy();
             }
+            if (failure.isPresent() && nanos > 0) {
+                deployment.requireOwnParts();
+            }
             return failure;
         });
     }

@@ -67,7 +67,7 @@ final class ProductDisks implements AutoCloseable {
         String proof = effect.nodes().stream().map(node -> "node " + node + ": " + evidence(ended.get(node)))
                 .collect(Collectors.joining("; "));
         if (effect.fault().kind() != FaultKind.DISK_SLOW) {
- hit.forEach(node -> journal.await(healed + EXIT_WITHIN,
+            hit.forEach(node -> journal.await(healed + EXIT_WITHIN,
                     view -> !view.node(node).up()));
         }
         return hit.isEmpty() || ended.values().stream().anyMatch(one -> !one.lapse.isEmpty())
