@@ -76,9 +76,9 @@ public record ProcedureRun(TrialRecord trial, List<Step> steps) {
         List<ManualStep> acts = lines.stream().filter(line -> line.purpose() != Purpose.WAITING).toList();
         Optional<ManualStep> before = acts.stream().filter(line -> line.t() <= outage.from())
                 .reduce((earlier, later) -> later);
-        ManualStep cause = before
-                .filter(line -> line.end() >= outage.from()
-                        || line.purpose() == Purpose.FAULT && line.end() + IN_FLIGHT >= outage.from())
+        ManualStep cause = acts.stream().filter(line -> line.purpose() == Purpose.FAULT && line.t() <= outage.from()
+                && line.end() + IN_FLIGHT >= outage.from()).findFirst()
+                .or(() -> before.filter(line -> line.end() >= outage.from()))
                 .or(() -> acts.stream()
                         .filter(line -> outage.contains(line.t()) && line.t() - outage.from() < IN_FLIGHT).findFirst())
                 .or(() -> before).orElse(lines.get(0));

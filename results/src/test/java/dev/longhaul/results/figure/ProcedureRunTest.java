@@ -34,7 +34,7 @@ class ProcedureRunTest {
             TrialRecord.Outcome.OK, true, "", 0, List.of(), List.of(), List.of());
     private final List<ManualStep> steps = List.of(step(2000, 3000, Purpose.PLANNED), step(3000, 4000, Purpose.PLANNED),
             step(4000, 30_000, Purpose.WAITING), step(30_000, 30_010, Purpose.FAULT),
-            step(31_000, 32_000, Purpose.RECOVERY));
+            step(30_100, 32_000, Purpose.RECOVERY));
 
     private static ManualStep step(long from, long to, Purpose purpose) {
         return new ManualStep(from * MS, "c9", "p1", "step", purpose, ManualStep.By.COMMAND, to * MS, true, "Test", "");
@@ -67,6 +67,8 @@ class ProcedureRunTest {
     void anOutageBelongsWholeToTheStepThatBeganIt() {
         assertEquals(List.of(7650L, 0L, 0L, 0L, 0L), downtimes(at -> at >= 2400 && at < 10_000));
         assertEquals(List.of(0L, 1050L, 0L, 0L, 0L), downtimes(at -> at >= 9000 && at < 10_000));
+        // The first failed probe is due only after the next step has begun.
+        assertEquals(List.of(0L, 0L, 0L, 9850L, 0L), downtimes(at -> at > 30_000 && at < 40_000));
     }
 
     @Test
