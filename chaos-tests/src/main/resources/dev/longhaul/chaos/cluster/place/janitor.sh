@@ -57,5 +57,7 @@ sweep
 case $dir in
     */longhaul-run-*) [ -d "$dir" ] && { rm -rf -- "$dir" || { sleep 0.2; rm -rf -- "$dir"; }; } ;;
 esac
+# A JVM cannot start in a directory that has been deleted.
+[ -d "$PWD" ] && cd "$PWD" || cd /
 # A busy engine may not answer in time. Testcontainers does not look for it twice in one process.
 [ -n "$swept" ] || [ $# -eq 0 ] || "$@" || "$@" || "$@"
