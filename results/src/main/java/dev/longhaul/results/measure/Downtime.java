@@ -188,14 +188,15 @@ public final class Downtime {
     /** Returns each separate outage of one region's probes with its longest wait, as {@link #of} measures it. */
     public Map<Span, Wait> each(List<Operation> probes) {
         Deque<Span> merged = new ArrayDeque<>();
-        for (Span next : outages(probes).stream().sorted(Comparator.comparingLong(Span::from)).toList()) {
+        for (Span next : outages(probes).stream().filter(span -> standsOut(probes, span))
+                .sorted(Comparator.comparingLong(Span::from)).toList()) {
             Span first = merged.isEmpty() || merged.getLast().to() <= next.from() ? next : merged.removeLast();
             merged.add(new Span(first.from(), Math.max(first.to(), next.to())));
         }
         Map<Span, Wait> waits = new LinkedHashMap<>();
         merged.stream().filter(span -> span.to() < window.to() || span.length() >= Wait.IN_FLIGHT)
                 .forEach(span -> between(span.from(), span.to(), log, true).of(probes)
-                        .filter(wait -> standsOut(probes, span, wait)).ifPresent(wait -> waits.put(span, wait)));
+                        .ifPresent(wait -> waits.put(span, wait)));
         partial(probes).forEach(outage -> waits.replaceAll((span, wait) -> span.contains(outage.from())
                 ? new Wait(Math.max(wait.least(), outage.to() - outage.from()),
                         Math.max(wait.most(), outage.to() - outage.from()), outage.over())
@@ -204,12 +205,11 @@ public final class Downtime {
     }
 
     /** Normal latency changes when the leader moves, so a mere delay must exceed the waits before and after it. */
-    private boolean standsOut(List<Operation> probes, Span span, Wait wait) {
+    private boolean standsOut(List<Operation> probes, Span span) {
         int first = InOrder.before(probes, Operation::t, span.from());
         int next = InOrder.before(probes, Operation::t, span.to());
-        return probes.subList(first, next).stream().anyMatch(Operation::failed)
-                || !partial(probes.subList(first, next)).isEmpty()
-                || wait.least() > Math.max(normalWait(probes.subList(Math.max(0, first - NEIGHBORS), first)),
+        return probes.get(first).failed()
+                || span.length() > Math.max(normalWait(probes.subList(Math.max(0, first - NEIGHBORS), first)),
                         normalWait(probes.subList(next, Math.min(probes.size(), next + NEIGHBORS))));
     }
 

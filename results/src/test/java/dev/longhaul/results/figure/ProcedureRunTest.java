@@ -90,6 +90,14 @@ class ProcedureRunTest {
     }
 
     @Test
+    void slowProbesBeforeAnOutageDoNotMoveItToAnEarlierStep() {
+        ProcedureRun found = measure(at -> at >= 3200 && at < 5000,
+                at -> (at < 5000 ? 205 : 1) * (at % 400 == 0 ? 2 : 1));
+        assertEquals(0, found.steps().get(0).writes().longest());
+        assertEquals(1801 * MS, found.steps().get(1).writes().longest());
+    }
+
+    @Test
     void anOutageWithoutAnEndIsALowerBound() {
         assertEquals(Sample.of(LongStream.empty(), LongStream.of(30_000 * MS)),
                 measure(at -> at >= 30_000).downtime(false));
