@@ -188,7 +188,7 @@ public interface Deployment {
         return Optional.empty();
     }
 
-    /** After a wait for health in vain: throws {@link ClusterFailure} if a part that Longhaul supplies is to blame. */
+    /** After a health check times out: throws {@link ClusterFailure} if a component of Longhaul caused that. */
     @API(status = API.Status.INTERNAL)
     default void requireOwnParts() {
     }

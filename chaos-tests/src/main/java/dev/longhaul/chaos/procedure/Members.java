@@ -159,7 +159,7 @@ final class Members {
         return problem;
     }
 
-    /** A wait in vain is a finding unless the procedure itself explains it. */
+    /** A wait that fails is a finding unless the procedure itself explains it. */
     StepFailure blame(List<Integer> nodes, String problem) {
         List<Integer> out = everyNode().filter(node -> isTakenOut(node) || isHit(node)).toList();
         long voters = all().filter(cluster.world().votingNodes()::contains).count();
