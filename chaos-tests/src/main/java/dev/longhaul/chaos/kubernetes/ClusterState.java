@@ -5,6 +5,7 @@ import static dev.longhaul.chaos.kubernetes.Documents.kind;
 import static dev.longhaul.chaos.kubernetes.Documents.name;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.compose.RunningPlatform;
 import dev.longhaul.chaos.compose.Secrets;
 import dev.longhaul.results.record.RunEvent;
@@ -32,6 +33,7 @@ final class ClusterState {
     private static final String SYSTEM = "kube-system";
 
     private final RunningPlatform.Listener listener;
+    private final Map<String, JsonNode> objects = new HashMap<>();
     private final Map<String, Boolean> nodes = new TreeMap<>();
     private final Map<String, PodState> pods = new TreeMap<>();
     private final Map<String, Long> firstSeen = new HashMap<>();
@@ -46,11 +48,31 @@ final class ClusterState {
         this.listener = listener;
     }
 
-    /** Takes an event of a watch. */
+    /** Takes an event of a watch, or the list with which a watch starts. */
     synchronized void accept(JsonNode event, long now) {
-        JsonNode object = event.path("object");
-        String key = kind(object) + "/" + object.at("/metadata/namespace").asText() + "/" + name(object);
-        boolean deleted = event.path("type").asText().equals("DELETED");
+        if (event.has("items")) {
+            replace(kind(event).replaceFirst("List$", ""), event.get("items"), now);
+        } else {
+            update(event.path("object"), event.path("type").asText().equals("DELETED"), now);
+        }
+    }
+
+    /** No event reports an object that was deleted between two watches. */
+    private void replace(String kind, JsonNode list, long now) {
+        List<ObjectNode> listed = items(list).map(item -> ((ObjectNode) item).put("kind", kind)).toList();
+        Map<String, JsonNode> gone = new TreeMap<>(objects);
+        listed.forEach(object -> gone.remove(key(object)));
+        gone.values().stream().filter(object -> kind(object).equals(kind)).forEach(object -> update(object, true, now));
+        listed.forEach(object -> update(object, false, now));
+    }
+
+    private static String key(JsonNode object) {
+        return kind(object) + "/" + object.at("/metadata/namespace").asText() + "/" + name(object);
+    }
+
+    private void update(JsonNode object, boolean deleted, long now) {
+        String key = key(object);
+        objects.compute(key, (same, old) -> deleted ? null : object);
         switch (kind(object)) {
             case "Node" -> {
                 nodes.put(name(object), !deleted && PodState.isReady(object));

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.longhaul.chaos.compose.Platform;
 import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.engine.EngineException;
 import dev.longhaul.chaos.engine.ServiceContainers;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -66,11 +67,15 @@ final class NodeAccess {
                 in(node, "ctr", "--namespace=k8s.io", "images", "import", "--index-name=" + name, "-"));
     }
 
-    /** Passes on the events of a resource until {@link #close()}, and reconnects whenever the watch has ended. */
+    /** Passes on a list of the resource and then its events, and starts again whenever the watch ends. */
     void watch(String path, Consumer<JsonNode> events, Runnable interrupted) {
         Tool.inBackground(() -> {
             while (!closed) {
-                follow(path, events);
+                try {
+                    follow(path, events);
+                } catch (IOException | EngineException cutOff) {
+                    // A fault may have killed the control plane.
+                }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
                 if (!closed) {
                     interrupted.run();
@@ -79,16 +84,17 @@ final class NodeAccess {
         });
     }
 
-    private void follow(String path, Consumer<JsonNode> events) {
-        Process watch = Tool.start(kubectlCommand("get", "--raw=" + path + "?watch=true&timeoutSeconds=2592000")
+    private void follow(String path, Consumer<JsonNode> events) throws IOException {
+        JsonNode list = Documents.JSON.readTree(kubectl("", "get", "--raw=" + path, "--request-timeout=1m"));
+        events.accept(list);
+        Process watch = Tool.start(kubectlCommand("get", "--raw=" + path + "?watch=true&timeoutSeconds=2592000"
+                + "&resourceVersion=" + list.at("/metadata/resourceVersion").asText())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)).get(0);
         watches.add(watch);
         try (BufferedReader lines = watch.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null && !closed; line = lines.readLine()) {
                 events.accept(Documents.JSON.readTree(line));
             }
-        } catch (IOException cutOff) {
-            // A fault may have killed the control plane.
         } finally {
             watches.remove(watch);
             watch.destroyForcibly();

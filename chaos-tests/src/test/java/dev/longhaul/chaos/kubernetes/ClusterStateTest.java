@@ -48,6 +48,16 @@ class ClusterStateTest implements RunningPlatform.Listener {
     }
 
     @Test
+    void aNewWatchDropsWhatWasDeletedMeanwhile() {
+        report("{kind: Node, metadata: {name: a}, status: {conditions: [{type: Ready, status: 'True'}]}}");
+        running("db-0", "a", "1");
+        state.beginNotes();
+        state.accept(Documents.object("{kind: PodList, items: [{metadata: {name: db-1}}]}"), 0);
+        assertThat(state.servers()).extracting(PodState::name).containsExactly("db-1");
+        assertThat(heard).containsExactly("started db-0", "Pod db-0 is deleted", "Pod db-1 is pending");
+    }
+
+    @Test
     void notesOnlyChangesAfterTheSetup() {
         String node = "{kind: Node, metadata: {name: a}, status: {conditions: [{type: Ready, status: '%s'}]}}";
         report(node, "True");
