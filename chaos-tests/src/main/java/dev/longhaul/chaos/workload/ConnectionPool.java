@@ -113,6 +113,12 @@ final class ConnectionPool {
         return fresh;
     }
 
+    void closeIdle() {
+        while (!idle.isEmpty()) {
+            idle.removeLast().close();
+        }
+    }
+
     void idle(HttpConnection connection) {
         if (singleUse.contains(connection)) {
             connection.close();

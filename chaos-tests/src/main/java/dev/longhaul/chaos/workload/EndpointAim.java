@@ -2,6 +2,7 @@ package dev.longhaul.chaos.workload;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -12,9 +13,11 @@ import java.util.function.IntPredicate;
 final class EndpointAim implements NodeChooser {
     private final List<Integer> endpoints;
     private final Optional<IntPredicate> balancer;
+    private final IntConsumer closeIdle;
     private int current;
 
-    EndpointAim(List<Integer> endpoints, Optional<IntPredicate> balancer) {
+    EndpointAim(List<Integer> endpoints, Optional<IntPredicate> balancer, IntConsumer closeIdle) {
+        this.closeIdle = closeIdle;
         this.balancer = balancer;
         this.endpoints = endpoints;
     }
@@ -25,9 +28,15 @@ final class EndpointAim implements NodeChooser {
 
     @Override
     public int node() {
-        return balancer.isEmpty()
-                ? endpoints.get(current)
-                : endpoints.stream().filter(balancer.get()::test).findFirst().orElse(endpoints.get(0));
+        balancer.ifPresent(works -> {
+            int first = endpoints.stream().filter(works::test).findFirst().map(endpoints::indexOf).orElse(0);
+            if (first != current) {
+                current = first;
+                // A restarted worker has forgotten these connections. Their resets would count against the product.
+                closeIdle.accept(endpoints.get(first));
+            }
+        });
+        return endpoints.get(current);
     }
 
     @Override
@@ -43,7 +52,7 @@ final class EndpointAim implements NodeChooser {
     /** The late failures of an endpoint that the client has already left change nothing. */
     @Override
     public void lost(int node) {
-        current = node == node() ? (current + 1) % endpoints.size() : current;
+        current = balancer.isEmpty() && node == node() ? (current + 1) % endpoints.size() : current;
     }
 
     @Override

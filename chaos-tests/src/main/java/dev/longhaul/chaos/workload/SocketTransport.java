@@ -60,6 +60,11 @@ final class SocketTransport extends EventLoopTransport {
     }
 
     @Override
+    public void closeIdle(int node) {
+        pools.get(node).closeIdle();
+    }
+
+    @Override
     public void prepareForLoad(long lifetime) {
         pools.forEach(pool -> pool.prepareForLoad(lifetime));
     }

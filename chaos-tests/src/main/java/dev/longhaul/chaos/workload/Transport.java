@@ -41,6 +41,11 @@ public interface Transport {
         return false;
     }
 
+    /** Closes the unused connections to a node, if the transport controls its connections. */
+    @API(status = API.Status.INTERNAL)
+    default void closeIdle(int node) {
+    }
+
     /** Raises the connection limit for a high rate, and closes connections older than {@code lifetime} nanoseconds. */
     @API(status = API.Status.INTERNAL)
     default void prepareForLoad(long lifetime) {
