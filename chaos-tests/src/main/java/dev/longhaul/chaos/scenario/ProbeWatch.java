@@ -14,6 +14,7 @@ import dev.longhaul.results.record.Probe;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -44,6 +45,8 @@ public final class ProbeWatch {
     private Optional<Probes> running = Optional.empty();
     private Probes.Plan plan;
     private CompletableFuture<Void> finished;
+    /** The start of a fault during which writes did not resume. */
+    private OptionalLong unresumedSince = OptionalLong.empty();
 
     public ProbeWatch(Cluster cluster) {
         this.cluster = cluster;
@@ -111,7 +114,19 @@ public final class ProbeWatch {
                 () -> resumed.getAsBoolean() || regions(effect.inEffect(), fault, plan.writes())
                         .stream().anyMatch(probes -> isDown(probes, fault)));
         awaitCertainty(effect.inEffect(), List.of(effect));
-        return served.test(plan.writes());
+        boolean back = served.test(plan.writes());
+        unresumedSince = back ? OptionalLong.empty() : OptionalLong.of(effect.inEffect());
+        return back;
+    }
+
+    /** After the heal of a fault during which writes did not resume: returns the partial outages since its start. */
+    List<PartialOutage> lingering(List<Effect> effects) {
+        if (unresumedSince.isEmpty()) {
+            return List.of();
+        }
+        awaitCertainty(unresumedSince.getAsLong(), effects);
+        return regions(unresumedSince.getAsLong(), List.of(), plan.writes()).stream()
+                .flatMap(probes -> PartialOutage.find(answered(probes), List.of(), Probes.OPEN).stream()).toList();
     }
 
     /** If a partial outage may just have ended, waits until it has either shown itself again or proved to be over. */

@@ -7,6 +7,7 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.cluster.TcpBackoff;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.workload.Load;
+import dev.longhaul.results.measure.PartialOutage;
 import dev.longhaul.results.record.RecoveryRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -221,6 +222,19 @@ final class RecoveryWatch {
     private static long last(List<Integer> nodes, IntToLongFunction instant) {
         long[] instants = nodes.stream().mapToLong(instant::applyAsLong).sorted().toArray();
         return instants[0] == 0 ? 0 : instants[instants.length - 1];
+    }
+
+    /** One acknowledged write shows no recovery while a partial outage from before the heal continues. */
+    void extendBy(PartialOutage outage) {
+        measured.replaceAll(seen -> {
+            if (outage.from() > seen.from() || seen.served() == 0 || outage.to() <= seen.served()) {
+                return seen;
+            }
+            long served = outage.over() ? outage.to() : 0;
+            long redundant = served == 0 || seen.redundant() == 0 ? 0 : Math.max(served, seen.redundant());
+            return new RecoveryRecord(seen.length(), seen.from(), served, redundant,
+                    served == 0 ? outage.to() : Math.max(served, seen.until()), redundant != 0 && seen.caughtUp());
+        });
     }
 
     /** Returns the slowest recovery that was measured. One that did not end counts as the slowest. */

@@ -86,6 +86,9 @@ final class TrialSteps implements SchedulePlayer.Hands {
         }
         if (probes.isRunning() && healed > 0) {
             rest();
+            if (!trials.isBuiltIn()) {
+                probes.lingering(effects).forEach(recovery::extendBy);
+            }
         }
         clients.ifPresent(Load::finish);
         boolean serves = reusable && live > 0;
