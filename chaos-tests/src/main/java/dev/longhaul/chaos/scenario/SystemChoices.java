@@ -43,6 +43,7 @@ final class SystemChoices {
         List<String> timeouts = values.get(Settings.TIMEOUTS);
         List<SystemChoice> systems = new ArrayList<>();
         names.forEach(name -> systems.add(of(name, timeouts)));
+        refuseSameName(names, systems);
         values.find(Settings.OPTIONS).ifPresent(words -> systems.addAll(OptionChoices.of(words)));
         if (onlyDeployments) {
             values.ignore(Settings.SYSTEMS);
@@ -51,6 +52,18 @@ final class SystemChoices {
         List<SystemChoice> all = FillChoices.apply(values, SysctlChoices.apply(values, systems));
         Parsers.refuseDuplicates(PROPERTY, all.stream().map(SystemChoice::name).toList());
         return values.get(Settings.CLUSTER).equals(Backend.SIMULATED) ? simulated(all) : all;
+    }
+
+    /** A chart or a Compose project often has the name of the shipped system with which a user compares it. */
+    private static void refuseSameName(List<String> entries, List<SystemChoice> systems) {
+        List<String> names = systems.stream().map(SystemChoice::name).toList();
+        for (int index = 0; index < names.size(); index++) {
+            String first = entries.get(names.indexOf(names.get(index)));
+            if (!first.equals(entries.get(index))) {
+                throw new BadChoice(PROPERTY, first + "," + entries.get(index), "both systems have the name '"
+                        + names.get(index) + "'. Rename a YAML file to give its system another name.");
+            }
+        }
     }
 
     /** Two words may be the same timeouts for one system, and different timeouts for the next. */

@@ -98,6 +98,7 @@ class SystemsPlanTest {
     void aMisspeltSystemIsRefusedWithTheNearest() {
         assertRefused("-Dsystems=etdc: unknown value; did you mean 'etcd'?", "systems", "etdc");
         assertRefused("'etcd' is listed twice", "systems", "etcd,etcd");
+        assertRefused("both systems have the name 'etcd'. Rename", "systems", "systems/etcd.yaml,etcd");
     }
 
     @Test
