@@ -50,3 +50,7 @@ spec:
             - --initial-cluster={{ range until (int .Values.replicas) }}{{ if . }},{{ end }}etcd-{{ . }}=http://etcd-{{ . }}.peers:2380{{ end }}
           readinessProbe: {httpGet: {path: /readyz, port: 2379}, periodSeconds: 2, timeoutSeconds: 2}
           volumeMounts: [{name: data, mountPath: /data}]
+        # pod_kill leaves a sidecar running.
+        - name: sidecar
+          image: {{ .Values.image }}
+          command: [/usr/local/bin/etcd, gateway, start]

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longhaul.chaos.engine.Engine;
+import dev.longhaul.chaos.experiment.ExitCode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -41,20 +44,12 @@ class KubernetesAcceptance {
     void podsUseOnlyTheLinksAndNothingSurvivesAKill() throws Exception {
         try (ChartSession session = new ChartSession(directory)) {
             session.init("us-eu-ap", KubernetesAcceptance::withToolbox);
-            Process up = session.start("up", "longhaul.yaml", "-Dprivileged");
-            Tool.inBackground(
-                    () -> up.inputReader().lines().peek(System.out::println).forEach(line -> log.append(line + "\n")));
-            await().atMost(Duration.ofMinutes(12)).until(() -> !up.isAlive() || log.indexOf("etcd is up") >= 0);
+            Process up = up(session);
             assertThat(log).containsSubsequence("StatefulSet toolbox (hostPath /var/toolbox)", "Starting etcd",
                     "toolbox-0 on worker-2 (eu-west-1)", "survive every fault", "etcd is up");
             Path kubeconfig = Path.of(logged("Kubeconfig: (.*)"));
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kubeconfig))).isEqualTo("rw-------");
-            String port = Documents.JSON.readTree(kubeconfig.toFile()).findValue("server").asText().replaceAll(".*:",
-                    "");
-            String filter = docker("ps", "--format",
-                    "{{.Ports}} label=" + Engine.LABEL + "={{.Label \"" + Engine.LABEL + "\"}}")
-                    .lines().filter(line -> line.startsWith("127.0.0.1:" + port + "->")).findFirst().orElseThrow()
-                    .replaceAll(".* ", "");
+            String filter = runFilter();
             controlPlane = docker("ps", "-q", "--filter", filter, "--filter", "name=control-plane");
 
             checkLinks(session, docker("ps", "-q", "--filter", filter, "--filter", "name=worker-3"));
@@ -115,6 +110,53 @@ class KubernetesAcceptance {
             assertThat(session.results(".log")).contains("toolbox-0: the word is ");
             assertThat(output + session.results("")).doesNotContain(SECRET);
         }
+    }
+
+    /** The clients of the first zone still reach the partitioned worker, but must enter at its neighbor. */
+    @Test
+    void aPartitionedWorkerAndALostControlPlaneAreNoOutageOfTheProduct() throws Exception {
+        try (ChartSession session = new ChartSession(directory)) {
+            session.init("three-az", draft -> draft.replace("[worker-2]", "[control-plane]")
+                    .replace("[worker-1]", "[worker-1, worker-2]"));
+            Files.writeString(directory.resolve("faults.yaml"), """
+                    system: longhaul.yaml
+                    schedule:
+                      - {at: 1s, fault: partition, target: service worker-1, for: 95s}
+                      - {at: 130s, fault: region_loss, target: region eu-west-3b, for: 20s}
+                    length: 160s
+                    """);
+            assertThat(session.run(0, "run", "faults.yaml", "-Dprivileged", "-Dobjective.rto=80s"))
+                    .contains("RTO 80 s: met");
+            assertThat(session.results("trials.ndjson")).contains("\"valid\":true").doesNotContain("did not recover");
+        }
+    }
+
+    @Test
+    void aNodeThatExitsIsAFailureOfLonghaul() throws Exception {
+        try (ChartSession session = new ChartSession(directory)) {
+            session.init("three-az", UnaryOperator.identity());
+            Process up = up(session);
+            docker("kill", docker("ps", "-q", "--filter", runFilter(), "--filter", "name=worker-3"));
+            awaitLog("the node worker-3 exited");
+            assertThat(up.waitFor()).isEqualTo(ExitCode.HARNESS_FAILED.code());
+        }
+    }
+
+    private Process up(ChartSession session) throws IOException {
+        Process up = session.start("up", "longhaul.yaml", "-Dprivileged");
+        Tool.inBackground(
+                () -> up.inputReader().lines().peek(System.out::println).forEach(line -> log.append(line + "\n")));
+        await().atMost(Duration.ofMinutes(12)).until(() -> !up.isAlive() || log.indexOf("etcd is up") >= 0);
+        return up;
+    }
+
+    /** Selects the containers of the cluster whose kubeconfig was logged. */
+    private String runFilter() throws IOException {
+        String port = Documents.JSON.readTree(Path.of(logged("Kubeconfig: (.*)")).toFile()).findValue("server").asText()
+                .replaceAll(".*:", "");
+        return docker("ps", "--format", "{{.Ports}} label=" + Engine.LABEL + "={{.Label \"" + Engine.LABEL + "\"}}")
+                .lines().filter(line -> line.startsWith("127.0.0.1:" + port + "->")).findFirst().orElseThrow()
+                .replaceAll(".* ", "");
     }
 
     /** Connects from the pod in Ireland to {@code ADDRESS/PORT}; -1 if that fails. */
