@@ -35,6 +35,8 @@ processes:
         cluster_addr = "https://${at.cluster}"
         log_level = "info"
         log_format = "json"
+        # Non-default: Longhaul's frequent polls would make a standby cache the absence of a new leader's address.
+        disable_cache = true
 
   # The primary runs in the first region, and the replica in the second.
   postgres:
