@@ -68,8 +68,14 @@ processes:
       /start.sh: |
         install -d -o postgres -g postgres -m 700 ${data}
         install -o postgres -g postgres -m 600 /patroni.yml /tmp/patroni.yml
+        . /prefer.sh
         setpriv --reuid=postgres --regid=postgres --clear-groups python3 -m patroni /tmp/patroni.yml &
         wait $!
+      # See 'placement' below. The first member starts the cluster, and the earliest standby becomes synchronous.
+      /prefer.sh: |
+        sed -i "1i tags: {sync_priority: $((1000 - ${number}))}" /tmp/patroni.yml
+        set -- ${patronis}
+        [ $1 = ${node} ] || [ -d ${data}/postgres ] || sleep 5
       /patroni.yml: |
         scope: ${run}
         name: ${node}
@@ -145,6 +151,7 @@ lists:
   databases: {of: patroni, each: "server ${node} ${at.sql} check addr ${at.rest}", between: "\n  "}
   stores: {of: etcd, each: '"${at.client}"', between: ", "}
   cluster: {of: etcd, each: "${node}=http://${at.peer}", between: ","}
+  patronis: {of: patroni, each: "${node}", between: " "}
 
 # The length of each secret in random bytes. Every cluster gets new secrets.
 secrets: {seal: 32, database: 24}
@@ -243,6 +250,29 @@ tokens:
     ask: POST /v1/auth/token/revoke
     headers: {X-Vault-Token: "${secret.token}"}
     body: '{"token":"${secret.lent}"}'
+
+# Latency depends on where the primary and its synchronous standby are, so each trial starts with them in the first two
+# regions.
+placement:
+  of: patroni
+  run:
+    - python3
+    - -c
+    - |
+      from json import dumps, load
+      from urllib.request import urlopen
+      api = "http://${listen.rest}/"
+      roles = [(member["role"], member["name"]) for member in load(urlopen(api + "cluster"))["members"]]
+      first, *others = "${patronis}".split()
+      if ("leader", first) not in roles:
+          urlopen(api + "switchover", dumps({"leader": dict(roles)["leader"], "candidate": first}).encode())
+          raise SystemExit("the primary is moving")
+      text = "Trials began with the PostgreSQL primary in " + first
+      if others and load(urlopen(api + "config")).get("synchronous_mode") is True:
+          if ("sync_standby", others[0]) not in roles:
+              raise SystemExit(others[0] + " is not the synchronous standby")
+          text += ", and a synchronous standby in " + others[0]
+      print(text + ".")
 
 # See applications/openbao.yaml.
 application: openbao

@@ -112,6 +112,12 @@ public interface Cluster extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Empty if the system does not place its supporting processes. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<CompanionPlacement> placement() {
+        return Optional.empty();
+    }
+
     /** Until {@link #awaitSteady}, a heal does not wait for a restarted node to return to its normal timeouts. */
     @API(status = API.Status.INTERNAL)
     default void deferSteady() {

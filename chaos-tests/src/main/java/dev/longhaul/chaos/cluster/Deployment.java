@@ -188,6 +188,12 @@ public interface Deployment {
         return Optional.empty();
     }
 
+    /** See {@link Cluster#placement()}. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<CompanionPlacement> placement() {
+        return Optional.empty();
+    }
+
     /** After a health check times out: throws {@link ClusterFailure} if a component of Longhaul caused that. */
     @API(status = API.Status.INTERNAL)
     default void requireOwnParts() {

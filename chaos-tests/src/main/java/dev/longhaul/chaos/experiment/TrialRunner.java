@@ -10,6 +10,7 @@ import dev.longhaul.chaos.experiment.Scheduler.Slot;
 import dev.longhaul.chaos.experiment.TrialQueue.Entry;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.LeaderPlacement;
+import dev.longhaul.chaos.scenario.PlacementWait;
 import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
@@ -81,12 +82,12 @@ final class TrialRunner {
                     + " s. Either no node was elected, or no log line matches the descriptor's 'role: Leader' pattern");
             return;
         }
-        if (trials.rotatesLeader() && !queue.plan().share().first().isEmpty() && !queue.awaitsColdStart()) {
+        if (rotatesLeader() && !queue.plan().share().first().isEmpty() && !queue.awaitsColdStart()) {
             // A shard has too few trials to make up for a first failover in the wrong region.
             cluster.await(cluster.now() + trials.leaderWait(), view -> servingLeader().isPresent());
         }
         boolean afterElection = true;
-        while (true) {
+        while (placeCompanions()) {
             Optional<Entry> meanwhile = pause();
             if (meanwhile.isEmpty() && !prepareTrial()) {
                 return;
@@ -96,7 +97,7 @@ final class TrialRunner {
             OptionalInt leader = afterElection || !canMoveLeader ? servingLeader() : OptionalInt.empty();
             Optional<Entry> next = meanwhile.or(() -> slot.isForLongTrials()
                     ? queue.pollLong(time)
-                    : queue.poll(time, leader, trials.rotatesLeader() ? servingLeader() : OptionalInt.empty()));
+                    : queue.poll(time, leader, rotatesLeader() ? servingLeader() : OptionalInt.empty()));
             if (next.isEmpty()) {
                 return;
             }
@@ -136,10 +137,20 @@ final class TrialRunner {
         return !(cluster.faultsAreCheap() && slot.wearsOut(faults)) && spreadLeader();
     }
 
+    /** Returns whether the cluster is still usable. */
+    private boolean placeCompanions() {
+        boolean usable = cluster.placement().isEmpty() || !queue.hasTrial(slot.allowance())
+                || PlacementWait.await(cluster, trials, started == 0);
+        if (!usable) {
+            slot.abandonCluster();
+        }
+        return usable;
+    }
+
     /** Moves the leader if its region has had its share of failovers. Returns whether the cluster is still usable. */
     private boolean spreadLeader() {
         // During a move, another cluster may take the last trial of the wanted region.
-        for (int moves = 0; moves < MAX_MOVES && trials.rotatesLeader() && !slot.isForLongTrials(); moves++) {
+        for (int moves = 0; moves < MAX_MOVES && rotatesLeader() && !slot.isForLongTrials(); moves++) {
             OptionalInt leader = servingLeader();
             Allowance time = slot.allowance();
             List<Integer> wanted = leader.isPresent() ? queue.wantedLeaders(time, leader.getAsInt()) : List.of();
@@ -156,6 +167,10 @@ final class TrialRunner {
             }
         }
         return true;
+    }
+
+    private boolean rotatesLeader() {
+        return trials.rotatesLeader() && cluster.placement().isEmpty();
     }
 
     private OptionalInt servingLeader() {

@@ -67,13 +67,16 @@ public final class LeaderPlacement {
         return wanted.contains(cluster.view().leader());
     }
 
-    private void transfer(long patience) {
+    /** Returns whether the leader agreed to a transfer. */
+    private boolean transfer(long patience) {
         long term = cluster.view().recognisedTerm();
-        if (!leads() && cluster.handOver(wanted.get(0))) {
+        boolean agreed = !leads() && cluster.handOver(wanted.get(0));
+        if (agreed) {
             // Some products choose the successor themselves.
             cluster.await(Math.min(deadline, cluster.now() + patience), view -> leads()
                     || !trials.isBuiltIn() && view.recognisedLeader().isPresent() && view.recognisedTerm() > term);
         }
+        return agreed;
     }
 
     /** Partitions each unwanted leader in turn. Returns false if a partition failed, or the cluster did not recover. */
@@ -92,6 +95,10 @@ public final class LeaderPlacement {
     }
 
     private boolean replaceLeader() {
+        // A partition could also move the supporting processes' roles.
+        if (cluster.placement().isPresent() && transfer(trials.leaderWait())) {
+            return true;
+        }
         int present = cluster.view().leader();
         long term = cluster.view().recognisedTerm();
         if (present == RunEvent.NO_LEADER) {
@@ -101,7 +108,8 @@ public final class LeaderPlacement {
         if (cut) {
             awaitLeader(term);
         }
-        return steps.heal() && steps.awaitRecovery() && cut;
+        return steps.heal() && steps.awaitRecovery() && cut
+                && cluster.placement().flatMap(roles -> PlacementWait.place(cluster, trials, roles)).isEmpty();
     }
 
     private boolean awaitLeader(long afterTerm) {

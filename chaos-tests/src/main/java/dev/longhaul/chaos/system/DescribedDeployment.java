@@ -1,10 +1,12 @@
 package dev.longhaul.chaos.system;
 
+import dev.longhaul.chaos.cluster.CompanionPlacement;
 import dev.longhaul.chaos.cluster.OperatorRequests;
 import dev.longhaul.chaos.cluster.Step;
 import dev.longhaul.chaos.cluster.Watch;
 import dev.longhaul.chaos.engine.Launch;
 import dev.longhaul.chaos.fault.Effect;
+import dev.longhaul.chaos.simulation.Observer;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.ManualStep;
 import java.io.IOException;
@@ -34,6 +36,7 @@ final class DescribedDeployment extends DescribedNodes {
     /** Each node's variables. Of those that a poll can use, only the secrets ever change. */
     private final Map<Integer, Map<String, String>> pollValues = new ConcurrentHashMap<>();
     private volatile Optional<ClusterLogs> logs = Optional.empty();
+    private volatile Optional<DescribedPlacement> placement = Optional.empty();
     private volatile boolean usable;
 
     /** @param images one for each kind of process */
@@ -50,6 +53,17 @@ final class DescribedDeployment extends DescribedNodes {
         }
         logs = Optional.of(new ClusterLogs(names,
                 run.map(at -> at.resolve("logs").resolve(cluster + "-" + ClusterLogs.fileName(system.name())))));
+    }
+
+    @Override
+    public void reportTo(Observer observer) {
+        placement = system.procedures().placement()
+                .map(command -> new DescribedPlacement(command, names, ground, observer));
+    }
+
+    @Override
+    public Optional<CompanionPlacement> placement() {
+        return placement.filter(DescribedPlacement::isActive).map(active -> active);
     }
 
     @Override

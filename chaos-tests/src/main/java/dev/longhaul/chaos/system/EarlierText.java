@@ -24,11 +24,12 @@ public final class EarlierText {
             Map.entry(" bao server -config=", " /bin/bao server -config="),
             Map.entry("exec vault server", "exec /bin/vault server"),
             Map.entry("[\"mariadb:10.11\", \"longhaul/galera:10.11\"]", "[\"longhaul/galera:10.11\"]"));
-    /** Text that changed for node roles, packet links or clean stops. The released form still works without them. */
+    /** Text that changed for node roles, packet links, clean stops or placement. The released form still works. */
     private static final List<Map.Entry<String, String>> EXTENDED = List.of(
             Map.entry("{ask: SQL select 1, within: 3 min}", "{ask: SQL select 1}"),
             Map.entry("        trap 'kill $!; wait $!; exit' TERM INT\n", ""),
             Map.entry("        trap 'kill -INT $!; wait $!; exit' TERM INT\n", ""),
+            Map.entry("        . /prefer.sh\n", ""),
             Map.entry("{of: voters, each:", "{of: all, each:"),
             Map.entry("\"${voters}\", /data/non_voters: \"${nonVoters}\"}", "\"${nodes}\"}"),
             Map.entry("${port.election}${role}", "${port.election}"),

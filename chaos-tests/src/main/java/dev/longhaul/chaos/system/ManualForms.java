@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -44,17 +45,29 @@ final class ManualForms {
         return fields.has("steps") ? fields.list("steps", 1, MOST, KEYS).stream().map(this::task).toList() : List.of();
     }
 
-    private ManualTask task(Fields step) {
-        String kind = step.has("of") ? step.word("of", kinds) : kinds.get(0);
-        Collection<String> known = names.apply(kind);
+    Optional<Procedures.Placement> placement(Fields fields) {
+        return Forms.optional(fields, "placement", key -> {
+            Fields placement = fields.fields(key, "of", "run");
+            String kind = placement.word("of", kinds);
+            return new Procedures.Placement(kind, command(placement, kind));
+        });
+    }
+
+    private List<Template> command(Fields step, String kind) {
         if (step.value("run") instanceof Yaml.Scalar) {
             throw step.error("run", "must be a list: the program, followed by its arguments");
         }
+        return Forms.templates(step, "run", names.apply(kind));
+    }
+
+    private ManualTask task(Fields step) {
+        String kind = step.has("of") ? step.word("of", kinds) : kinds.get(0);
+        Collection<String> known = names.apply(kind);
         return new ManualTask(step.text("step"), Purpose.valueOf(step.word("for", PURPOSES).toUpperCase(Locale.ROOT)),
                 step.has("after") ? after(step) : LOSSES,
                 step.has("after") && faults(step).contains(ManualTask.REGION_CUT_OFF),
                 step.has("at") ? Forms.constant(step, "at", At.class) : At.LEFT, kind,
-                Forms.templates(step, "most", known), Forms.templates(step, "run", known),
+                Forms.templates(step, "most", known), command(step, kind),
                 Forms.optional(step, "prints", key -> Forms.pattern(step, key)),
                 Forms.within(step));
     }

@@ -17,11 +17,11 @@ import org.apiguardian.api.API;
  * @param snapshots how data is moved
  * @param application what applications ask of it
  * @param named lists of operator steps, as written
+ * @param placement how supporting processes get their roles before each trial
  */
 @API(status = API.Status.INTERNAL)
 public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<Snapshots> snapshots,
-        Supplier<DescribedApplication> application, Map<String, Fields> named) {
-
+        Supplier<DescribedApplication> application, Map<String, Fields> named, Optional<Placement> placement) {
     static final Procedures NONE = only(() -> DescribedApplication.PLAIN, Map.of());
 
     /**
@@ -33,8 +33,11 @@ public record Procedures(Optional<Transfer> transfer, Filling filling, Optional<
      */
     public record Transfer(Optional<SetUpStep> target, SetUpStep leader, long pause) {}
 
+    /** A command for the first process of a kind. */
+    public record Placement(String kind, List<Template> run) {}
+
     static Procedures only(Supplier<DescribedApplication> application, Map<String, Fields> named) {
-        return new Procedures(Optional.empty(), Filling.NONE, Optional.empty(), application, named);
+        return new Procedures(Optional.empty(), Filling.NONE, Optional.empty(), application, named, Optional.empty());
     }
 
     /** Returns every request of these procedures. */

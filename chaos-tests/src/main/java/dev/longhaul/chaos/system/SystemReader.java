@@ -24,7 +24,7 @@ final class SystemReader {
     static final List<Statuses> GOOD = List.of(new Statuses(200, 299));
     static final List<String> KEYS = List.of("title", "version", "licence", "tried", "links", "processes", "lists",
             "secrets", "timeouts", "ready", "setup", NodeRoleSetup.KEY, "roles", "clients", "tokens", "steps",
-            "transfer", Filling.KEY, Snapshots.KEY, "category", ApplicationForms.KEY, NamedProcedures.KEY);
+            "transfer", "placement", Filling.KEY, Snapshots.KEY, "category", ApplicationForms.KEY, NamedProcedures.KEY);
     static final List<String> STEP = Stream.of(RequestForms.ASK, RequestForms.CONDITION,
             List.of("at", "restart", "restored", "within", "keep")).flatMap(List::stream).toList();
     private static final List<String> OPERATION = Stream.concat(RequestForms.ASK.stream(),
@@ -86,6 +86,8 @@ final class SystemReader {
             fields.list("setup", 1, 100, STEP).forEach(step -> setUp.add(kept(step(step))));
         }
         Set<String> agreed = Set.copyOf(secrets);
+        ManualForms manual = new ManualForms(processes.stream().map(ProcessKind::name).toList(),
+                kind -> Stream.concat(forms.names(kind).stream(), agreed.stream()).distinct().toList());
         SystemDescriptor system = new SystemDescriptor(name, fields.text("title"), fields.text("version"),
                 fields.text("licence"),
                 Forms.yes(fields, "tried"), processes, forms.lists(), made,
@@ -95,13 +97,9 @@ final class SystemReader {
                 operations(),
                 Forms.optional(fields, "tokens", key -> tokens(fields.fields(key, "grant", "use", "revoke"))),
                 connect(), program(), requirements,
-                new ManualForms(processes.stream().map(ProcessKind::name).toList(), kind -> {
-                    Set<String> names = forms.names(kind);
-                    names.addAll(agreed);
-                    return names;
-                }).read(fields),
+                manual.read(fields),
                 stay(), spots, nodeRoles, Optional.empty(),
-                procedures(ofNodes, agreed), Forms.optional(fields, "category", fields::text).orElse(""));
+                procedures(ofNodes, agreed, manual), Forms.optional(fields, "category", fields::text).orElse(""));
         for (Protocol protocol : system.protocols()) {
             protocol.needed().filter(needed -> !fields.fields("clients", CLIENTS).has(needed.key()))
                     .ifPresent(needed -> {
@@ -188,14 +186,14 @@ final class SystemReader {
                 meanings(use, known())), step(tokens.fields("revoke", STEP.toArray(String[]::new))));
     }
 
-    private Procedures procedures(Set<String> ofNodes, Set<String> secretsOfSetUp) {
+    private Procedures procedures(Set<String> ofNodes, Set<String> secretsOfSetUp, ManualForms manual) {
         Set<String> known = new LinkedHashSet<>(ofNodes);
         known.addAll(secretsOfSetUp);
         return new Procedures(Forms.optional(fields, "transfer", this::transfer), Filling.read(fields, known),
                 SnapshotForms.read(fields, known),
                 ApplicationForms.read(fields, spots, fields.fields("clients", CLIENTS),
                         operations().get(Kind.PUT).ask(), secretsOfSetUp),
-                NamedProcedures.read(fields));
+                NamedProcedures.read(fields), manual.placement(fields));
     }
 
     private Procedures.Transfer transfer(String key) {

@@ -39,6 +39,11 @@ public interface Altered {
         return cluster.awaitHealthy(deadline);
     }
 
+    /** Instead of {@link Cluster#placement}. */
+    default Optional<CompanionPlacement> placement(Cluster cluster) {
+        return Optional.empty();
+    }
+
     /** Instead of {@link Cluster#awaitSteady}. */
     default boolean awaitSteady(Cluster cluster) {
         return cluster.awaitSteady();
@@ -64,6 +69,7 @@ public interface Altered {
                             case "notVotingYet" -> notVotingYet(cluster);
                             case "lastWords" -> lastWords((int) arguments[0]);
                             case "awaitHealthy" -> awaitHealthy(cluster, (long) arguments[0]);
+                            case "placement" -> placement(cluster);
                             case "awaitSteady" -> awaitSteady(cluster);
                             default -> method.invoke(cluster, arguments);
                         };

@@ -3,6 +3,7 @@ package dev.longhaul.chaos.cluster.real;
 import dev.longhaul.chaos.cluster.Calibration;
 import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.ClusterView;
+import dev.longhaul.chaos.cluster.CompanionPlacement;
 import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.FilledCluster;
 import dev.longhaul.chaos.cluster.Journal;
@@ -287,6 +288,11 @@ public final class RealCluster extends RealTimeCluster {
     @Override
     public Optional<String> awaitHealthy(long deadline) {
         return companions.awaitHealthy(deadline - now());
+    }
+
+    @Override
+    public Optional<CompanionPlacement> placement() {
+        return deployment.placement();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.longhaul.results.decision.Documented;
 import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.report.Report;
 import dev.longhaul.results.report.application.ApplicationSection;
@@ -16,6 +17,7 @@ import dev.longhaul.results.report.page.HarnessNotes;
 import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.Prose;
 import dev.longhaul.results.report.page.Section;
+import dev.longhaul.results.report.page.SystemNotes;
 import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.recovery.RecoverySection;
@@ -76,6 +78,7 @@ public final class DecisionPage {
                         facts));
         new DataSizeSection(facts).addAlerts(page.top(), true);
         new FirstScreen(facts, shortlist).write(page.top(), products.size() - shortlist.size(), documented);
+        SystemNotes.of(facts, RunEvent.Note.Kind.FACT).forEach(page.top()::note);
         verdicts(page.section("verdicts", "Verdicts"));
         Section downtime = page.section("downtime", "Downtime");
         if (shortlist.size() < products.size()) {
