@@ -63,10 +63,10 @@ class CompanionPlacementTest implements Altered, CompanionPlacement {
         assertThat(placedAtFault).isEmpty();
     }
 
-    /** Every other transfer is accepted, but misses its target. */
+    /** Every other transfer away from the database is accepted, but misses its target. */
     @Override
     public boolean handOver(Cluster cluster, int node) {
-        return transfers++ % 2 == 0 || cluster.handOver(node);
+        return node != 1 && transfers++ % 2 == 0 || cluster.handOver(node);
     }
 
     @Override
