@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** New connections keep failing after the heal, while the recovery's test writes succeed on kept ones. */
+/** A tenth of the keys keep failing after the heal, while the recovery's first test write succeeds. */
 class RecoveryCalibrationTest {
     private static final long SECOND = Plant.SECOND;
 
@@ -20,7 +20,7 @@ class RecoveryCalibrationTest {
     private Path directory;
 
     private TrialRecord afterOutageOf(long length) throws IOException {
-        new VirtualCase(1, new Plant(Behavior.NEW_CONNECTIONS_DOWN, Plant.Symptom.REFUSAL, length, 0, 0),
+        new VirtualCase(1, new Plant(Behavior.SOME_KEYS_DOWN, Plant.Symptom.REFUSAL, length, 0, 0),
                 VirtualCase.Style.ENDPOINTS, "three-az", TrialKind.KILL, false, Workload.Kind.values()[0], 5)
                 .run(directory.resolve("run"), 10);
         return RunReader.read(directory.resolve("run")).trials().get(0);
@@ -37,6 +37,6 @@ class RecoveryCalibrationTest {
     void anOutageThatOutlastsTheTrialGivesALowerBound() throws IOException {
         RecoveryRecord recovery = afterOutageOf(600 * SECOND).recovery().orElseThrow();
         assertThat(recovery.served()).isZero();
-        assertThat(recovery.until() - recovery.from()).isGreaterThan(3 * SECOND);
+        assertThat(recovery.until() - recovery.from()).isGreaterThan(2 * SECOND);
     }
 }

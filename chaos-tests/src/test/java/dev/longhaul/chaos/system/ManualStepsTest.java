@@ -1,10 +1,13 @@
 package dev.longhaul.chaos.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.longhaul.chaos.cluster.ClusterFailure;
 import dev.longhaul.chaos.cluster.Companion;
+import dev.longhaul.chaos.cluster.Deployment;
 import dev.longhaul.chaos.cluster.Ground;
 import dev.longhaul.chaos.cluster.Step;
 import dev.longhaul.chaos.engine.Ran;
@@ -13,6 +16,7 @@ import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.ManualStep.Purpose;
+import dev.longhaul.results.record.RunEvent;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +77,11 @@ class ManualStepsTest {
         }
 
         @Override
+        public String region(int process) {
+            return process < size() ? "" : beside.get(process - size()).region();
+        }
+
+        @Override
         public String data(int node) {
             return nodes.data(node);
         }
@@ -120,6 +129,33 @@ class ManualStepsTest {
     void theHealthCheckRunsInEveryProcessThatHasOne() throws InterruptedException {
         assertEquals(Optional.empty(), unhealthy((process, command) -> said("")));
         assertEquals(List.of("n6", "n7", "n8"), commands.stream().map(command -> command.split(" ")[0]).toList());
+    }
+
+    @Test
+    void aPlacementIsReportedByRegionWithoutSecrets() {
+        DescribedSystem system = DescribedSystem.load("openbao-patroni-strict");
+        Ground ground = new Machines(system.beside(World.load("us-eu-ap")),
+                (process, command) -> said("primary in n" + process + ", standby in n7, the-root-token"));
+        ClusterNames names = new ClusterNames(system.descriptor(), ground, "run", Optional.empty());
+        names.keep("token", "the-root-token");
+        DescribedDeployment cluster = new DescribedDeployment(names, system.images(), Optional.empty());
+        List<String> notes = new ArrayList<>();
+        cluster.reportTo(new Deployment.Observer() {
+            @Override
+            public void note(RunEvent.Note.Kind kind, String text) {
+                notes.add(kind + " " + text);
+            }
+
+            @Override
+            public void failed(ClusterFailure why) {
+                throw why;
+            }
+        });
+        assertEquals(Optional.empty(), cluster.placement().orElseThrow().attempt());
+        cluster.placement().orElseThrow().giveUp("it timed out");
+        assertEquals(Optional.empty(), cluster.placement());
+        assertThat(notes.toString()).doesNotContain("the-root-token").contains(
+                "FACT primary in us-east-1, standby in eu-west-1", "WARNING Longhaul could not place patroni");
     }
 
     @Test
