@@ -125,9 +125,12 @@ final class ProgramProcess implements AutoCloseable {
 
     private String ended() {
         try {
-            return process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)
-                    ? "exited with status " + process.exitValue()
-                    : "closed its standard output";
+            if (!process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
+                return "closed its standard output";
+            }
+            // The kill that follows closes the stream, which may still hold the last errors.
+            errors.join(LAST_WORDS_MILLIS);
+            return "exited with status " + process.exitValue();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return "was stopped";
