@@ -170,6 +170,10 @@ final class TrialQueue {
 
     private Optional<Lane> next(Allowance time, OptionalInt leader) {
         List<Lane> order = new ArrayList<>(pending(Stage.START).toList());
+        if (trials.hasLongLatencyWindows()) {
+            // Later, each window would wait minutes for the other clusters' faults to end.
+            pending(Stage.WRITE_LATENCY).forEach(order::add);
+        }
         nextFault(leader).ifPresent(order::add);
         Stream.of(Stage.STEADY_STATE, Stage.OPERATION, Stage.SCHEDULE, Stage.WRITE_LATENCY, Stage.RECOVERY)
                 .forEach(stage -> pending(stage).forEach(order::add));

@@ -230,6 +230,10 @@ public final class Settings {
     public static final Setting<Long> CLIENT_TIMEOUT = add(SEPARATE, Setting
             .of(CLIENT, "client.timeout", "TIME", ClientChoices::timeout).byDefault("2s").defaultIn(DEPLOYMENTS, "10s")
             .help("How long a client waits for a response, at most 60s. With a Compose project, the default is `5s`."));
+    public static final Setting<Double> LATENCY_RATE = add(SEPARATE, Setting
+            .of(CLIENT, "latency.rate", "N", ClientChoices::rate)
+            .help("Requests per second from each client while write latency is measured, 0.1 to 1000. The default is "
+                    + "`-Dclient.rate`."));
     public static final Setting<Double> PROBE_RATE = add(SEPARATE, ProbeRate.setting(CLIENT));
 
     static {

@@ -42,6 +42,7 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
     private static final int KEYS_OF_A_REGION = 10;
     /** Only a long partition or schedule keeps another cluster working for longer. */
     private static final long MAX_HOST_WAIT = 300 * Trials.SECOND;
+    private static final int MAX_WINDOWS_AHEAD = 16;
     private static final long POLL = 50_000_000;
 
     static final TrialType TYPE = new TrialType(TrialKind.WRITES, Stage.WRITE_LATENCY, Set.of(Suite.WRITE_LATENCY),
@@ -71,23 +72,27 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
         return window(trials) + WARM_UP + Trials.SECOND;
     }
 
+    private static double rate(Trials trials) {
+        return trials.settings().find(Settings.LATENCY_RATE).orElse(trials.workload().rate());
+    }
+
     private static long window(Trials trials) {
         long share = ALL_WINDOWS
                 / (trials.traits().faultsServices() ? 1 : trials.world().nodesWith(NodeRole.VOTER).size());
         // Bulk simulations have the default settings and no mode. Their seeds must keep their results.
         boolean planned = trials.settings().isIn(Mode.RUN) || trials.isDecision();
         if (planned && trials.isBuiltIn() && trials.hasBudget() && !trials.settings().isIn(Mode.SIMULATED)) {
-            return Math.min(share, (long) (BRIEF_WINDOW * Math.max(1, BRIEF_RATE / trials.workload().rate())));
+            return Math.min(share, (long) (BRIEF_WINDOW * Math.max(1, BRIEF_RATE / rate(trials))));
         }
         if (trials.isDecision() && !trials.isBuiltIn() && !trials.settings().isIn(Mode.SIMULATED)) {
-            long wanted = (long) (DECISION_WRITES * Trials.SECOND / trials.workload().rate());
+            long wanted = (long) (DECISION_WRITES * Trials.SECOND / rate(trials));
             share = Math.max(share, Math.min(ALL_WINDOWS, wanted));
         }
-        if (trials.settings().isIn(Mode.DEPLOYMENTS) && !trials.hasBudget() && !trials.isBuiltIn()) {
-            return Math.max(share, (long) ((FULL_WRITES + 1) * Trials.SECOND / trials.workload().rate()));
+        if (trials.hasLongLatencyWindows()) {
+            return Math.max(share, (long) ((FULL_WRITES + 1) * Trials.SECOND / rate(trials)));
         }
         // Deployments are tested with slow clients, which would send only three writes in that time.
-        long enough = (long) Math.min(MAX_WINDOW, MIN_WRITES * Trials.SECOND / trials.workload().rate());
+        long enough = (long) Math.min(MAX_WINDOW, MIN_WRITES * Trials.SECOND / rate(trials));
         return trials.traits().isSetUp() ? Math.max(share, enough) : share;
     }
 
@@ -102,7 +107,9 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
             host.request();
             try {
                 warmUp(cluster);
-                awaitIdleHost(cluster, host, course, estimate(trials));
+                // Other clusters' windows may come first.
+                long queue = trials.hasLongLatencyWindows() ? MAX_WINDOWS_AHEAD * estimate(trials) : 0;
+                awaitIdleHost(cluster, host, course, estimate(trials), MAX_HOST_WAIT + queue);
                 write(cluster, course);
             } finally {
                 host.release();
@@ -115,7 +122,7 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
         Workload chosen = trials.workload();
         // A product is warm after its setup, and could need minutes to recover from the high warm-up rate.
         double rate = trials.traits().isSetUp() || trials.traits().faultsServices()
-                ? chosen.rate()
+                ? rate(trials)
                 : WARM_UP_RATE / trials.world().clients().size();
         Load warming = cluster.start(writes(rate, name + (chosen.distribution().isOwn() ? "-" : "-warm-")));
         cluster.advanceTo(cluster.now() + WARM_UP);
@@ -124,11 +131,16 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
 
     /** Waits for a requested reservation, in which a measurement of {@code nanos} follows. */
     static void awaitIdleHost(Cluster cluster, HostReservation host, TrialSteps course, long nanos) {
-        long deadline = cluster.now() + MAX_HOST_WAIT;
+        awaitIdleHost(cluster, host, course, nanos, MAX_HOST_WAIT);
+    }
+
+    private static void awaitIdleHost(Cluster cluster, HostReservation host, TrialSteps course, long nanos,
+            long patience) {
+        long deadline = cluster.now() + patience;
         while (!host.tryAcquire()) {
             if (cluster.now() >= deadline) {
                 host.release();
-                course.reason("other clusters were still working after a wait of " + TrialSteps.seconds(MAX_HOST_WAIT));
+                course.reason("other clusters were still working after a wait of " + TrialSteps.seconds(patience));
                 break;
             }
             cluster.advanceTo(cluster.now() + POLL);
@@ -140,8 +152,8 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
         Workload chosen = trials.workload();
         // The fault trials of a Compose project have no calm period in which to measure reads.
         Workload measured = trials.traits().faultsServices()
-                ? chosen.withKeyPrefix(name + "-")
-                : writes(chosen.rate(), name + "-");
+                ? chosen.withRate(rate(trials)).withKeyPrefix(name + "-")
+                : writes(rate(trials), name + "-");
         Load running = cluster.start(measured.withOpTimeout(Math.max(measured.opTimeout(), chosen.opTimeout())));
         try {
             if (course.warm(running)) {

@@ -4,6 +4,7 @@ import dev.longhaul.chaos.workload.Mix.Share;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * What the clients do: each client region runs one open-loop client.
@@ -128,6 +129,12 @@ public record Workload(Mix mix, double rate, int keys, KeyDistribution distribut
     /** The same with this time-out in nanoseconds. */
     public Workload withOpTimeout(long nanos) {
         return new Workload(mix, rate, keys, distribution, valueBytes, nanos, keyPrefix);
+    }
+
+    /** Returns this workload with another number of requests per second. */
+    @API(status = API.Status.INTERNAL)
+    public Workload withRate(double perSecond) {
+        return new Workload(mix, perSecond, keys, distribution, valueBytes, opTimeout, keyPrefix);
     }
 
     /** The same on so many keys. */
