@@ -31,6 +31,8 @@ final class RecoveryProbe {
     /** The interval grows with the wait, up to this length, so that the probe does not overload a struggling system. */
     private static final long LONGEST_INTERVAL = 250_000_000;
     private static final int WAIT_PER_INTERVAL = 10;
+    /** A slower client's interval would otherwise be reported as the recovery time. */
+    private static final long RESOLUTION = Trials.SECOND;
     /** A node that the fault did not hit gets this long to answer before the next attempt. */
     private static final long PATIENCE = Trials.SECOND;
 
@@ -134,7 +136,7 @@ final class RecoveryProbe {
                 return;
             }
             long grown = Math.min(LONGEST_INTERVAL, (transport.now() - begun) / WAIT_PER_INTERVAL);
-            transport.schedule(Math.max(interval, grown), this::attempt);
+            transport.schedule(Math.max(Math.min(RESOLUTION, interval), grown), this::attempt);
             if (transport.now() < busyUntil) {
                 return;
             }
@@ -207,6 +209,10 @@ final class RecoveryProbe {
                 return;
             }
             busyUntil = hit.contains(id) ? 0 : transport.now() + PATIENCE;
+            if (interval > RESOLUTION && node == cluster.view().leader()) {
+                // Such a client was chosen for a leader that is easily overloaded.
+                busyUntil = transport.now() + interval;
+            }
             transport.send(node, call, timeout, new Transport.Exchange() {
                 @Override
                 public void answered(Answer answer) {

@@ -12,6 +12,7 @@ import dev.longhaul.chaos.engine.ImageNames;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Timeouts;
@@ -46,10 +47,14 @@ class RecoveryTrialTest {
     }
 
     private static TrialResult run(Altered faults, int index, long deadline) {
+        return run(TRIALS, faults, index, deadline);
+    }
+
+    private static TrialResult run(Trials trials, Altered faults, int index, long deadline) {
         try (Backend backend = Backend.open("simulated", ImageNames.DEFAULTS);
                 Cluster cluster = Cluster.open(backend, WORLD, new NodeOptions(TIMEOUTS, "all"), new Streams(1),
                         line -> {})) {
-            return new RecoveryTrial(TRIALS, "t1", index, deadline).run(faults.of(cluster), new Streams(2));
+            return new RecoveryTrial(trials, "t1", index, deadline).run(faults.of(cluster), new Streams(2));
         }
     }
 
@@ -63,6 +68,15 @@ class RecoveryTrialTest {
         assertThat(recovery.redundant()).isBetween(recovery.served(), recovery.until());
         assertThat(recovery.caughtUp()).isTrue();
         assertThat(result.reusable()).isTrue();
+    }
+
+    @Test
+    void aSlowClientsIntervalIsNotReportedAsRecoveryTime() {
+        Trials slow = TRIALS.withWorkload(Workload.writes(0.125, ""));
+
+        RecoveryRecord recovery = run(slow, healsAfter(3 * SECOND), 0, Long.MAX_VALUE).recovery().orElseThrow();
+
+        assertThat(recovery.served() - recovery.from()).isBetween(3 * SECOND, 5 * SECOND);
     }
 
     @Test
