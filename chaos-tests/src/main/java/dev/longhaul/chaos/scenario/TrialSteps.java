@@ -100,7 +100,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
         long unsent = clients.map(Load::unsent).orElse(0L);
         if (unsent > 0) {
             cause = cause == TrialCause.NONE ? TrialCause.CLIENT_LIMITED : cause;
-            reason("Longhaul's client could not keep up with the workload: " + unsent + " requests expired unsent");
+            reason("the workload reached Longhaul's limit of open requests: " + unsent + " requests expired unsent");
         }
         return result();
     }

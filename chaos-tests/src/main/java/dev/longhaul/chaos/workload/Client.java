@@ -218,7 +218,8 @@ final class Client {
 
     private void giveUp(ClientOperation op) {
         Handle attempt = op.attempt;
-        if (waiting.remove(op) && op.queued) {
+        // The final reads are one burst, and part of no latency.
+        if (waiting.remove(op) && op.queued && !op.last) {
             tally.droppedFromQueue();
         }
         end(op, attempt == null ? Outcome.REFUSED : Outcome.UNKNOWN, Answer.NONE);

@@ -94,7 +94,7 @@ class KnownScenariosTest {
         Analysis analysis = run("kind: mixed, puts: 0.25, rate: 300, keys: 1000", "fault: kill, target: leader", "10");
         assertMatchesTheTimeWithoutALeader(analysis, true);
         assertThat(figures(analysis).trial().trial().cause()).isEqualTo(TrialCause.CLIENT_LIMITED);
-        assertThat(Summary.of(analysis).replaceAll("\\s+", " ")).contains("client could not keep up");
+        assertThat(Summary.of(analysis).replaceAll("\\s+", " ")).contains("reached Longhaul's limit of open requests");
     }
 
     @Test

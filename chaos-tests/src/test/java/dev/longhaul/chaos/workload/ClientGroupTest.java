@@ -325,6 +325,20 @@ class ClientGroupTest {
     }
 
     @Test
+    void finalReadsThatExpireInTheQueueAreNoClientLimit() {
+        nodes.behaviour = this::healthy;
+        nodes.oneWay = 50 * MILLI;
+        nodes.most = 4;
+        ClientGroup group = start(1, puts(1).onKeys(500));
+        nodes.runTo(3 * SECOND);
+        group.stop(() -> group.readBack(() -> {}));
+        nodes.runTo(20 * SECOND);
+
+        assertFalse(with(Outcome.REFUSED).isEmpty());
+        assertEquals(0, group.unsent());
+    }
+
+    @Test
     void nothingIsReadBackWhereNothingWasWritten() {
         ClientGroup group = start(2, puts(10));
         List<Long> quiet = new ArrayList<>();

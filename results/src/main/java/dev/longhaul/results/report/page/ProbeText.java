@@ -83,8 +83,8 @@ public final class ProbeText {
             sentences.add("Longhaul could not keep up, and skipped " + Words.count(skipped, "probe", "probes") + ".");
         }
         if (limited > 0) {
-            sentences.add("In " + Words.count(limited, "trial", "trials") + ", Longhaul's client could not keep up with"
-                    + " the workload, so the workload's latencies and failures include its own queue.");
+            sentences.add("In " + Words.count(limited, "trial", "trials") + ", the workload reached Longhaul's limit of"
+                    + " open requests, so its latencies and failures may include waiting in the client.");
         }
         if (unchecked > 0) {
             sentences.add(Words.count(unchecked, "acknowledged write", "acknowledged writes")
