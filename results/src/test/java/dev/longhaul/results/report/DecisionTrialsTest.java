@@ -91,4 +91,19 @@ class DecisionTrialsTest {
         assertFalse(text.contains("from eu") || text.contains("from ap") || text.contains("Vendor default"), text);
         assertHas(DecisionPageTest.files(drill).get("report.html"), "the test host");
     }
+
+    @Test
+    void writeLatencyNamesTheWritesThatTimedOut() {
+        Drill drill = new Drill().trial(TrialKind.KILL).write("eu", 1100, 3000, Outcome.OK).trial(TrialKind.WRITES)
+                .leads(0);
+        for (int i = 0; i < 4; i++) {
+            drill.write("eu", 1100 + i, 1142 + i, Outcome.OK);
+        }
+        assertFalse(cell(drill, "Write latency").contains("failed"));
+        for (int i = 0; i < 6; i++) {
+            drill.write("eu", 1200 + i, 3200 + i, Outcome.UNKNOWN);
+        }
+        assertHas(cell(drill, "Write latency"), "42 ms", "6 of 10 writes failed or timed out");
+        assertHas(DecisionPageTest.text(drill), "up to 60% of writes failed");
+    }
 }

@@ -15,6 +15,7 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.ClientView;
+import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.ServiceFaults;
@@ -33,6 +34,7 @@ import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -44,6 +46,8 @@ import java.util.stream.Stream;
  * @param best whether it is the best of its category
  */
 record Product(Facts facts, Assessment assessment, String name, boolean best) {
+    private static final double NOTABLE_FAILURES = 0.05;
+
     Choice choice() {
         return assessment.choice();
     }
@@ -274,7 +278,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     Answer writeLatency() {
         List<WriteLatency> pairs = figures().writeLatencies();
         if (pairs.isEmpty()) {
-            return Answer.missing(Answer.NOT_MEASURED);
+            return withFailedWrites(Answer.missing(Answer.NOT_MEASURED));
         }
         Answer answer = Answer.of(Words.middle(figures().writeLatency())).figure("write-latency")
                 .detail(route(pairs.get(pairs.size() - 1)));
@@ -286,7 +290,24 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         facts.world(cell().world()).map(world -> WorldWrites.leadersMissing(world, pairs))
                 .filter(missing -> !missing.isEmpty())
                 .ifPresent(missing -> answer.detail("Not measured with the leader in " + String.join(" or ", missing)));
+        return withFailedWrites(answer);
+    }
+
+    /** A median of acknowledged writes hides a route on which writes time out. */
+    private Answer withFailedWrites(Answer answer) {
+        choice().cell().writes().stream().map(Product::failedWrites)
+                .filter(failed -> failed.share() >= NOTABLE_FAILURES)
+                .max(Comparator.comparingDouble(Proportion::share)).ifPresent(failed -> {
+                    String note = "up to " + Numbers.percent(failed.share()) + " of writes failed";
+                    answer.condition(note).brief(note).detail("On the worst route, " + Numbers.count(failed.hits())
+                            + " of " + Numbers.count(failed.n()) + " writes failed or timed out, and are in no median");
+                });
         return answer;
+    }
+
+    private static Proportion failedWrites(WriteLatency pair) {
+        long failed = pair.refused() + pair.unknown();
+        return Proportion.of(failed, failed + pair.moved() + pair.latency().n());
     }
 
     private static String route(WriteLatency pair) {
