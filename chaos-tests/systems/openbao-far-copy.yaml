@@ -69,7 +69,8 @@ steps:
     for: return
     after: [region_loss, region_cut_off]
     at: lost
-    run: [/bin/sh, -c, 'eval "$STOP" && rm -rf ${data}/raft ${data}/vault.db']
+    # A clean stop would hand leadership to another old node.
+    run: [/bin/sh, -c, 'touch /tmp/held; kill -9 $(cat /tmp/server); eval "$STOP" && rm -rf ${data}/raft ${data}/vault.db']
   - step: join the old nodes to the replica's cluster
     for: return
     after: [region_loss, region_cut_off]

@@ -30,6 +30,8 @@ public final class EarlierText {
             Map.entry("        trap 'kill $!; wait $!; exit' TERM INT\n", ""),
             Map.entry("        trap 'kill -INT $!; wait $!; exit' TERM INT\n", ""),
             Map.entry("        . /prefer.sh\n", ""),
+            Map.entry("    # A clean stop would hand leadership to another old node.\n", ""),
+            Map.entry("touch /tmp/held; kill -9 $(cat /tmp/server); ", ""),
             Map.entry("{of: voters, each:", "{of: all, each:"),
             Map.entry("\"${voters}\", /data/non_voters: \"${nonVoters}\"}", "\"${nodes}\"}"),
             Map.entry("${port.election}${role}", "${port.election}"),

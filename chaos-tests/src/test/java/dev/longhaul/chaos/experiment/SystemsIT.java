@@ -14,7 +14,9 @@ import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.LinkKind;
 import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.RunEvent.ActiveChanged;
 import dev.longhaul.results.record.RunHeader.LeftOut;
 import dev.longhaul.results.record.RunReader;
@@ -154,6 +156,23 @@ class SystemsIT {
         assertTrue(lost.trial().valid(), this::told);
         assertFalse(lost.takeover().orElseThrow().censored(), this::told);
         assertNoSecretIn(run.directory());
+    }
+
+    /** An old leader that stops cleanly hands over to another old node, which then overwrites the replica's log. */
+    @Tag("acceptance")
+    @Test
+    void theFailbackAfterAPartitionElectsNoOldNode() throws IOException {
+        Containers.system("openbao-far-copy");
+        Run run = run("regions", "us-eu-ap", "options", "far-copy", "suites", "TimeToLeader", "faults", "cut-off",
+                "trials", "3", "probe.rate", "5");
+
+        assertTrue(run.steps().size() >= 12 && run.steps().stream().allMatch(ManualStep::done), this::told);
+        run.steps().stream().filter(step -> step.step().startsWith("stop the old nodes"))
+                .forEach(stop -> assertEquals(List.of(), run.events().stream()
+                        .filter(event -> event instanceof RunEvent.RoleChanged change && change.role() == Role.Leader)
+                        .filter(event -> event.cluster().equals(stop.cluster()) && event.t() > stop.t()
+                                && event.t() < stop.end())
+                        .toList()));
     }
 
     private void assertNoSecretIn(Path directory) throws IOException {
