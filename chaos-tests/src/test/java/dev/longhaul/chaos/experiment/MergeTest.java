@@ -78,6 +78,15 @@ class MergeTest {
     }
 
     @Test
+    void onlyTheMergedPageSuggestsAddingTrials() throws IOException {
+        Path shard = run("shard=1/2", "systems=longhaul-paxos", "timeouts=default");
+        Run merged = merge(shard, run("shard=2/2", "systems=longhaul-paxos", "timeouts=default"));
+
+        assertThat(shard.resolve("decision.html")).content().doesNotContain("To add trials");
+        assertThat(merged.directory().resolve("decision.html")).content().contains("To add trials");
+    }
+
+    @Test
     void unlikeHostsAreListedAndNoTrialCountsTwice() throws IOException {
         Path first = edit(run("shard=1/2", "author=Ada"), "/machine", "host", "alpha");
         Path second = edit(edit(run("shard=2/2", "author=Ada"), "/machine", "host", "beta"), "/machine", "cores", "96");

@@ -12,6 +12,7 @@ import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.Shard;
 import dev.longhaul.results.record.SystemRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.application.ApplicationSection;
@@ -147,7 +148,8 @@ final class FirstScreen {
         // A scenario plans no leader kills, and refuses -Dadd.
         boolean repeatable = n.getCount() > 0
                 || run.cells().stream().anyMatch(planned -> planned.trials().containsKey(TrialKind.KILL));
-        return repeatable ? text.text(" To add trials, run ").code(addTrials()) : text;
+        // A shard refuses -Dadd too.
+        return repeatable && Shard.of(run).isEmpty() ? text.text(" To add trials, run ").code(addTrials()) : text;
     }
 
     /** The bound decides, and not the number of trials, because a trial that ended too early proves nothing. */
