@@ -13,3 +13,5 @@ setup:
   - {at: primary, ask: EXEC valkey-cli config set maxclients 123, text: OK, restart: yes}
 write: {ask: "RUN valkey-cli -h $HOST set ${key} ${value}", text: OK}
 read: {ask: "RUN valkey-cli -h $HOST get ${key}"}
+images:
+  longhaul/valkey:9.1.0: [valkey/valkey:9.1.0, longhaul/valkey:9.1.0]
