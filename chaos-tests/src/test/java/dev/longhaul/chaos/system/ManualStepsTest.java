@@ -232,8 +232,9 @@ class ManualStepsTest {
 
         commands.clear();
         taken("openbao-far-copy", lost, Purpose.RETURN, (process, command) -> said(""), 0, 1);
-        assertEquals(List.of("n0 /bin/sh -c eval \"$STOP\" && rm -rf /data/raft /data/vault.db",
-                "n1 /bin/sh -c eval \"$STOP\" && rm -rf /data/raft /data/vault.db", "n0 /bin/sh -c eval \"$START\"",
+        String wipe = " /bin/sh -c touch /tmp/held; kill -9 $(cat /tmp/server); eval \"$STOP\""
+                + " && rm -rf /data/raft /data/vault.db";
+        assertEquals(List.of("n0" + wipe, "n1" + wipe, "n0 /bin/sh -c eval \"$START\"",
                 "n1 /bin/sh -c eval \"$START\"", "n2 /bin/sh /home.sh told-at-set-up"), commands);
     }
 
