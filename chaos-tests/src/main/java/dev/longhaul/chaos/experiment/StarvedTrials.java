@@ -1,9 +1,11 @@
 package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
+import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.RecoveryRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -36,12 +38,14 @@ record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
     /**
      * Returns the result, made invalid if the host may have distorted it.
      *
+     * @param cap the time limit of the trial's fault, in nanoseconds
      * @param shared whether other clusters of the run were working
      * @param largeSample whether the window may begin before the trial, which gives short outages the same risk as long
      *            ones. In a small sample, one overload could then discard a trial and all its replacements.
      */
-    TrialResult judge(Stage stage, TrialResult result, boolean shared, boolean largeSample) {
-        List<Limit> limits = limits(stage, result, largeSample ? Math.min(opened, result.begun()) : result.begun());
+    TrialResult judge(Stage stage, TrialResult result, long cap, boolean shared, boolean largeSample) {
+        List<Limit> limits = limits(stage, result, cap,
+                largeSample ? Math.min(opened, result.begun()) : result.begun());
         TrialResult judged = apply(limits, result, Totals::starved, TrialCause.HOST_BUSY);
         // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
         ToLongFunction<Totals> crowded = stage == Stage.WRITE_LATENCY ? Totals::saturated : Totals::backlogged;
@@ -66,7 +70,7 @@ record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
         }
     }
 
-    private List<Limit> limits(Stage stage, TrialResult result, long earliest) {
+    private List<Limit> limits(Stage stage, TrialResult result, long cap, long earliest) {
         Phases phases = result.phases();
         long begun = result.begun();
         if (phases.to() == 0) {
@@ -74,6 +78,13 @@ record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
         }
         long window = Math.max(MIN_WINDOW, WINDOW_TIMEOUTS * timeouts.max());
         Limit mostly = Limit.share(begun, phases.end(), MOSTLY);
+        long inEffect = result.effects().stream().mapToLong(Effect::inEffect).max().orElse(phases.from());
+        if (stage == Stage.FAILOVER && phases.to() - inEffect >= cap) {
+            // Such a downtime is measured only until the heal, and the recovery that follows can take minutes.
+            long recovered = result.recovery().map(RecoveryRecord::until).orElse(phases.end());
+            return List.of(Limit.capped(Math.max(earliest, phases.to() - window), phases.to()),
+                    Limit.capped(Math.max(earliest, recovered - window), recovered), mostly);
+        }
         return switch (stage) {
             case START, FAILOVER, ASYMMETRIC -> List.of(
                     Limit.capped(Math.max(earliest, phases.to() - window), phases.end()), mostly);

@@ -213,7 +213,8 @@ final class TrialRunner {
         // Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host.
         // Each step of a throughput trial records the load of the host itself.
         if (!cell.yardstick() && cluster.faultsAreCheap() && type.kind() != TrialKind.THROUGHPUT) {
-            result = starved.judge(type.stage(), result, !turn.wasAlone() && (shared || turn.sharesHost()),
+            result = starved.judge(type.stage(), result, trials.cap(type.kind()),
+                    !turn.wasAlone() && (shared || turn.sharesHost()),
                     queue.plan().share().whole().get(type.kind()) >= TrialQueue.SAMPLES_FOR_INTERVAL);
         }
         return conclude(entry, name, streams.seed(), result);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StarvedTrialsTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long LONG = 30 * SECOND;
+    private static final long CAP = 150 * SECOND;
 
     private final List<Span> overloads = new ArrayList<>();
 
@@ -28,7 +29,7 @@ class StarvedTrialsTest {
         return new StarvedTrials(instant -> {
             long nanos = overloads.stream().mapToLong(new Span(0, instant)::overlap).sum();
             return new Totals(nanos, cause == TrialCause.HOST_BUSY ? nanos : 0, nanos);
-        }, new Timeouts(SECOND, 2 * SECOND, SECOND / 10), 0).judge(stage, trial, true, true).cause();
+        }, new Timeouts(SECOND, 2 * SECOND, SECOND / 10), 0).judge(stage, trial, CAP, true, true).cause();
     }
 
     /** The outage of a recovery trial follows a partition of 30 s. That of a failover precedes a restart of 3 s. */
@@ -78,5 +79,16 @@ class StarvedTrialsTest {
 
         assertThat(judge(Stage.FAILOVER, trial(Stage.FAILOVER, 0, 100 * SECOND), TrialCause.CROWDED))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"170, 300, NONE", "170, 165, CROWDED", "170, 595, CROWDED", "100, 300, CROWDED"})
+    void aLongRecoveryDoesNotPutAnOutageThatReachedItsLimitAtRisk(long heal, long overload, TrialCause expected) {
+        overloads.add(new Span(overload * SECOND, (overload + 3) * SECOND));
+        long to = heal * SECOND;
+        TrialResult trial = new TrialResult(0, new Phases(0, 0, 0, to, to, to, 600 * SECOND), Outcome.OK, true, "", 0,
+                List.of(), List.of(), List.of(), List.of());
+
+        assertThat(judge(Stage.FAILOVER, trial, TrialCause.CROWDED)).isEqualTo(expected);
     }
 }
