@@ -3,6 +3,7 @@ package dev.longhaul.results.decision;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -58,15 +60,17 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
         Map<String, List<Operation>> requests = analysis.run().operations().stream()
                 .filter(one -> !one.op().equals("stale_get") && !lateness.excuses(one))
                 .collect(Collectors.groupingBy(Operation::trial));
+        Function<TrialRecord, ServiceLog> logs = ServiceLog.of(analysis.run());
         Map<Cell, RegionAway> all = new HashMap<>();
         analysis.cells().forEach(result -> analysis.run().header().worlds().stream()
                 .filter(world -> world.name().equals(result.cell().world())).findFirst()
-                .ifPresent(world -> all.put(result.cell(), of(world.nodes(), requests, analysis.trials().stream()
+                .ifPresent(world -> all.put(result.cell(), of(world.nodes(), requests, logs, analysis.trials().stream()
                         .filter(one -> one.trial().valid() && one.trial().cell().equals(result.cell())).toList()))));
         return all;
     }
 
-    private static RegionAway of(List<String> regions, Map<String, List<Operation>> requests, List<TrialResult> all) {
+    private static RegionAway of(List<String> regions, Map<String, List<Operation>> requests,
+            Function<TrialRecord, ServiceLog> logs, List<TrialResult> all) {
         List<Operation> before = new ArrayList<>();
         List<Operation> failover = new ArrayList<>();
         List<Operation> after = new ArrayList<>();
@@ -80,12 +84,16 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
             }
             FaultRecord fault = result.fault().get();
             long heal = fault.healBegun() > 0 ? fault.healBegun() : trial.phases().to();
-            List<Operation> own = select(requests, trial, one -> !fault.cutsOff(one.client(), regions));
+            Predicate<Operation> survives = one -> !fault.cutsOff(one.client(), regions);
+            List<Operation> own = select(requests, trial, survives);
             List<Operation> away = due(own, fault.inEffect(), heal);
             if (away.isEmpty()) {
                 continue;
             }
-            long resumed = Math.min(heal, resumed(away));
+            // A slow client's next write can come long after the failover.
+            ServiceLog log = logs.apply(trial);
+            List<Operation> evidence = log.probed() ? log.requests().stream().filter(survives).toList() : own;
+            long resumed = Math.min(heal, resumed(due(evidence, fault.inEffect(), heal)));
             trials++;
             unresumed += resumed == heal ? 1 : 0;
             away.forEach(one -> survivors.add(one.client()));

@@ -10,10 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.decision.RegionAway;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.ManualStep.Purpose;
 import dev.longhaul.results.record.Operation.Outcome;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
@@ -30,6 +33,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +115,22 @@ class TestRecordTest {
                 .write("ap", 1100, 3000, Outcome.UNKNOWN).write("eu", 5000, 5100, Outcome.OK)),
                 "lasted until the region returned in 1 of 1 trial", "After the failover not measured n = 0");
         assertHas(text(kills(new Drill(), 500)), "Not measured for store: no valid region-loss trial");
+    }
+
+    @Test
+    void probesEndTheFailoverIfASlowClientDoesNotWriteAgain() {
+        Run run = new Drill().trial(TrialKind.REGION_LOSS).write("ap", 1100, 3000, Outcome.UNKNOWN)
+                .read("ap", 7000, 7100, Outcome.OK).run();
+        TrialRecord trial = run.trials().get(0);
+        List<Probe> probes = Stream.of(4000, 6000).map(ms -> trial.t() + ms * Drill.MS)
+                .flatMap(due -> Stream.of(Probe.Kind.WRITE, Probe.Kind.READ).map(kind -> new Probe(due,
+                        trial.cluster(), trial.trial(), "ap", kind, "p" + due, false, Probe.Result.OK, due + 1, 1)))
+                .toList();
+
+        RegionAway away = RegionAway.of(Analysis.of(run.withProbes(probes))).get(trial.cell());
+
+        assertEquals(0, away.unresumed());
+        assertEquals(1, away.after().requests());
     }
 
     @Test
