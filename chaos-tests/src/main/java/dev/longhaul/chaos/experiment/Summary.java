@@ -2,6 +2,7 @@ package dev.longhaul.chaos.experiment;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.evaluation.Evaluation;
+import dev.longhaul.results.figure.FailedWrites;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Proportion;
@@ -59,7 +60,9 @@ public final class Summary {
                     .filter(part -> !part.isEmpty()).collect(Collectors.joining(NEWLINE));
         }
         FigureTables figures = new FigureTables(facts);
-        String main = ScenarioFigures.onlySchedules(analysis) ? "" : figures.main() + missingLeaders(analysis);
+        String main = ScenarioFigures.onlySchedules(analysis)
+                ? ""
+                : figures.main() + missingLeaders(analysis) + failedWrites(analysis);
         List<ScenarioFigures> scenarios = ScenarioFigures.of(analysis);
         return Stream.of(main, figures.downtime(), figures.recovery(), figures.dataSize(),
                 ScenarioFigures.onlySchedules(analysis) ? "" : figures.projects(),
@@ -165,6 +168,13 @@ public final class Summary {
             }
         }
         return text.toString();
+    }
+
+    private static String failedWrites(Analysis analysis) {
+        return analysis.cells().stream().flatMap(one -> FailedWrites.of(one).stream()
+                .map(failed -> TerminalText.paragraph("In " + analysis.run().header().label(one.cell()) + ", "
+                        + failed.note() + " while latency was measured.") + NEWLINE))
+                .collect(Collectors.joining());
     }
 
     private static String schedules(RunHeader header, List<Schedules> schedules) {

@@ -48,7 +48,8 @@ public final class Figures {
                     .findFirst().map(one -> FigureValue.of(one.times())).orElse(FigureValue.NONE)));
     public static final Figure WRITE_LATENCY = headline(new Figure("write-latency", "Write latency",
             "median time that a write takes, for the client region and leader region where writes are slowest",
-            Statistic.MEDIAN, Scope.of("slowest region"), set -> FigureValue.of(set.writeLatency())));
+            Statistic.MEDIAN, Scope.of("slowest region"), set -> FigureValue.of(set.writeLatency())
+                    .with(FailedWrites.of(set.result()).map(FailedWrites::note).orElse(""))));
     public static final Figure SPURIOUS_ELECTIONS = headline(new Figure("spurious-elections", "Spurious elections",
             "elections that replaced a healthy leader in steady state", Statistic.EVENTS, Scope.ALL,
             set -> set.spuriousElections().map(found -> FigureValue.of(found.rate(), found.simulated()))

@@ -105,5 +105,6 @@ class DecisionTrialsTest {
         }
         assertHas(cell(drill, "Write latency"), "42 ms", "6 of 10 writes failed or timed out");
         assertHas(DecisionPageTest.text(drill), "up to 60% of writes failed");
+        assertHas(DecisionPageTest.files(drill).get("report.html"), "up to 60% of writes failed");
     }
 }

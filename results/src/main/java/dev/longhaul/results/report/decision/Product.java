@@ -10,12 +10,12 @@ import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.FailedWrites;
 import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.ClientView;
-import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.ServiceFaults;
@@ -34,7 +34,6 @@ import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.recovery.RecoveryText;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -46,8 +45,6 @@ import java.util.stream.Stream;
  * @param best whether it is the best of its category
  */
 record Product(Facts facts, Assessment assessment, String name, boolean best) {
-    private static final double NOTABLE_FAILURES = 0.05;
-
     Choice choice() {
         return assessment.choice();
     }
@@ -293,21 +290,11 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         return withFailedWrites(answer);
     }
 
-    /** A median of acknowledged writes hides a route on which writes time out. */
     private Answer withFailedWrites(Answer answer) {
-        choice().cell().writes().stream().map(Product::failedWrites)
-                .filter(failed -> failed.share() >= NOTABLE_FAILURES)
-                .max(Comparator.comparingDouble(Proportion::share)).ifPresent(failed -> {
-                    String note = "up to " + Numbers.percent(failed.share()) + " of writes failed";
-                    answer.condition(note).brief(note).detail("On the worst route, " + Numbers.count(failed.hits())
-                            + " of " + Numbers.count(failed.n()) + " writes failed or timed out, and are in no median");
-                });
+        FailedWrites.of(choice().cell()).ifPresent(failed -> answer.condition(failed.note()).brief(failed.note())
+                .detail("On the worst route, " + Numbers.count(failed.count()) + " of " + Numbers.count(failed.total())
+                        + " writes failed or timed out, and are in no median"));
         return answer;
-    }
-
-    private static Proportion failedWrites(WriteLatency pair) {
-        long failed = pair.refused() + pair.unknown();
-        return Proportion.of(failed, failed + pair.moved() + pair.latency().n());
     }
 
     private static String route(WriteLatency pair) {
