@@ -8,6 +8,9 @@ import dev.longhaul.results.decision.Lost;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.record.FaultNature;
+import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
@@ -93,8 +96,12 @@ public record Confidence(List<Claim> claims) {
         claims = List.copyOf(claims);
     }
 
-    /** @param schedules the waits of each trial without a single failover */
-    static Confidence of(Choice choice, Goals goals, RunHeader.WorldRecord topology, List<List<Gap>> schedules) {
+    /**
+     * @param schedules the waits of each trial without a single failover
+     * @param revocations the revocation trials, including discarded ones
+     */
+    static Confidence of(Choice choice, Goals goals, RunHeader.WorldRecord topology, List<List<Gap>> schedules,
+            List<TrialResult> revocations) {
         List<TrialKind> faults = Assessment.FAULTS.stream()
                 .filter(fault -> fault != TrialKind.REGION_LOSS || Set.copyOf(topology.nodes()).size() > 1).toList();
         Map<TrialKind, List<List<Gap>>> trials = Stream
@@ -105,7 +112,7 @@ public record Confidence(List<Claim> claims) {
         Stream.concat(faults.stream(), trials.keySet().stream()).distinct()
                 .forEach(fault -> claims.add(rto(fault, trials.getOrDefault(fault, List.of()), goals.service())));
         claims.add(rpo(choice, faults, goals));
-        claims.add(revocation(choice, goals.revocation()));
+        claims.add(revocation(choice, goals.revocation(), revocations));
         return new Confidence(claims);
     }
 
@@ -153,9 +160,18 @@ public record Confidence(List<Claim> claims) {
                 Sample.of(lost.reaches().stream().mapToLong(Long::longValue)));
     }
 
-    private static Claim revocation(Choice choice, long limit) {
+    /** Whether all trials of some fault were discarded. A trial may be discarded before its fault is known. */
+    private static boolean lacksFault(List<TrialResult> trials) {
+        Set<FaultNature> tested = trials.stream().filter(one -> one.trial().valid())
+                .flatMap(one -> one.fault().stream()).map(FaultRecord::nature).collect(Collectors.toSet());
+        return trials.stream().filter(one -> !one.trial().valid())
+                .anyMatch(one -> one.fault().map(fault -> !tested.contains(fault.nature())).orElse(tested.isEmpty()));
+    }
+
+    private static Claim revocation(Choice choice, long limit, List<TrialResult> trials) {
         Sample all = choice.revocations().stream().reduce(Sample.EMPTY, Sample::plus);
-        return choice.revocations().stream().map(delays -> revocation(delays, limit, all))
+        Stream<Sample> untested = lacksFault(trials) ? Stream.of(Sample.EMPTY) : Stream.empty();
+        return Stream.concat(choice.revocations().stream(), untested).map(delays -> revocation(delays, limit, all))
                 .max(Comparator.comparing(Claim::outcome).thenComparing(Claim::status)
                         .thenComparingDouble(Claim::upperBound))
                 .orElseGet(() -> revocation(Sample.EMPTY, limit, all));

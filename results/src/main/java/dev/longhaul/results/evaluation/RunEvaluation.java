@@ -7,9 +7,11 @@ import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.ScheduleOutages;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.SimulatedCells;
+import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.MergedParts;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +40,10 @@ public final class RunEvaluation {
             Cell cell = choice.cell().cell();
             RunHeader.WorldRecord topology = run.worlds().stream().filter(one -> one.name().equals(cell.world()))
                     .findFirst().orElseThrow();
-            Confidence confidence = Confidence.of(choice, goals, topology, schedules.of(cell, topology));
+            List<TrialResult> revocations = analysis.trials().stream()
+                    .filter(one -> one.trial().kind() == TrialKind.WITHDRAWAL && one.trial().cell().equals(cell))
+                    .toList();
+            Confidence confidence = Confidence.of(choice, goals, topology, schedules.of(cell, topology), revocations);
             assessments.put(cell, new Assessment(choice, goals, confidence, criteria.evaluate(choice, confidence)));
         }
     }

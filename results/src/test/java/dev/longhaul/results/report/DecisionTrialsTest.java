@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.longhaul.results.decision.Drill;
 import dev.longhaul.results.decision.Goals;
+import dev.longhaul.results.record.Access.Answer;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.TrialKind;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,31 @@ class DecisionTrialsTest {
         String text = DecisionPageTest.text(drill);
         assertFalse(text.contains("from eu") || text.contains("from ap") || text.contains("Vendor default"), text);
         assertHas(DecisionPageTest.files(drill).get("report.html"), "the test host");
+    }
+
+    private static Drill revoked(Drill drill) {
+        return drill.trial(TrialKind.WITHDRAWAL).access("token", "eu", 100, 110, Answer.HONOURED)
+                .access("token", "us", 200, 250, Answer.WITHDRAWN).access("token", "eu", 400, 410, Answer.REFUSED);
+    }
+
+    @Test
+    void revocationIsNotMetWhileItsOnlyPartitionIsDiscarded() {
+        Drill drill = revoked(killed(1));
+        assertHas(cell(drill, "Revocation delay"), "Objective met");
+
+        revoked(drill).fault("cut_off", 1, 150, 9000).invalid("the host was busy");
+        assertFalse(cell(drill, "Revocation delay").contains("Objective met"));
+        assertHas(cell(drill, "Revocation delay"), "All trials of one fault were discarded");
+        assertHas(DecisionPageTest.text(drill), "one fault not tested");
+
+        revoked(drill).fault("cut_off", 1, 150, 9000);
+        assertHas(cell(drill, "Revocation delay"), "Objective met");
+    }
+
+    @Test
+    void revocationIsNotMetIfATrialEndedBeforeItsPartition() {
+        Drill drill = revoked(killed(1)).trial(TrialKind.WITHDRAWAL).invalid("the leader did not create the token");
+        assertFalse(cell(drill, "Revocation delay").contains("Objective met"));
     }
 
     @Test

@@ -231,6 +231,10 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
                         : what + when);
             }
         }
+        if (!delay.isEmpty() && claim.filter(one -> one.trials() == 0).isPresent()) {
+            String note = "one fault not tested";
+            answer.brief(note).condition(note).detail("All trials of one fault were discarded");
+        }
         return answer.flag(missed(claim), Status.MISSES_OBJECTIVE)
                 .detail(objective("Objective", claim));
     }
