@@ -28,6 +28,8 @@ import java.util.function.LongSupplier;
 final class Scheduler {
     /** A product gets a new cluster after this many faults, so that no single cluster shapes its figures. */
     static final int FAULTS_PER_CLUSTER = 15;
+    /** Paused clusters use CPU time too, and can keep the limit low. They may be the majority for so many ns. */
+    private static final long MAX_MOSTLY_PAUSED = 120_000_000_000L;
 
     private final List<Configuration> configurations;
     private final TimeBudget budget;
@@ -39,6 +41,8 @@ final class Scheduler {
     /** Wakes the scheduler after each trial and after each cluster. */
     private final Semaphore changes = new Semaphore(0);
     private final HostTurns host;
+    /** When the limit last let at least half of the open clusters work. */
+    private volatile long lastHadRoom;
 
     /** The scheduling state of one queue. */
     private static final class Configuration {
@@ -114,6 +118,9 @@ final class Scheduler {
     void run(Consumer<Slot> worker) throws InterruptedException {
         try {
             while (true) {
+                if (open.size() <= 2 * limit.get()) {
+                    lastHadRoom = clock.getAsLong();
+                }
                 boolean idle = open.isEmpty();
                 Optional<Configuration> next = open.size() < limit.get() && log.isWritable()
                         ? nextUnstarted().or(this::nextUnfinished)
@@ -338,7 +345,15 @@ final class Scheduler {
         Allowance allowance() {
             Allowance time = budget.allowance(claim, load(), clock.getAsLong());
             List<Slot> slots = List.copyOf(open);
-            return slots.indexOf(this) < slots.size() - limit.withPaused() ? time.requiredOnly() : time;
+            boolean closes = slots.indexOf(this) < slots.size() - limit.withPaused() || isRedundant(slots, time.now());
+            return closes ? time.requiredOnly() : time;
+        }
+
+        /** Whether the host has long lacked room for this cluster, and an older one can run its trials. */
+        private boolean isRedundant(List<Slot> slots, long now) {
+            int position = slots.indexOf(this);
+            return now - lastHadRoom > MAX_MOSTLY_PAUSED && position >= 2 * limit.get() && slots.stream()
+                    .limit(position).anyMatch(older -> older.configuration == configuration && !older.forLongTrials);
         }
 
         /** See {@link Turn#mustPause}. */

@@ -184,6 +184,38 @@ class SchedulerTest {
     }
 
     @Test
+    void aLastingOverloadClosesARedundantClusterAndCostsNoTrial() throws Exception {
+        AtomicLong time = new AtomicLong();
+        ClusterLimit limit = ClusterLimit.fixed(1).plus(new ExtraClusters(3,
+                () -> new CpuTicks(time.get(), time.get(), 0, 0), since -> lag, () -> time.addAndGet(10 * TRIAL),
+                line -> {}));
+        limit.update(1);
+        limit.update(2);
+        List<Slot> slots = new CopyOnWriteArrayList<>();
+        List<List<Integer>> closing = new CopyOnWriteArrayList<>();
+        TrialLog log = run(kills("150-300"), limit, slot -> {
+            slots.add(slot);
+            runOne(slot);
+            if (slot.number() == 1) {
+                await().until(() -> slots.size() == 3);
+                lag = new Lag(TRIAL, TRIAL);
+                await().until(() -> slots.stream().filter(Slot::mustPause).count() == 2 && limit.get() == 1);
+                for (long now : List.of(30 * TRIAL, 150 * TRIAL)) {
+                    clock.set(now);
+                    closing.add(slots.stream().filter(one -> !one.queue().hasTrial(one.allowance())).map(Slot::number)
+                            .toList());
+                }
+            }
+            await().atMost(Duration.ofSeconds(30)).until(() -> closing.size() == 2);
+            drain(slot);
+        });
+
+        assertThat(log.failures()).isEmpty();
+        assertThat(closing).containsExactly(List.of(), List.of(3));
+        assertThat(finished).hasSize(30);
+    }
+
+    @Test
     void withoutADeadlineAClusterThatRanNothingCostsNoTrial() throws Exception {
         run(kills("150-300"), 1, slot -> {
             if (slot.number() > 1) {
