@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the {@link Gap}s of a cell in what its clients did. */
@@ -82,7 +83,7 @@ final class Gaps {
     }
 
     /** Trials with a failover or a schedule that had writes acknowledged and reads answered after that: a loss would have been seen. */
-    List<ProbeWrites.Tally> failures(List<TrialResult> trials, ProbeWrites probes) {
+    Map<String, ProbeWrites.Tally> failures(List<TrialResult> trials, ProbeWrites probes) {
         return trials.stream().filter(trial -> trial.trial().valid())
                 .filter(trial -> trial.trial().kind().takesTheLeader()
                         || ScheduleOutages.measures(trial.trial().kind()))
@@ -90,7 +91,8 @@ final class Gaps {
                         || trial.fault().filter(
                                 fault -> probes.of(trial.trial()).written() > 0 || tells(trial, fault.inEffect()))
                                 .isPresent())
-                .map(trial -> probes.of(trial.trial())).toList();
+                .collect(Collectors.toMap(trial -> trial.trial().trial(), trial -> probes.of(trial.trial()),
+                        (first, last) -> last));
     }
 
     private boolean tells(TrialResult trial, long fault) {

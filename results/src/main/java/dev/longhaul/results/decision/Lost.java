@@ -7,6 +7,7 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.TrialKind;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.apiguardian.api.API;
  * @param examined acknowledged writes that a later read decided about
  * @param reach how far back they go, of the trial where that is furthest, ns: from the acknowledgement of the oldest until the fault, or until that
  *            of the newest where it is later
- * @param failures trials that lost the active node and would have shown a loss; without one nothing was put to the test
+ * @param failures trials that lost a write, or lost the active node and would have shown a loss; without one nothing was put to the test
  * @param after how many of them by what was done to the cluster; of some that is not known
  * @param reaches the reach of each trial that lost a write
  * @param coverage how far the probes vouch for these figures
@@ -67,8 +68,9 @@ public record Lost(long writes, long examined, long reach, int failures, Map<Tri
         this(writes, examined, reach, examined > 0 ? 1 : 0, after);
     }
 
-    /** @param failures the probe writes of each trial that {@link #failures()} counts */
-    static Lost of(CheckResult check, Map<String, TrialResult> trials, List<ProbeWrites.Tally> failures) {
+    /** @param tested the probe writes of each valid trial that would have shown a loss, by trial */
+    static Lost of(CheckResult check, Map<String, TrialResult> trials, Map<String, ProbeWrites.Tally> tested) {
+        Collection<ProbeWrites.Tally> failures = tested.values();
         Map<String, long[]> spans = new HashMap<>();
         Map<TrialKind, Long> after = new EnumMap<>(TrialKind.class);
         List<Violation> lost = check.violations().stream()
@@ -85,8 +87,9 @@ public record Lost(long writes, long examined, long reach, int failures, Map<Tri
                     (a, b) -> new long[]{Math.min(a[0], b[0]), Math.max(a[1], b[1])});
         }
         List<Long> reaches = spans.values().stream().map(span -> span[1] - span[0]).sorted().toList();
+        int others = (int) spans.keySet().stream().filter(name -> !tested.containsKey(name)).count();
         return new Lost(check.violations().size(), check.examined() - check.undecided(),
-                reaches.stream().max(Long::compare).orElse(0L), failures.size(), after, reaches,
+                reaches.stream().max(Long::compare).orElse(0L), failures.size() + others, after, reaches,
                 new Coverage(!failures.stream().allMatch(ProbeWrites.Tally::complete),
                         failures.stream().mapToLong(ProbeWrites.Tally::unchecked).sum(),
                         (int) failures.stream().filter(one -> one.unchecked() > 0 || one.lostOldest()).count()));

@@ -36,6 +36,8 @@ import org.apiguardian.api.API;
 public record Confidence(List<Claim> claims) {
     /** Three faults, the RPO and three kinds of revocation trial share the 5% risk of a wrong {@code MISSED}. */
     private static final int MOST_TESTS = 7;
+    /** In a plan with at most this many revocation trials, each tests a different situation. */
+    private static final int SITUATIONS = 3;
 
     /** What the trials prove, from best to worst. */
     public enum Status {
@@ -99,9 +101,10 @@ public record Confidence(List<Claim> claims) {
     /**
      * @param schedules the waits of each trial without a single failover
      * @param revocations the revocation trials, including discarded ones
+     * @param skipped the number of planned revocation trials that did not run
      */
     static Confidence of(Choice choice, Goals goals, RunHeader.WorldRecord topology, List<List<Gap>> schedules,
-            List<TrialResult> revocations) {
+            List<TrialResult> revocations, int skipped) {
         List<TrialKind> faults = Assessment.FAULTS.stream()
                 .filter(fault -> fault != TrialKind.REGION_LOSS || Set.copyOf(topology.nodes()).size() > 1).toList();
         Map<TrialKind, List<List<Gap>>> trials = Stream
@@ -112,7 +115,7 @@ public record Confidence(List<Claim> claims) {
         Stream.concat(faults.stream(), trials.keySet().stream()).distinct()
                 .forEach(fault -> claims.add(rto(fault, trials.getOrDefault(fault, List.of()), goals.service())));
         claims.add(rpo(choice, faults, goals));
-        claims.add(revocation(choice, goals.revocation(), revocations));
+        claims.add(revocation(choice, goals.revocation(), lacksFault(revocations, skipped)));
         return new Confidence(claims);
     }
 
@@ -160,17 +163,20 @@ public record Confidence(List<Claim> claims) {
                 Sample.of(lost.reaches().stream().mapToLong(Long::longValue)));
     }
 
-    /** Whether all trials of some fault were discarded. A trial may be discarded before its fault is known. */
-    private static boolean lacksFault(List<TrialResult> trials) {
+    /** Whether some planned fault has no valid trial. A trial may be discarded before its fault is known. */
+    private static boolean lacksFault(List<TrialResult> trials, int skipped) {
         Set<FaultNature> tested = trials.stream().filter(one -> one.trial().valid())
                 .flatMap(one -> one.fault().stream()).map(FaultRecord::nature).collect(Collectors.toSet());
+        if (skipped > 0 && (tested.isEmpty() || trials.size() + skipped <= SITUATIONS)) {
+            return true;
+        }
         return trials.stream().filter(one -> !one.trial().valid())
                 .anyMatch(one -> one.fault().map(fault -> !tested.contains(fault.nature())).orElse(tested.isEmpty()));
     }
 
-    private static Claim revocation(Choice choice, long limit, List<TrialResult> trials) {
+    private static Claim revocation(Choice choice, long limit, boolean lacksFault) {
         Sample all = choice.revocations().stream().reduce(Sample.EMPTY, Sample::plus);
-        Stream<Sample> untested = lacksFault(trials) ? Stream.of(Sample.EMPTY) : Stream.empty();
+        Stream<Sample> untested = lacksFault ? Stream.of(Sample.EMPTY) : Stream.empty();
         return Stream.concat(choice.revocations().stream(), untested).map(delays -> revocation(delays, limit, all))
                 .max(Comparator.comparing(Claim::outcome).thenComparing(Claim::status)
                         .thenComparingDouble(Claim::upperBound))

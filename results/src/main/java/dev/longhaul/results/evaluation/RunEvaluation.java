@@ -43,7 +43,11 @@ public final class RunEvaluation {
             List<TrialResult> revocations = analysis.trials().stream()
                     .filter(one -> one.trial().kind() == TrialKind.WITHDRAWAL && one.trial().cell().equals(cell))
                     .toList();
-            Confidence confidence = Confidence.of(choice, goals, topology, schedules.of(cell, topology), revocations);
+            int skipped = run.cells().stream().filter(planned -> planned.cell().equals(cell))
+                    .flatMap(planned -> planned.leftOut().stream()).filter(left -> left.kind() == TrialKind.WITHDRAWAL)
+                    .mapToInt(RunHeader.LeftOut::trials).sum();
+            Confidence confidence = Confidence.of(choice, goals, topology, schedules.of(cell, topology), revocations,
+                    skipped);
             assessments.put(cell, new Assessment(choice, goals, confidence, criteria.evaluate(choice, confidence)));
         }
     }

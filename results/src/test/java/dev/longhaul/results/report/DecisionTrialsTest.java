@@ -105,7 +105,7 @@ class DecisionTrialsTest {
 
         revoked(drill).fault("cut_off", 1, 150, 9000).invalid("the host was busy");
         assertFalse(cell(drill, "Revocation delay").contains("Objective met"));
-        assertHas(cell(drill, "Revocation delay"), "All trials of one fault were discarded");
+        assertHas(cell(drill, "Revocation delay"), "One fault has no valid trial");
         assertHas(DecisionPageTest.text(drill), "one fault not tested");
 
         revoked(drill).fault("cut_off", 1, 150, 9000);
@@ -116,6 +116,27 @@ class DecisionTrialsTest {
     void revocationIsNotMetIfATrialEndedBeforeItsPartition() {
         Drill drill = revoked(killed(1)).trial(TrialKind.WITHDRAWAL).invalid("the leader did not create the token");
         assertFalse(cell(drill, "Revocation delay").contains("Objective met"));
+    }
+
+    @Test
+    void revocationIsNotMetIfATrialWithAFaultWasSkipped() {
+        Drill drill = revoked(killed(1)).leftOut(TrialKind.WITHDRAWAL, "no time");
+        assertHas(cell(drill, "Revocation delay"), "One fault has no valid trial");
+
+        // The skipped trial is now the third, which loses a region.
+        revoked(drill).fault("cut_off", 1, 150, 9000);
+        assertHas(cell(drill, "Revocation delay"), "One fault has no valid trial");
+
+        revoked(drill).fault("cut_off", 1, 150, 9000);
+        assertHas(cell(drill, "Revocation delay"), "Objective met");
+    }
+
+    @Test
+    void aDiscardedTrialThatLostAWriteCountsAmongTheRpoTrials() {
+        Drill drill = killed(3).trial(TrialKind.KILL).write("eu", "key", 300, 400).write("eu", "key", 900, 950)
+                .found("eu", "key", 7, 4000, 4010);
+        assertHas(cell(drill, "Lost writes"), "RPO missed in 1 of 4 trials");
+        assertHas(cell(drill.invalid("the host was busy"), "Lost writes"), "RPO missed in 1 of 4 trials");
     }
 
     @Test

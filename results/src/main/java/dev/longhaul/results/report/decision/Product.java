@@ -233,7 +233,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         }
         if (!delay.isEmpty() && claim.filter(one -> one.trials() == 0).isPresent()) {
             String note = "one fault not tested";
-            answer.brief(note).condition(note).detail("All trials of one fault were discarded");
+            answer.brief(note).condition(note).detail("One fault has no valid trial");
         }
         return answer.flag(missed(claim), Status.MISSES_OBJECTIVE)
                 .detail(objective("Objective", claim));
