@@ -62,7 +62,8 @@ class LeaderLeaseAcceptance {
     }
 
     private List<OptionalLong> stepDowns(String scenario, String backend) throws IOException {
-        return LeaderPartitions.stepDowns(LeaderPartitions.run(folder, scenario, Map.of("cluster", backend)));
+        return LeaderPartitions
+                .stepDowns(LeaderPartitions.run(folder, scenario, Map.of("cluster", backend, "probe.rate", "none")));
     }
 
     private static String scenario(int multiplier, List<Integer> lengths, int times) {
@@ -74,8 +75,8 @@ class LeaderLeaseAcceptance {
             for (int i = 0; i < times; i++) {
                 text.append("  - {at: " + at + "ms, fault: cut_off, target: leader, for: " + length + "ms}\n");
                 boolean mayFailOver = length >= (1 - BORDERLINE) * multiplier * LEASE_MS;
-                // The odd 37 ms spread the partitions over the heartbeat interval.
-                at += length + (mayFailOver ? 3 * timeout + 3000 : 1500) + 37 * multiplier;
+                // The gap allows two election rounds. The odd 37 ms spread the partitions over the heartbeat interval.
+                at += length + (mayFailOver ? 5 * timeout + 3000 : 1500) + 37 * multiplier;
             }
         }
         return text.toString();
