@@ -37,6 +37,7 @@ final class RunProgress {
         }
         long expected = queues.stream().mapToLong(queue -> queue.demand().total()).sum() / limit.get();
         long left = Math.max(0, Math.min(expected, end == Long.MAX_VALUE ? Long.MAX_VALUE : end - now));
-        return new Progress("trials", finished, total, now - begun, left);
+        // The demand omits running trials, which may take minutes.
+        return new Progress("trials", finished, total, now - begun, expected == 0 ? Progress.UNKNOWN : left);
     }
 }

@@ -55,6 +55,16 @@ class ProgressLinesTest {
     }
 
     @Test
+    void theLastRunningTrialsHaveNoEstimate() {
+        List<TrialQueue> queues = Scheduler.queues(plan, false);
+        RunProgress progress = new RunProgress(queues, ClusterLimit.fixed(1), Long.MAX_VALUE, false);
+        assertThat(progress.now().text()).endsWith(" left");
+
+        queues.forEach(queue -> queue.remove(type -> true));
+        assertThat(progress.now().text()).doesNotContain("left");
+    }
+
+    @Test
     void lackOfTimeIsReportedOnceForTheWholeRunAndOtherReasonsAtOnce() {
         lines.skipped(cell, Map.of(TrialKind.KILL, 4), Skip.NO_TIME);
         lines.skipped(plan.cells().get(1).cell(), Map.of(TrialKind.KILL, 5), Skip.NO_TIME);
