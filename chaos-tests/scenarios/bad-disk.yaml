@@ -9,4 +9,5 @@ schedule:
   - {at: 70s, fault: disk_error, target: leader, for: 25s}
   # Last, because a product may hang for good, and no later fault would then take effect.
   - {at: 115s, fault: disk_stall, target: leader, for: 30s}
-length: 155s
+# Long enough for such a hang to miss the default RTO of 60 s.
+length: 185s
