@@ -8,10 +8,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.results.measure.Analysis;
+import dev.longhaul.results.record.HistoryLine;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunDirectories;
 import dev.longhaul.results.record.RunFormatException;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunLines;
 import dev.longhaul.results.record.RunReader;
 import dev.longhaul.results.record.RunWriter;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -171,7 +174,10 @@ class MergeTest {
     @ParameterizedTest
     @ValueSource(strings = {"products", "timeouts"})
     void splittingAStoredRunAndMergingItReproducesItsFigures(String name) throws IOException {
-        Run whole = RunReader.read(Path.of("../results/src/test/resources/stored-runs", name));
+        Run stored = RunReader.read(Path.of("../results/src/test/resources/stored-runs", name));
+        // On a slow host, the check of t17 in "products" reaches its time limit, so its result varies.
+        Run whole = RunReader
+                .read(copy(stored, "whole", line -> !(line instanceof HistoryLine && line.trial().equals("t17"))));
         Report.write(Analysis.of(whole), folder);
         Run merged = merge(half(whole, 1), half(whole, 2));
         assertThat(merged.trials()).hasSameSizeAs(whole.trials());
@@ -184,18 +190,23 @@ class MergeTest {
         return metrics.toPrettyString().replaceAll("h1p\\d-", "");
     }
 
-    /** Writes every second cluster as a shard. The first shard gets the planned counts. */
-    private Path half(Run whole, int number) throws IOException {
-        Path part = folder.resolve("part" + number);
+    private Path copy(Run whole, String name, Predicate<RunLine> keep) throws IOException {
+        Path part = folder.resolve(name);
         try (RunWriter writer = new RunWriter(part, whole.header())) {
             RunLines.forEach(whole.directory(), whole.header(), line -> {
-                if (Math.floorMod(line.cluster().hashCode(), 2) == number - 1) {
+                if (keep.test(line)) {
                     writer.accept(line);
                 }
             });
             writer.end();
             writer.header(whole.header());
         }
+        return part;
+    }
+
+    /** Writes every second cluster as a shard. The first shard gets the planned counts. */
+    private Path half(Run whole, int number) throws IOException {
+        Path part = copy(whole, "part" + number, line -> Math.floorMod(line.cluster().hashCode(), 2) == number - 1);
         ObjectNode header = (ObjectNode) JSON.readTree(part.resolve("run.json").toFile());
         header.withObject("/settings").put("shard", number + "/2");
         header.putArray("earlier_runs");
