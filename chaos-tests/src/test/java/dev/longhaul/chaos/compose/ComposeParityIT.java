@@ -67,6 +67,8 @@ class ComposeParityIT {
     }
 
     private void requireHooks() {
+        // Inside assertThatThrownBy, a missing engine or image would fail the test instead of skipping it.
+        Containers.system("valkey");
         Containers.requireCompose();
         Assumptions.assumeTrue(ComposeCli.find().run(List.of("--project-name=a", "--file=-", "config"), Map.of(),
                 "services: {a: {image: a, pre_start: [{command: a}]}}").status() == 0, "pre_start needs Compose 5.3");
