@@ -130,7 +130,7 @@ public final class Downtime {
             return Optional.empty();
         }
         Operation first = due.get(0);
-        LongBinaryOperator own = (since, until) -> log.lateness().of(first.cluster(), first.client(), since, until);
+        LongBinaryOperator own = lateness(first);
         if (overrun == Overrun.CENSORED) {
             if (log.probed() && !certain && undisturbed(requests, due, own)) {
                 return Optional.of(new Wait(0, 0, true));
@@ -144,6 +144,10 @@ public final class Downtime {
         // These clients send few requests. If the first one succeeds, nobody waited before it was due.
         return Optional.of(Wait.longest(due, succeeded(first) ? first.t() : window.from(),
                 due.stream().mapToLong(Operation::end).max().orElseThrow(), own));
+    }
+
+    private LongBinaryOperator lateness(Operation request) {
+        return (since, until) -> log.lateness().of(request.cluster(), request.client(), since, until);
     }
 
     /** Neither normal latency nor the time between two probes is downtime. */
@@ -198,8 +202,7 @@ public final class Downtime {
                 .forEach(span -> between(span.from(), span.to(), log, true).of(probes)
                         .ifPresent(wait -> waits.put(span, wait)));
         partial(probes).forEach(outage -> waits.replaceAll((span, wait) -> span.contains(outage.from())
-                ? new Wait(Math.max(wait.least(), outage.to() - outage.from()),
-                        Math.max(wait.most(), outage.to() - outage.from()), outage.over())
+                ? new Wait(wait.least(), wait.most(), true).orLonger(outage, lateness(probes.get(0)))
                 : wait));
         return waits;
     }

@@ -27,7 +27,8 @@ class ProcedureRunTest {
 
     private static final long MS = Drill.MS;
 
-    private final Run run = new Drill().system("store", "Store").trial(TrialKind.SCHEDULE).run();
+    private final Drill drill = new Drill().system("store", "Store").trial(TrialKind.SCHEDULE);
+    private final Run run = drill.run();
     private final TrialRecord base = run.trials().get(0);
     private final TrialRecord trial = new TrialRecord(0, "c9", "p1", base.cell(), base.backend(), TrialKind.SCHEDULE,
             List.of("Maintenance"), 1, 0, new TrialRecord.Phases(1, 1, 1, 60_000 * MS, 0, 0, 60_000 * MS),
@@ -46,12 +47,12 @@ class ProcedureRunTest {
 
     private ProcedureRun measure(LongPredicate down, LongUnaryOperator latency) {
         List<Operation> probes = LongStream.range(1, 300).map(index -> 200 * index)
-                .mapToObj(at -> new Probe(at * MS, "c9", "p1", "us", Probe.Kind.WRITE, "k" + at, false,
+                .mapToObj(at -> new Probe(at * MS, base.cluster(), "p1", "us", Probe.Kind.WRITE, "k" + at, false,
                         down.test(at) ? Probe.Result.FAILED : Probe.Result.OK, (at + latency.applyAsLong(at)) * MS, 0)
                         .request())
                 .toList();
         return new ProcedureRun(trial, ProcedureRun.steps(run.withSteps(steps), trial,
-                new ServiceLog(probes, 200 * MS, Lateness.of(run), List.of())));
+                new ServiceLog(probes, 200 * MS, Lateness.of(drill.run()), List.of())));
     }
 
     private List<Long> downtimes(LongPredicate down) {
@@ -95,6 +96,15 @@ class ProcedureRunTest {
                 at -> (at < 5000 ? 205 : 1) * (at % 400 == 0 ? 2 : 1));
         assertEquals(0, found.steps().get(0).writes().longest());
         assertEquals(1801 * MS, found.steps().get(1).writes().longest());
+    }
+
+    @Test
+    void aLateClientDoesNotProlongAPartialOutage() {
+        LongPredicate half = at -> at >= 2400 && at < 10_000 && at % 400 == 0;
+        assertEquals(7450, downtimes(half).get(0));
+
+        drill.late("us", 9650 - base.t() / MS, 9780 - base.t() / MS);
+        assertEquals(7250, downtimes(half).get(0));
     }
 
     @Test
