@@ -69,6 +69,7 @@ final class HostMonitor implements AutoCloseable {
         return plan.cells().stream().anyMatch(cell -> !cell.cell().yardstick())
                 && plan.worlds().stream().allMatch(world -> world.cells().stream()
                         .allMatch(cell -> cell.cell().timeouts().least() >= MIN_TIMEOUT && cell.fill().isEmpty()
+                                && !cell.in(world.world()).hasMaintenance()
                                 && (cell.count(TrialKind.WRITES) == 0 || isFar(world.world()))));
     }
 

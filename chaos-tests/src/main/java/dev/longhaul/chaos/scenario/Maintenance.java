@@ -78,7 +78,7 @@ final class Maintenance {
         }
     }
 
-    private static boolean isChosen(SettingValues values) {
+    static boolean isChosen(SettingValues values) {
         return values.get(Settings.SUITES).contains(Suite.MAINTENANCE);
     }
 

@@ -247,6 +247,12 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
         return settings.isIn(Mode.DECISION);
     }
 
+    /** Whether the run includes a rolling restart or upgrade, whose downtime is short and often measured once. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasMaintenance() {
+        return Maintenance.isChosen(settings);
+    }
+
     /** Whether the leader's region matters, and Longhaul may choose it. Some deployments and settings fix it. */
     @API(status = API.Status.INTERNAL)
     public boolean rotatesLeader() {

@@ -111,6 +111,7 @@ class ExtraClustersTest {
         assertThat(shares(Map.of("systems", "etcd", "regions", "three-az"))).isFalse();
         assertThat(shares(Map.of("systems", "etcd", "regions", "us-eu-ap", "timeouts", "150-300"))).isFalse();
         assertThat(shares(Map.of("regions", "us-eu-ap", "timeouts", "800-1200"))).isFalse();
+        assertThat(shares(Map.of("systems", "etcd,patroni", "regions", "us-eu-ap", "suites", "Maintenance"))).isFalse();
     }
 
     private static boolean shares(Map<String, String> properties) {

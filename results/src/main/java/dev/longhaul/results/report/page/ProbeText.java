@@ -80,7 +80,8 @@ public final class ProbeText {
                     + Numbers.duration(PartialOutage.PROBES_TO_DETECT * interval) + ".");
         }
         if (skipped > 0) {
-            sentences.add("Longhaul could not keep up, and skipped " + Words.count(skipped, "probe", "probes") + ".");
+            sentences.add("Longhaul could not keep up, and skipped " + Words.count(skipped, "probe", "probes")
+                    + ". The same overload can lengthen the measured downtime.");
         }
         if (limited > 0) {
             sentences.add("In " + Words.count(limited, "trial", "trials") + ", the workload reached Longhaul's limit of"
