@@ -57,6 +57,7 @@ final class ClusterRecorder implements RunSink {
     /** Of the trial under way. */
     private final List<Access> accesses = new ArrayList<>();
     private final List<Probe> probes = new ArrayList<>();
+    private final ProbeDelays probeDelays = new ProbeDelays();
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
     private Optional<ServiceFault> serviceFault = Optional.empty();
@@ -72,6 +73,9 @@ final class ClusterRecorder implements RunSink {
     public void accept(RunLine line) {
         if (!withholds(line)) {
             writer.accept(line);
+        }
+        if (line instanceof Probe probe) {
+            probeDelays.add(probe);
         }
         synchronized (this) {
             if (line instanceof RunEvent event) {
@@ -121,6 +125,10 @@ final class ClusterRecorder implements RunSink {
     /** When the latest node to come up answered, ns since the run's origin. */
     synchronized long lastUp() {
         return lastUp;
+    }
+
+    ProbeDelays probeDelays() {
+        return probeDelays;
     }
 
     /** How much is kept: events and writes. */

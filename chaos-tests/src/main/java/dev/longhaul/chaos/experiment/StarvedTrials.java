@@ -24,12 +24,14 @@ import java.util.function.ToLongFunction;
  * @param cpu the totals at an instant, in nanoseconds since the run's origin
  * @param opened when the cluster was ready, so that the load of its start counts against no trial
  */
-record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
+record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts timeouts, long opened) {
     private static final double MAX_SHARE = 0.1;
     /** A long partition or a slow restart must not dilute an overload. */
     private static final long MAX_OVERLOAD = 6_000_000_000L;
     /** With the seconds that precede a backlog, this is enough to make probes time out. */
     private static final long MAX_BACKLOG = 2_000_000_000L;
+    /** Per {@link #MIN_WINDOW}. A delay of 1.2 s came with a false partial outage, and one of 0.4 s with none. */
+    private static final long MAX_PROBE_DELAY = 500_000_000L;
     private static final double MOSTLY = 0.5;
     private static final long MIN_WINDOW = 10_000_000_000L;
     /** One election, and the two timeouts for which a trial lets the cluster settle. */
@@ -47,11 +49,19 @@ record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
         List<Limit> limits = limits(stage, result, cap,
                 largeSample ? Math.min(opened, result.begun()) : result.begun());
         TrialResult judged = apply(limits, result, Totals::starved, TrialCause.HOST_BUSY);
+        if (!shared || !judged.valid()) {
+            return judged;
+        }
+        // An overload of a second or two escapes the CPU samples, but can already stall new connections.
+        long delay = limits.stream().filter(Limit::isStrict)
+                .mapToLong(limit -> probeDelays.worst(limit.period(), MIN_WINDOW)).max().orElse(0);
+        if (delay > MAX_PROBE_DELAY) {
+            return discard(result, TrialCause.CROWDED,
+                    "other clusters were running, and the probes were behind schedule for " + Console.time(delay));
+        }
         // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
         ToLongFunction<Totals> crowded = stage == Stage.WRITE_LATENCY ? Totals::saturated : Totals::backlogged;
-        return shared && judged.valid()
-                ? apply(limits.stream().map(Limit::forCrowding).toList(), result, crowded, TrialCause.CROWDED)
-                : judged;
+        return apply(limits.stream().map(Limit::forCrowding).toList(), result, crowded, TrialCause.CROWDED);
     }
 
     /** The most nanoseconds of overload that a period may contain. */
@@ -62,7 +72,11 @@ record StarvedTrials(LongFunction<Totals> cpu, Timeouts timeouts, long opened) {
 
         /** Only a limit for a part of a trial is lowered, so that a long outage runs no greater risk. */
         Limit forCrowding() {
-            return nanos < MOSTLY * period.length() ? new Limit(period, Math.min(nanos, MAX_BACKLOG)) : this;
+            return isStrict() ? new Limit(period, Math.min(nanos, MAX_BACKLOG)) : this;
+        }
+
+        boolean isStrict() {
+            return nanos < MOSTLY * period.length();
         }
 
         static Limit capped(long from, long to) {

@@ -70,8 +70,8 @@ final class TrialRunner {
         this.recorder = recorder;
         this.log = log;
         this.revocation = revocation;
-        this.starved = new StarvedTrials(instant -> cpu.apply(cluster.now() - instant), cell.timeouts(),
-                cluster.now());
+        this.starved = new StarvedTrials(instant -> cpu.apply(cluster.now() - instant), recorder.probeDelays(),
+                cell.timeouts(), cluster.now());
     }
 
     /** Returns when no trial of the queue fits the slot's allowance, or when the cluster has not recovered. */

@@ -8,6 +8,7 @@ import dev.longhaul.chaos.experiment.CpuStarvation.Totals;
 import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord.Outcome;
@@ -24,12 +25,14 @@ class StarvedTrialsTest {
     private static final long CAP = 150 * SECOND;
 
     private final List<Span> overloads = new ArrayList<>();
+    private final ProbeDelays delays = new ProbeDelays();
+    private boolean shared = true;
 
     private TrialCause judge(Stage stage, TrialResult trial, TrialCause cause) {
         return new StarvedTrials(instant -> {
             long nanos = overloads.stream().mapToLong(new Span(0, instant)::overlap).sum();
             return new Totals(nanos, cause == TrialCause.HOST_BUSY ? nanos : 0, nanos);
-        }, new Timeouts(SECOND, 2 * SECOND, SECOND / 10), 0).judge(stage, trial, CAP, true, true).cause();
+        }, delays, new Timeouts(SECOND, 2 * SECOND, SECOND / 10), 0).judge(stage, trial, CAP, shared, true).cause();
     }
 
     /** The outage of a recovery trial follows a partition of 30 s. That of a failover precedes a restart of 3 s. */
@@ -66,6 +69,30 @@ class StarvedTrialsTest {
         assertThat(keptOfAll).isBetween(0.7, 0.95);
         assertThat(keptOfLong).isCloseTo(keptOfAll, within(0.03));
         assertThat(p95(kept)).isCloseTo(p95(planted), withinPercentage(5));
+    }
+
+    /** Each range is a skipped probe, in milliseconds. The fault lasts 100 s. */
+    @ParameterizedTest
+    @CsvSource({"FAILOVER, true, 95372-95603 95788-96248 96372-96843, CROWDED",
+            "SCHEDULE, true, 45372-45603 45788-46248 46372-46843, CROWDED",
+            "FAILOVER, true, 45372-45603 45788-46248 46372-46843, NONE",
+            "FAILOVER, false, 95372-95603 95788-96248 96372-96843, NONE",
+            "FAILOVER, true, 95376-95519 95293-95519 95626-95814 95710-95815, NONE",
+            "SCHEDULE, true, 10000-10400 30000-30400 50000-50400, NONE"})
+    void delayedProbesRevealABriefOverload(Stage stage, boolean otherClusters, String skipped, TrialCause expected) {
+        shared = otherClusters;
+        for (String range : skipped.split(" ")) {
+            String[] millis = range.split("-");
+            delays.add(probe(Probe.Result.SKIPPED, Long.parseLong(millis[0]), Long.parseLong(millis[1])));
+        }
+        delays.add(probe(Probe.Result.FAILED, 94_000, 99_000));
+
+        assertThat(judge(stage, trial(stage, 0, 100 * SECOND), TrialCause.CROWDED)).isEqualTo(expected);
+    }
+
+    private static Probe probe(Probe.Result result, long dueMillis, long endMillis) {
+        return new Probe(dueMillis * 1_000_000, "c1", "t1", "eu", Probe.Kind.WRITE, "key", false, result,
+                endMillis * 1_000_000, 0);
     }
 
     private static long p95(List<Long> values) {
