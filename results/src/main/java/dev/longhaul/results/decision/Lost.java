@@ -37,10 +37,11 @@ public record Lost(long writes, long examined, long reach, int failures, Map<Tri
      * @param lowerBound whether a failure had no probes, so that overwrites may hide lost writes
      * @param unchecked the acknowledged probe writes that could not be read back
      * @param openTrials the failures with unchecked writes, or with a loss that may predate the first probe
+     * @param discarded the reach of each discarded trial that lost a write; it can miss the RPO, but not meet it
      */
     @API(status = API.Status.INTERNAL)
-    public record Coverage(boolean lowerBound, long unchecked, int openTrials) {
-        public static final Coverage NONE = new Coverage(true, 0, 0);
+    public record Coverage(boolean lowerBound, long unchecked, int openTrials, List<Long> discarded) {
+        public static final Coverage NONE = new Coverage(true, 0, 0, List.of());
     }
 
     public Lost {
@@ -88,10 +89,14 @@ public record Lost(long writes, long examined, long reach, int failures, Map<Tri
         }
         List<Long> reaches = spans.values().stream().map(span -> span[1] - span[0]).sorted().toList();
         int others = (int) spans.keySet().stream().filter(name -> !tested.containsKey(name)).count();
+        List<Long> discarded = spans.keySet().stream()
+                .filter(name -> trials.containsKey(name) && !trials.get(name).trial().valid()).map(spans::get)
+                .map(span -> span[1] - span[0]).sorted().toList();
         return new Lost(check.violations().size(), check.examined() - check.undecided(),
                 reaches.stream().max(Long::compare).orElse(0L), failures.size() + others, after, reaches,
                 new Coverage(!failures.stream().allMatch(ProbeWrites.Tally::complete),
                         failures.stream().mapToLong(ProbeWrites.Tally::unchecked).sum(),
-                        (int) failures.stream().filter(one -> one.unchecked() > 0 || one.lostOldest()).count()));
+                        (int) failures.stream().filter(one -> one.unchecked() > 0 || one.lostOldest()).count(),
+                        discarded));
     }
 }

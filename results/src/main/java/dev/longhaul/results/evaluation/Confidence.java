@@ -36,8 +36,6 @@ import org.apiguardian.api.API;
 public record Confidence(List<Claim> claims) {
     /** Three faults, the RPO and three kinds of revocation trial share the 5% risk of a wrong {@code MISSED}. */
     private static final int MOST_TESTS = 7;
-    /** In a plan with at most this many revocation trials, each tests a different situation. */
-    private static final int SITUATIONS = 3;
 
     /** What the trials prove, from best to worst. */
     public enum Status {
@@ -158,20 +156,27 @@ public record Confidence(List<Claim> claims) {
                 : (int) Math.max(1,
                         lost.reaches().stream().filter(reach -> goals.loss() == 0 || reach > goals.loss()).count());
         int open = lost.coverage().openTrials();
-        int trials = status == Choice.Status.OPEN && open == 0 ? 0 : Math.max(misses, lost.failures());
+        int failures = lost.failures() - (int) lost.coverage().discarded().stream()
+                .filter(reach -> goals.loss() > 0 && reach <= goals.loss()).count();
+        int trials = status == Choice.Status.OPEN && open == 0 ? 0 : Math.max(misses, failures);
         return new Claim(Criterion.RPO, faults, trials, misses, Math.min(open, trials - misses),
                 Sample.of(lost.reaches().stream().mapToLong(Long::longValue)));
     }
 
-    /** Whether some planned fault has no valid trial. A trial may be discarded before its fault is known. */
+    /**
+     * Whether some planned fault may have no valid trial. A trial that ended before its fault does not record it. But
+     * each run begins without a fault, then has a partition, and only its third trial can add a region loss.
+     */
     private static boolean lacksFault(List<TrialResult> trials, int skipped) {
         Set<FaultNature> tested = trials.stream().filter(one -> one.trial().valid())
                 .flatMap(one -> one.fault().stream()).map(FaultRecord::nature).collect(Collectors.toSet());
-        if (skipped > 0 && (tested.isEmpty() || trials.size() + skipped <= SITUATIONS)) {
-            return true;
-        }
-        return trials.stream().filter(one -> !one.trial().valid())
-                .anyMatch(one -> one.fault().map(fault -> !tested.contains(fault.nature())).orElse(tested.isEmpty()));
+        List<FaultNature> injected = trials.stream().flatMap(one -> one.fault().stream()).map(FaultRecord::nature)
+                .toList();
+        long runs = trials.stream().filter(one -> one.trial().valid() && one.fault().isEmpty()).count();
+        int planned = trials.size() + skipped;
+        boolean lacksThird = tested.size() == 1 && injected.size() <= Math.max(1, runs)
+                && planned > 2 * Math.max(1, runs);
+        return !tested.containsAll(injected) || lacksThird || tested.isEmpty() && planned > runs;
     }
 
     private static Claim revocation(Choice choice, long limit, boolean lacksFault) {

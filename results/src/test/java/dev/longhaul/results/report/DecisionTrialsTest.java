@@ -132,6 +132,41 @@ class DecisionTrialsTest {
     }
 
     @Test
+    void revocationIsNotMetIfEveryMergedRunSkippedItsRegionLoss() {
+        Drill drill = killed(1);
+        for (int run = 0; run < 2; run++) {
+            revoked(revoked(drill)).fault("cut_off", 1, 150, 9000).leftOut(TrialKind.WITHDRAWAL, "no time");
+        }
+        assertHas(cell(drill, "Revocation delay"), "One fault has no valid trial");
+
+        revoked(revoked(drill)).fault("cut_off", 1, 150, 9000);
+        revoked(drill).fault("region_loss", 0, 150, 9000);
+        assertHas(cell(drill, "Revocation delay"), "Objective met");
+    }
+
+    @Test
+    void revocationIsNotMetIfATrialEndedBeforeItsRegionLoss() {
+        Drill drill = revoked(revoked(killed(1))).fault("cut_off", 1, 150, 9000).trial(TrialKind.WITHDRAWAL)
+                .invalid("the leader did not create the token");
+        assertHas(cell(drill, "Revocation delay"), "One fault has no valid trial");
+    }
+
+    @Test
+    void revocationIsMetIfAnotherMergedRunTestedTheSkippedPartition() {
+        Drill drill = revoked(killed(1)).leftOut(TrialKind.WITHDRAWAL, "no time");
+        revoked(revoked(drill)).fault("cut_off", 1, 150, 9000);
+        assertHas(cell(drill, "Revocation delay"), "Objective met");
+    }
+
+    @Test
+    void aDiscardedTrialIsNoEvidenceThatTheRpoIsMet() {
+        Drill drill = killed(3).objective(Goals.RPO, 5000 * Drill.MS).trial(TrialKind.KILL).write("eu", "key", 300, 400)
+                .write("eu", "key", 900, 950).found("eu", "key", 7, 4000, 4010);
+        assertHas(cell(drill, "Lost writes"), "RPO met in 4 trials");
+        assertHas(cell(drill.invalid("the host was busy"), "Lost writes"), "RPO met in 3 trials");
+    }
+
+    @Test
     void aDiscardedTrialThatLostAWriteCountsAmongTheRpoTrials() {
         Drill drill = killed(3).trial(TrialKind.KILL).write("eu", "key", 300, 400).write("eu", "key", 900, 950)
                 .found("eu", "key", 7, 4000, 4010);
