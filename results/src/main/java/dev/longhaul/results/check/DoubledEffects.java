@@ -102,7 +102,8 @@ final class DoubledEffects {
                 settled = settled == null || ended.end() > settled.end() ? ended : settled;
             }
             Operation other = left.get(read.value());
-            boolean stale = other != null && age.newest(read) < age.oldest(other);
+            boolean stale = other != null
+                    && (age.newest(read) < age.oldest(other) || age.newest(other) < age.oldest(read));
             if (other != null && !stale && other.end() < read.invoked()) {
                 tally.violation(Violation.of(Kind.DUPLICATED_EFFECT,
                         "'" + read.value() + "' was written to key " + key.key() + " once, but reappeared after '"

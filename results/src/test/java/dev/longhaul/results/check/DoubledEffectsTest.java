@@ -60,6 +60,13 @@ class DoubledEffectsTest {
     }
 
     @Test
+    void aStaleReadBetweenTwoCurrentReadsIsNoDuplicate() {
+        clients.done(0, "put", "old", 0, 10).done(0, "put", "new", 15, 20).done(1, "get", "new", 30, 40)
+                .done(2, "get", "old", 50, 60).done(1, "get", "new", 70, 80);
+        assertEquals(List.of(Kind.STALE_READ), clients.kinds());
+    }
+
+    @Test
     void aValueThatComesBackWithoutVersionsIsFound() {
         clients.unknown(0, "put", "x", 0).done(1, "put", "y", 5, 20).done(2, "get", "x", 30, 40)
                 .done(2, "get", "y", 50, 60);
