@@ -21,6 +21,10 @@ setup:
   - at: [bao1:8200, bao2:8200, bao3:8200]
     ask: PUT /v1/sys/unseal
     body: '{"key": "${secret.key}"}'
+    restart: yes
+  # Wait in a separate step, because a joining server that gets its key twice can later cause split-brain.
+  - at: [bao1:8200, bao2:8200, bao3:8200]
+    ask: GET /v1/sys/seal-status
     where: {/sealed: "false"}
     restart: yes
   - ask: POST /v1/sys/mounts/kv

@@ -17,7 +17,6 @@ setup:
   - at: unsealer:8200
     ask: PUT /v1/sys/unseal
     body: '{"key": "${secret.share}"}'
-    where: {/sealed: "false"}
     restart: yes
   - at: unsealer:8200
     ask: POST /v1/sys/mounts/transit

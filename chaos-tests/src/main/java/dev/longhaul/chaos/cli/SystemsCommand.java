@@ -176,7 +176,7 @@ final class SystemsCommand implements Callable<Integer>, Flags.TakesProperties {
                                 + told.timing().filter(timing -> timing.timer() != FollowerTimer.RESET)
                                         .map(timing -> "; " + timing.timer().text(timing.usual())).orElse(""),
                         here(system)));
-        told.packaging().warnings().forEach(line -> System.out.println("    " + line));
+        told.warnings().forEach(line -> System.out.println("    " + line));
         if (told.needsPackets()) {
             System.out.println("    needs packet links: 'longhaul doctor' checks for them");
         }

@@ -195,7 +195,8 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
     public List<String> warnings() {
         Stream<String> timers = described.flatMap(system -> system.descriptor().timing()).stream()
                 .flatMap(timing -> timeouts.stream().flatMap(chosen -> timing.warning(name(), chosen).stream()));
-        return Stream.concat(timers, packaging().warnings().stream()).toList();
+        return Stream.concat(timers, described.stream().flatMap(system -> system.descriptor().warnings().stream()))
+                .toList();
     }
 
     /** What of it shapes its trials. */

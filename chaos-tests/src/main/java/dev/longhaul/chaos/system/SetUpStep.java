@@ -25,6 +25,14 @@ public record SetUpStep(At at, boolean restart, boolean restored, Ask ask, Condi
         ANY
     }
 
+    /**
+     * Whether this step resends an accepted unseal key. A joining OpenBao node unseals in the background, so a second
+     * key unseals it twice. It can then miss the loss of its leadership and stay active.
+     */
+    boolean repeatsUnseal() {
+        return ask.path().text().endsWith("/sys/unseal") && until.where().containsKey(JsonPointer.compile("/sealed"));
+    }
+
     /** Returns this step with at least so many nanoseconds. */
     SetUpStep withinAtLeast(long nanos) {
         return new SetUpStep(at, restart, restored, ask, until, Math.max(within, nanos), keep);

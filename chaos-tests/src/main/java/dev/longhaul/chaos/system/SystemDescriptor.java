@@ -143,6 +143,15 @@ public record SystemDescriptor(String name, String title, String version, String
         return compose.isPresent() ? compose.get() : Packaging.NONE;
     }
 
+    /** Returns the lines that tell the user about doubtful input. */
+    @API(status = API.Status.INTERNAL)
+    public List<String> warnings() {
+        Stream<String> unseal = setUp.stream().filter(SetUpStep::repeatsUnseal).limit(1)
+                .map(step -> "Warning: the setup of " + name + " repeats the unseal request, which can cause"
+                        + " split-brain. Move its 'where' to a following step that asks GET /v1/sys/seal-status.");
+        return Stream.concat(packaging().warnings().stream(), unseal).toList();
+    }
+
     /** Returns the file from which this descriptor was read. */
     public String file() {
         return spots.file();

@@ -69,7 +69,17 @@ class KubernetesFileTest {
         assertThat(draft).contains("connect: bao-active:8200", "http://bao-0.peers:8200", "failover: 70 s")
                 .doesNotContain("TODO");
         assertThat(read(draft).steps()).map(targets -> targets.get(0).pod())
-                .startsWith("bao-0", "bao-0", "bao-1", "bao-1", "bao-2", "bao-2");
+                .startsWith("bao-0", "bao-0", "bao-1", "bao-1", "bao-1", "bao-2", "bao-2", "bao-2");
+    }
+
+    @Test
+    void theDraftSendsEachUnsealKeyOnceAndAFileThatRepeatsItGetsAWarning() throws IOException {
+        assertThat(SystemFiles.load(Files.writeString(file, draft).toString()).warnings())
+                .noneMatch(warning -> warning.contains("unseal"));
+
+        Files.writeString(file, draft.replace("GET /v1/sys/seal-status", "PUT /v1/sys/unseal"));
+        assertThat(SystemFiles.load(file.toString()).warnings())
+                .anyMatch(warning -> warning.contains("repeats the unseal request"));
     }
 
     @Test
