@@ -47,8 +47,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SurvivalAcceptance {
     private static final long SECOND = 1_000_000_000L;
     private static final double TOLERANCE = 0.25;
-    /** The advice assumes a product's processing time. The built-in node needs less, which shows within one site. */
-    private static final long BUILT_IN_SLACK = 2_000_000;
+    /** The advice assumes 4 ms for disk and processing. On a fast disk, the built-in node needs little of that. */
+    private static final long BUILT_IN_SLACK = 4_000_000;
     private static final int TRIALS = Integer.getInteger("advice.trials", 6);
     private static final int MOST_ATTEMPTS = 20;
     private static final Map<String, String> LAYOUTS = Map.of("2+2+1", Topologies.TWO_TWO_ONE, "3+2",
