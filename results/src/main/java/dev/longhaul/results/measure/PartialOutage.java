@@ -60,7 +60,7 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
         List<PartialOutage> found = new ArrayList<>();
         while (!chains.isEmpty()) {
             List<Burst> chain = chains.pop();
-            if (chain.size() < 2) {
+            if (chain.size() < 2 || isTotal(probes, chain, end)) {
                 continue;
             }
             int widest = IntStream.range(1, chain.size()).boxed()
@@ -73,6 +73,12 @@ public record PartialOutage(long from, long to, Proportion failed, boolean over)
             }
         }
         return found;
+    }
+
+    /** Some of the last probes before a heal succeed after it, when TCP retransmits them. */
+    private static boolean isTotal(List<Operation> probes, List<Burst> chain, long end) {
+        return probes.subList(chain.get(0).first, chain.get(chain.size() - 1).last + 1).stream()
+                .allMatch(probe -> probe.failed() || probe.end() > end);
     }
 
     private static List<Burst> bursts(List<Operation> probes, List<Span> changes) {

@@ -45,6 +45,16 @@ class PartialOutageTest {
     }
 
     @Test
+    void successesAfterTheHealDoNotMakeATotalOutagePartial() {
+        List<Operation> probes = IntStream.range(0, 50)
+                .mapToObj(at -> new Probe(at * INTERVAL, "c1", "t1", "eu", Probe.Kind.WRITE, "k" + at, false,
+                        at == 45 ? Probe.Result.OK : Probe.Result.FAILED, (at + 10) * INTERVAL, 0).request())
+                .toList();
+        assertEquals(1, PartialOutage.find(probes, List.of(), 55 * INTERVAL).size());
+        assertEquals(List.of(), PartialOutage.find(probes, List.of(), 50 * INTERVAL));
+    }
+
+    @Test
     void separateOutagesAndStragglersAreNotJoined() {
         assertEquals(List.of(), find(("x".repeat(20) + ".".repeat(10)).repeat(4)));
         assertEquals(List.of(), find("x".repeat(20) + ".".repeat(20) + "x" + HEALTHY));
