@@ -16,11 +16,11 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.simulation.invariant.Invariant;
 import dev.longhaul.regions.World;
 import dev.longhaul.results.record.BackendDescription;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 
 /** Clusters in virtual time: one begins where the one before it ended, so that a run's lines are in order. Used by one thread. */
@@ -33,7 +33,8 @@ public final class SimulatedBackend implements Backend {
 
     private final IntFunction<List<Invariant>> invariants;
     private final Map<String, Measured> measured;
-    private final List<SimulatedCluster> open = new ArrayList<>();
+    /** The scheduler reads the time while a cluster opens or closes on another thread. */
+    private final List<SimulatedCluster> open = new CopyOnWriteArrayList<>();
     private final String reason;
     private long now;
     private long events;
