@@ -29,6 +29,10 @@ final class KeySearch {
             outcome = end == SearchBudget.End.TIME ? Search.Outcome.TIME : Search.Outcome.SETTLED;
             return;
         }
+        if (model instanceof Register register && UniqueWrites.findsOrder(operations, register)) {
+            outcome = Search.Outcome.LINEARIZABLE;
+            return;
+        }
         space = new StateSpace(model, budget, model.seen(operations));
         timeline = NumberedOperations.of(operations, space);
         Search search = new Search(timeline, space, budget);
