@@ -5,6 +5,8 @@ import dev.longhaul.chaos.scenario.Rounds;
 import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.Trials;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** The counters of one trial type in a {@link TrialQueue}, which guards them. */
@@ -23,6 +25,8 @@ final class Lane {
     int valid;
     int precise;
     int repeats;
+    /** The indexes of trials to repeat. Other clusters may have taken later ones in the meantime. */
+    final SortedSet<Integer> requeued = new TreeSet<>();
     /** Whether trials were skipped, so that no further ones can run either. */
     boolean abandoned;
     /** The expected nanoseconds of the next trial. */
@@ -45,6 +49,14 @@ final class Lane {
         return is(Stage.RECOVERY)
                 ? IntStream.range(first + taken, first + taken + count).mapToLong(trials::estimateRecovery).sum()
                 : count * duration;
+    }
+
+    /** Returns the index of the next trial, unless it measures write latency. */
+    int nextIndex() {
+        if (isFault()) {
+            return first + valid + running;
+        }
+        return requeued.isEmpty() ? first + taken : requeued.first();
     }
 
     boolean is(Stage stage) {

@@ -238,7 +238,7 @@ final class TrialQueue {
             return topology.nodesWith(NodeRole.VOTER).stream().filter(node -> !measuredLeaders.contains(node))
                     .findFirst().orElseThrow();
         }
-        return lane.first + (lane.isFault() ? lane.valid + lane.running : lane.taken);
+        return lane.nextIndex();
     }
 
     private Optional<Schedule> schedule(Lane lane) {
@@ -256,6 +256,7 @@ final class TrialQueue {
         lane.pending--;
         lane.taken++;
         lane.running++;
+        lane.requeued.remove(index);
         if (lane.is(Stage.WRITE_LATENCY)) {
             measuredLeaders.add(index);
         }
@@ -292,16 +293,18 @@ final class TrialQueue {
     }
 
     /**
-     * Queues a replacement for an invalid or imprecise trial, if the report needs one. A fault or recovery type gets
-     * at most as many replacements as it has planned trials, and each leader's write latency gets one.
+     * Queues a replacement for an invalid or imprecise trial, if the report needs one. A fault, recovery or revocation
+     * type gets at most as many replacements as it has planned trials, and each leader's write latency gets one.
+     *
+     * @param injected whether the trial injected a fault
      */
-    synchronized void replace(Entry entry, boolean valid) {
+    synchronized void replace(Entry entry, boolean valid, boolean injected) {
         Lane lane = laneOf(entry);
         if (lane.is(Stage.WRITE_LATENCY) && !valid && repeatedLeaders.add(entry.index())) {
             requeue(lane, entry, true);
         }
-        if (lane.is(Stage.RECOVERY) && !valid && lane.repeats++ < lane.planned) {
-            // At the head of the lane, the replacement gets the same partition length.
+        boolean onlyTestOfItsFault = lane.is(Stage.RECOVERY) || lane.type.kind() == TrialKind.WITHDRAWAL && injected;
+        if (onlyTestOfItsFault && !valid && lane.repeats++ < lane.planned) {
             requeue(lane, entry, true);
         }
         int wanted = lane.planned + lane.elsewhere >= SAMPLES_FOR_INTERVAL ? lane.planned : 1;
@@ -315,6 +318,7 @@ final class TrialQueue {
     private void requeue(Lane lane, Entry entry, boolean atHead) {
         lane.pending++;
         lane.taken -= atHead ? 1 : 0;
+        lane.requeued.add(entry.index());
         if (lane.is(Stage.WRITE_LATENCY)) {
             measuredLeaders.remove(entry.index());
         }

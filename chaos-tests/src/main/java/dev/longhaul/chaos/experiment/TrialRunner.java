@@ -278,7 +278,7 @@ final class TrialRunner {
         }
         // An overloaded host would spoil the replacement too. An existing cluster gets no fault just for precision.
         if (!precise && !overloaded && (!result.valid() || cluster.faultsAreCheap())) {
-            queue.replace(entry, result.valid());
+            queue.replace(entry, result.valid(), !result.effects().isEmpty());
         }
         log.print(line);
         giveUpIfFutile(type, result);

@@ -165,7 +165,8 @@ public record Confidence(List<Claim> claims) {
 
     /**
      * Whether some planned fault may have no valid trial. A trial that ended before its fault does not record it. But
-     * each run begins without a fault, then has a partition, and only its third trial can add a region loss.
+     * each run begins without a fault, then has a partition, and only its third trial can add a region loss. The repeat
+     * of a discarded trial does not count as that third trial.
      */
     private static boolean lacksFault(List<TrialResult> trials, int skipped) {
         Set<FaultNature> tested = trials.stream().filter(one -> one.trial().valid())
@@ -174,8 +175,10 @@ public record Confidence(List<Claim> claims) {
                 .toList();
         long runs = trials.stream().filter(one -> one.trial().valid() && one.fault().isEmpty()).count();
         int planned = trials.size() + skipped;
-        boolean lacksThird = tested.size() == 1 && injected.size() <= Math.max(1, runs)
-                && planned > 2 * Math.max(1, runs);
+        long partitions = Math.max(1, runs);
+        long discarded = trials.stream().filter(one -> !one.trial().valid() && one.fault().isPresent()).count();
+        long repeats = Math.max(0, injected.size() - partitions);
+        boolean lacksThird = tested.size() == 1 && repeats <= discarded && planned - repeats > 2 * partitions;
         return !tested.containsAll(injected) || lacksThird || tested.isEmpty() && planned > runs;
     }
 

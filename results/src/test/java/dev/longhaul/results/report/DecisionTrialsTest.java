@@ -145,6 +145,13 @@ class DecisionTrialsTest {
     }
 
     @Test
+    void aRepeatedPartitionDoesNotStandInForASkippedRegionLoss() {
+        Drill drill = revoked(revoked(killed(1))).fault("cut_off", 1, 150, 9000).invalid("the host was busy");
+        revoked(drill).fault("cut_off", 1, 150, 9000).leftOut(TrialKind.WITHDRAWAL, "no time");
+        assertHas(cell(drill, "Revocation delay"), "One fault has no valid trial");
+    }
+
+    @Test
     void revocationIsNotMetIfATrialEndedBeforeItsRegionLoss() {
         Drill drill = revoked(revoked(killed(1))).fault("cut_off", 1, 150, 9000).trial(TrialKind.WITHDRAWAL)
                 .invalid("the leader did not create the token");
