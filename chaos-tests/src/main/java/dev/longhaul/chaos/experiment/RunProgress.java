@@ -28,15 +28,22 @@ final class RunProgress {
 
     /** The progress at this moment. */
     Progress now() {
-        long now = System.nanoTime();
+        return at(System.nanoTime());
+    }
+
+    /** The progress at an instant of {@link System#nanoTime()}. */
+    Progress at(long now) {
         boolean endless = queues.stream().anyMatch(queue -> queue.plan().rounds().endless());
         int finished = queues.stream().mapToInt(TrialQueue::finished).sum();
         int total = endless ? 0 : queues.stream().mapToInt(TrialQueue::total).sum();
+        Progress byPace = Progress.byPace("trials", finished, total, now - begun);
         if (simulated || endless && end == Long.MAX_VALUE) {
-            return Progress.byPace("trials", finished, total, now - begun);
+            return byPace;
         }
         long expected = queues.stream().mapToLong(queue -> queue.demand().total()).sum() / limit.get();
-        long left = Math.max(0, Math.min(expected, end == Long.MAX_VALUE ? Long.MAX_VALUE : end - now));
+        // The demand assumes that no cluster waits and no trial is repeated; the pace includes both.
+        long slower = Math.max(expected, byPace.left());
+        long left = Math.max(0, Math.min(slower, end == Long.MAX_VALUE ? Long.MAX_VALUE : end - now));
         // The demand omits running trials, which may take minutes.
         return new Progress("trials", finished, total, now - begun, expected == 0 ? Progress.UNKNOWN : left);
     }

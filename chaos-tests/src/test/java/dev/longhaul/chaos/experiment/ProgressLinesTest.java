@@ -15,8 +15,10 @@ import dev.longhaul.results.record.TrialRecord.Phases;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class ProgressLinesTest {
@@ -62,6 +64,26 @@ class ProgressLinesTest {
 
         queues.forEach(queue -> queue.remove(type -> true));
         assertThat(progress.now().text()).doesNotContain("left");
+    }
+
+    @Test
+    void aRunThatIsSlowerThanPlannedIsEstimatedFromItsPaceUpToTheBudget() {
+        List<TrialQueue> queues = Scheduler.queues(plan, false);
+        long later = System.nanoTime() + Duration.ofHours(1).toNanos();
+        RunProgress unlimited = new RunProgress(queues, ClusterLimit.fixed(4), Long.MAX_VALUE, false);
+        RunProgress limited = new RunProgress(queues, ClusterLimit.fixed(4), later + Duration.ofMinutes(30).toNanos(),
+                false);
+
+        TrialQueue first = queues.get(0);
+        while (first.hasTrial(Allowance.unlimited(0))) {
+            TrialQueue.Entry entry = first.poll(Allowance.unlimited(0), OptionalInt.empty(), OptionalInt.empty())
+                    .orElseThrow();
+            first.finish(entry, entry.duration(), true, true);
+        }
+
+        // One of three configurations took an hour.
+        assertThat(Duration.ofNanos(unlimited.at(later).left())).isCloseTo(Duration.ofHours(2), Duration.ofMinutes(5));
+        assertThat(limited.at(later).text()).endsWith(", 30:00 left");
     }
 
     @Test
