@@ -100,10 +100,14 @@ class SystemsIT {
     @Test
     void twoReleasedDescriptorsGoThroughAKillAndACutOffOnPackets() throws IOException {
         Containers.system("etcd");
-        Containers.system("openbao");
+        Path openbao = Path.of(released("openbao"));
+        if (!Containers.system("openbao").images().get(0).startsWith("longhaul/")) {
+            // Only Longhaul's own image has the path that the released descriptor names.
+            Files.writeString(openbao, Files.readString(openbao).replace("/bin/bao", "bao"));
+        }
 
-        Run run = run("systems", released("etcd") + "," + released("openbao"), "suites", "TimeToLeader", "faults",
-                "kill,cut-off", "trials", "1");
+        Run run = run("systems", released("etcd") + "," + openbao, "suites", "TimeToLeader", "faults", "kill,cut-off",
+                "trials", "1");
 
         assertEquals(Answer.OK, answer, this::told);
         assertEquals(Set.of("etcd kill", "etcd cut_off", "openbao kill", "openbao cut_off"),
