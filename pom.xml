@@ -235,6 +235,10 @@
           <configuration>
             <forkCount>${integrationTestForks}</forkCount>
             <excludedGroups>${leftOut}</excludedGroups>
+            <systemPropertyVariables>
+              <!-- The default of -Dwatch. The tests of the watch itself run in virtual time, or set it. -->
+              <longhaul.watchSeconds>1</longhaul.watchSeconds>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>

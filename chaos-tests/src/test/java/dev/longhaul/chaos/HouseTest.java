@@ -23,6 +23,7 @@ import dev.longhaul.links.LinkCounts;
 import dev.longhaul.links.LinkLoss;
 import dev.longhaul.links.Links;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,6 +120,19 @@ class HouseTest {
     @ArchTest
     static final ArchRule figuresKnowNoLimits = noClasses().that().resideInAPackage("dev.longhaul.results.figure")
             .should().dependOnClassesThat().resideInAPackage("dev.longhaul.results.evaluation");
+
+    /** Other code may read an outage or a wait, but not find one. */
+    @ArchTest
+    static final ArchRule onlyTheTimelineComputesDowntime = noClasses().that()
+            .resideOutsideOfPackage("dev.longhaul.results.timeline").should()
+            .accessTargetWhere(describe("finds or makes an outage", access -> access.getTarget().getFullName()
+                    .matches(".*[.]timeline[.]((Wait|Outage|SlowPeriod)[.]<init>|PartialOutage[.]find)[(].*")));
+
+    /** Other code asks a configuration for its targets, which every configuration has. */
+    @ArchTest
+    static final ArchRule fewResultsAskWhetherServicesFailInTurn = noClasses().that().resideInAPackage(RESULTS)
+            .and().haveNameNotMatching(".*[.](SystemTrait|Targets[$]Builder|Applicability|Facts|Words|FilmPages)")
+            .should().accessField(SystemTrait.class, "SERVICE_FAULTS");
 
     @ArchTest
     static final ArchRule theEngineKnowsNoCluster = noClasses().that().resideInAPackage(ENGINE).should()

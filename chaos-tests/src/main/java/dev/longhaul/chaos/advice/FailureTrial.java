@@ -7,12 +7,12 @@ import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.regions.NodeRole;
 import dev.longhaul.regions.World;
-import dev.longhaul.results.measure.Downtime;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.Span;
-import dev.longhaul.results.measure.Wait;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Timeouts;
+import dev.longhaul.results.timeline.Requests;
+import dev.longhaul.results.timeline.Wait;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -132,7 +132,8 @@ final class FailureTrial {
             latency.put(client, Sample.of(writes.stream()
                     .filter(write -> write.t() >= resumed && write.outcome() == Operation.Outcome.OK)
                     .mapToLong(write -> write.end() - write.t())));
-            Sample wait = Downtime.within(new Span(from, cluster.now())).of(writes).map(Wait::sample)
+            Sample wait = Requests.longestWait(writes, new Span(from, cluster.now()), (since, until) -> 0)
+                    .map(Wait::sample)
                     .orElse(Sample.EMPTY);
             downtime = wait.longest() > downtime.longest() ? wait : downtime;
         }

@@ -160,6 +160,12 @@ public interface Cluster extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns the probes if they are running, without creating them. */
+    @API(status = API.Status.INTERNAL)
+    default Optional<Probes> runningProbes() {
+        return probes().filter(Probes::isRunning);
+    }
+
     /** Sets up named operations, and returns what their clients need; empty if the cluster takes no real load. */
     @API(status = API.Status.INTERNAL)
     default Optional<ClientHost> clientHost(List<String> operations, long rateCap) {

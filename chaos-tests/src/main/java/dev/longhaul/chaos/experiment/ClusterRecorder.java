@@ -6,10 +6,10 @@ import dev.longhaul.results.decision.Withdrawn;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.DualLeader;
-import dev.longhaul.results.measure.ServiceFault;
-import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.Takeover;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Access;
 import dev.longhaul.results.record.FaultRecord;
@@ -23,6 +23,7 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.RunWriter;
 import dev.longhaul.results.record.SystemRecord;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
@@ -60,7 +61,7 @@ final class ClusterRecorder implements RunSink {
     private final ProbeDelays probeDelays = new ProbeDelays();
     private long lastUp;
     private Optional<TrialResult> latest = Optional.empty();
-    private Optional<ServiceFault> serviceFault = Optional.empty();
+    private Optional<TargetTrial> serviceFault = Optional.empty();
     /** What the run directory does not have yet; null where it has all. */
     private List<RunLine> withheld;
 
@@ -148,8 +149,9 @@ final class ClusterRecorder implements RunSink {
                 ? Optional.empty()
                 : Optional.of(Analysis.of(measured, Safety.quick(run)));
         latest = analysis.flatMap(one -> one.trials().stream().findFirst());
-        serviceFault = analysis.flatMap(one -> one.cell(trial.cell())).flatMap(CellResult::project)
-                .flatMap(ServiceFaults::worst);
+        serviceFault = analysis.flatMap(one -> one.cell(trial.cell()))
+                .filter(any -> header.has(trial.cell(), SystemTrait.SERVICE_FAULTS)).map(CellResult::targets)
+                .flatMap(Targets::worst);
         String told = crowded
                 ? "more than " + MOST_EVENTS + " events; see the report for the result"
                 : latest.map(result -> told(result, own, faults.size())).orElse("nothing measured");

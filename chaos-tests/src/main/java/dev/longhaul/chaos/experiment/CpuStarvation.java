@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
  * alone proves nothing, because a product may use every core itself. Without {@code /proc}, the sum stays 0.
  */
 final class CpuStarvation implements AutoCloseable {
-    private static final long PERIOD = 1_000_000_000L;
+    static final long PERIOD = 1_000_000_000L;
     /** A saturated host has less than this share of its CPU time idle. */
     private static final double IDLE = 0.1;
     /** Above this load, the CPUs never catch up with the waiting work. */

@@ -37,13 +37,13 @@ final class FigureTables {
 
     FigureTables(Facts facts) {
         this.facts = facts;
-        all = facts.analysis.cells().stream().filter(result -> result.project().isEmpty())
+        all = facts.analysis.cells().stream().filter(result -> !facts.byTarget().contains(result))
                 .map(result -> facts.figures(result.cell())).toList();
     }
 
     /** The headline figures and the verdicts. */
     String main() {
-        if (all.isEmpty() && !facts.projects().isEmpty()) {
+        if (all.isEmpty() && !facts.byTarget().isEmpty()) {
             return "";
         }
         // The names of systems leave no room for read downtime, which then has a table of its own.
@@ -64,7 +64,7 @@ final class FigureTables {
 
     /** One table for each Compose project. The other tables leave these out. */
     String projects() {
-        return facts.projects().stream().map(result -> ServiceTable.of(facts, result))
+        return facts.byTarget().stream().map(result -> ServiceTable.of(facts, result))
                 .collect(Collectors.joining(System.lineSeparator()));
     }
 

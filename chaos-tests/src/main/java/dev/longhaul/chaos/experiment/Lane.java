@@ -5,12 +5,17 @@ import dev.longhaul.chaos.scenario.Rounds;
 import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.Trials;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** The counters of one trial type in a {@link TrialQueue}, which guards them. */
 final class Lane {
+    /** Only the first trial of each target has a watch. */
+    private static final int MAX_WATCHED = 64;
+
     final TrialType type;
     private final Trials trials;
     /** The ordinal of the first trial in the whole plan, and the number of trials that other shards run. */
@@ -27,6 +32,11 @@ final class Lane {
     int repeats;
     /** The indexes of trials to repeat. Other clusters may have taken later ones in the meantime. */
     final SortedSet<Integer> requeued = new TreeSet<>();
+    /** The indexes of the valid and the running faults. */
+    final Set<Integer> held = new HashSet<>();
+    /** How many of the pending faults must hit the leader, and how many such repeats were queued in all. */
+    int onLeader;
+    int leaderRepeats;
     /** Whether trials were skipped, so that no further ones can run either. */
     boolean abandoned;
     /** The expected nanoseconds of the next trial. */
@@ -46,17 +56,42 @@ final class Lane {
 
     /** Returns the expected nanoseconds of the next {@code count} trials. */
     long next(int count) {
-        return is(Stage.RECOVERY)
+        long watch = IntStream.range(first + taken, first + taken + Math.min(count, MAX_WATCHED))
+                .mapToLong(this::watch).sum();
+        return watch + (is(Stage.RECOVERY)
                 ? IntStream.range(first + taken, first + taken + count).mapToLong(trials::estimateRecovery).sum()
-                : count * duration;
+                : count * duration);
+    }
+
+    long watch(int index) {
+        return trials.watch(type.kind(), index);
     }
 
     /** Returns the index of the next trial, unless it measures write latency. */
     int nextIndex() {
         if (isFault()) {
-            return first + valid + running;
+            return onLeader > 0
+                    ? TrialType.ON_LEADER
+                    : IntStream.iterate(first, index -> index + 1).filter(index -> !held.contains(index)).findFirst()
+                            .orElseThrow();
         }
         return requeued.isEmpty() ? first + taken : requeued.first();
+    }
+
+    void take(int index) {
+        pending--;
+        taken++;
+        running++;
+        requeued.remove(index);
+        held.add(index);
+        onLeader -= index == TrialType.ON_LEADER ? 1 : 0;
+    }
+
+    void requeue(int index, boolean atHead) {
+        pending++;
+        taken -= atHead && taken > 0 ? 1 : 0;
+        requeued.add(index);
+        onLeader += index == TrialType.ON_LEADER ? 1 : 0;
     }
 
     boolean is(Stage stage) {

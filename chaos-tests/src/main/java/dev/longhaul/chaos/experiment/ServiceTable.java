@@ -3,9 +3,9 @@ package dev.longhaul.chaos.experiment;
 import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceFault;
-import dev.longhaul.results.measure.ServiceFault.Target;
-import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.TargetTrial.Target;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
@@ -24,12 +24,12 @@ final class ServiceTable {
     }
 
     static String of(Facts facts, CellResult result) {
-        ServiceFaults project = result.project().orElseThrow();
+        Targets project = result.targets();
         FigureSet figures = facts.figures(result.cell());
         List<List<String>> rows = new ArrayList<>(List.of(List.of("Write downtime in " + facts.label(result.cell()),
                 "Kill or region loss", "Partition", "Longest recovery")));
         for (Target target : project.targets()) {
-            Sample recovery = ServiceFaults.pooled(project.of(target), ServiceFault::recovery);
+            Sample recovery = Targets.pooled(project.of(target), TargetTrial::recovery);
             rows.add(Stream.of((target.wholeRegion() ? "" : "  ") + target.name(),
                     downtime(project, target, ServiceText.takeDown(target)),
                     downtime(project, target, TrialKind.CUT_OFF),
@@ -52,7 +52,7 @@ final class ServiceTable {
                 .collect(Collectors.joining());
     }
 
-    private static String downtime(ServiceFaults project, Target target, TrialKind kind) {
+    private static String downtime(Targets project, Target target, TrialKind kind) {
         String reads = ServiceText.readDowntime(project, target, kind);
         return ServiceText.downtime(project, target, kind) + (reads.isEmpty() ? "" : " (" + reads + ")");
     }

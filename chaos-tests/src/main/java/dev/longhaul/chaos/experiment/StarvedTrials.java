@@ -10,6 +10,8 @@ import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialCause;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.Phases;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
@@ -32,6 +34,7 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
     private static final long MAX_BACKLOG = 2_000_000_000L;
     /** Per {@link #MIN_WINDOW}. A delay of 1.2 s came with a false partial outage, and one of 0.4 s with none. */
     private static final long MAX_PROBE_DELAY = 500_000_000L;
+    private static final long STEP = 250_000_000L;
     private static final double MOSTLY = 0.5;
     private static final long MIN_WINDOW = 10_000_000_000L;
     /** One election, and the two timeouts for which a trial lets the cluster settle. */
@@ -62,6 +65,23 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
         // Brief saturation can multiply write latency. Only a lasting one makes requests time out, like an outage.
         ToLongFunction<Totals> crowded = stage == Stage.WRITE_LATENCY ? Totals::saturated : Totals::backlogged;
         return apply(limits.stream().map(Limit::forCrowding).toList(), result, crowded, TrialCause.CROWDED);
+    }
+
+    /** Returns when the host was overloaded in a period, so that a report can bound the outages that it affected. */
+    List<Span> overloads(Span period, boolean shared) {
+        Deque<Span> found = new ArrayDeque<>();
+        for (long at = period.from(); at < period.to(); at += STEP) {
+            long end = Math.min(period.to(), at + STEP);
+            Totals added = cpu.apply(end).since(cpu.apply(at));
+            long nanos = Math.max(added.starved(), shared ? added.backlogged() : 0);
+            if (nanos > 0) {
+                // The first saturated sample cannot yet tell who used the CPUs.
+                long from = Math.max(0, end - nanos - CpuStarvation.PERIOD);
+                found.add(new Span(found.isEmpty() || found.getLast().to() < from ? from : found.removeLast().from(),
+                        end));
+            }
+        }
+        return List.copyOf(found);
     }
 
     /** The most nanoseconds of overload that a period may contain. */
@@ -99,11 +119,15 @@ record StarvedTrials(LongFunction<Totals> cpu, ProbeDelays probeDelays, Timeouts
             return List.of(Limit.capped(Math.max(earliest, phases.to() - window), phases.to()),
                     Limit.capped(Math.max(earliest, recovered - window), recovered), mostly);
         }
+        // The watch after the recovery must not dilute an overload. The timeline bounds the outages in it.
+        long end = Math.min(phases.end(),
+                result.recovery().map(seen -> Math.max(phases.live(), seen.until()) + MIN_WINDOW / 2)
+                        .orElse(phases.end()));
         return switch (stage) {
             case START, FAILOVER, ASYMMETRIC -> List.of(
-                    Limit.capped(Math.max(earliest, phases.to() - window), phases.end()), mostly);
+                    Limit.capped(Math.max(earliest, phases.to() - window), end), mostly);
             case RECOVERY -> List.of(Limit.capped(begun, phases.to()),
-                    Limit.capped(Math.max(earliest, phases.end() - window), phases.end()), mostly);
+                    Limit.capped(Math.max(earliest, end - window), end), mostly);
             case WRITE_LATENCY -> List.of(Limit.share(phases.from(), phases.to(), MAX_SHARE));
             default -> List.of(Limit.share(begun, phases.end(), MAX_SHARE));
         };

@@ -23,6 +23,7 @@ import dev.longhaul.results.report.page.ObjectiveText;
 import dev.longhaul.results.report.page.ProbeText;
 import dev.longhaul.results.report.page.SystemNotes;
 import dev.longhaul.results.report.page.TerminalText;
+import dev.longhaul.results.report.page.TimelineText;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.run.Headline;
@@ -132,8 +133,9 @@ public final class Summary {
     }
 
     private static String limits(Facts facts) {
-        String limits = ProbeText.limits(facts);
-        return limits.isEmpty() ? "" : TerminalText.paragraph(limits) + NEWLINE;
+        return Stream.concat(TimelineText.warnings(facts).stream(), Stream.of(ProbeText.limits(facts)))
+                .filter(text -> !text.isEmpty()).map(text -> TerminalText.paragraph(text) + NEWLINE)
+                .collect(Collectors.joining());
     }
 
     private static String objectives(Facts facts) {

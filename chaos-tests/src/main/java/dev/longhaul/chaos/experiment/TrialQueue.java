@@ -253,10 +253,7 @@ final class TrialQueue {
         Entry entry = new Entry(lane.type, index, schedule(lane),
                 lane.is(Stage.FAILOVER) ? leader : OptionalInt.empty(), duration(lane));
         count(entry, 1);
-        lane.pending--;
-        lane.taken++;
-        lane.running++;
-        lane.requeued.remove(index);
+        lane.take(index);
         if (lane.is(Stage.WRITE_LATENCY)) {
             measuredLeaders.add(index);
         }
@@ -271,6 +268,7 @@ final class TrialQueue {
     synchronized void putBack(Entry entry) {
         Lane lane = laneOf(entry);
         lane.running--;
+        lane.held.remove(entry.index());
         count(entry, -1);
         requeue(lane, entry, true);
     }
@@ -286,9 +284,11 @@ final class TrialQueue {
         lane.running--;
         count(entry, valid ? 0 : -1);
         lane.valid += valid ? 1 : 0;
+        lane.held.removeIf(index -> !valid && index == entry.index());
         lane.precise += precise ? 1 : 0;
         if (!lane.is(Stage.STEADY_STATE)) {
-            lane.duration = lane.taken == 1 ? nanos : (lane.duration + nanos) / 2;
+            long usual = Math.max(nanos / 4, nanos - lane.watch(entry.index()));
+            lane.duration = lane.taken == 1 ? usual : (lane.duration + usual) / 2;
         }
     }
 
@@ -309,16 +309,22 @@ final class TrialQueue {
         }
         int wanted = lane.planned + lane.elsewhere >= SAMPLES_FOR_INTERVAL ? lane.planned : 1;
         boolean needed = !valid || lane.precise + lane.running + lane.pending < wanted;
-        if (lane.isFault() && needed && lane.repeats++ < lane.planned) {
+        if (lane.isFault() && needed && entry.index() != TrialType.ON_LEADER && lane.repeats++ < lane.planned) {
             // A type without any result goes first, because the time may end before its next turn.
             requeue(lane, entry, lane.repeats == 1 && lane.precise == 0);
         }
     }
 
+    /** The usual replacement hits the same service, which no longer leads. So this queues another for the leader. */
+    synchronized void repeatOnLeader(Entry discarded) {
+        Lane lane = laneOf(discarded);
+        if (lane.leaderRepeats++ < REQUIRED) {
+            lane.requeue(TrialType.ON_LEADER, true);
+        }
+    }
+
     private void requeue(Lane lane, Entry entry, boolean atHead) {
-        lane.pending++;
-        lane.taken -= atHead ? 1 : 0;
-        lane.requeued.add(entry.index());
+        lane.requeue(entry.index(), atHead);
         if (lane.is(Stage.WRITE_LATENCY)) {
             measuredLeaders.remove(entry.index());
         }

@@ -9,15 +9,19 @@ import dev.longhaul.chaos.experiment.HostTurns.Turn;
 import dev.longhaul.chaos.experiment.Scheduler.Slot;
 import dev.longhaul.chaos.experiment.TrialQueue.Entry;
 import dev.longhaul.chaos.random.Streams;
+import dev.longhaul.chaos.scenario.HealWatch;
 import dev.longhaul.chaos.scenario.LeaderPlacement;
 import dev.longhaul.chaos.scenario.PlacementWait;
 import dev.longhaul.chaos.scenario.TrialResult;
 import dev.longhaul.chaos.scenario.TrialType;
 import dev.longhaul.chaos.scenario.TrialType.Stage;
 import dev.longhaul.chaos.scenario.Trials;
+import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord.Outcome;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +56,8 @@ final class TrialRunner {
     private boolean sawFailover;
     /** How long the current trial had to wait for restarted nodes. The time estimates must include that. */
     private long steadyWait;
+    /** Up to when the host's overloads are recorded. */
+    private long overloadsUntil;
 
     /**
      * Creates a runner.
@@ -76,6 +82,27 @@ final class TrialRunner {
 
     /** Returns when no trial of the queue fits the slot's allowance, or when the cluster has not recovered. */
     void run() {
+        overloadsUntil = cluster.now();
+        runTrials();
+        HealWatch.close(cluster);
+        recordOverloads(slot.turn().sharesHost());
+    }
+
+    /** Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host. */
+    private boolean dependsOnHost() {
+        return !cell.yardstick() && cluster.faultsAreCheap();
+    }
+
+    private void recordOverloads(boolean shared) {
+        Span period = new Span(overloadsUntil, cluster.now());
+        overloadsUntil = period.to();
+        if (dependsOnHost()) {
+            starved.overloads(period, shared).forEach(span -> recorder.accept(new RunEvent.Stall(span.from(),
+                    cluster.id(), "", RunEvent.NO_NODE, span.length(), RunEvent.Stall.HOST)));
+        }
+    }
+
+    private void runTrials() {
         if (!cell.own() && !cluster.await(cluster.now() + trials.leaderWait(), Service.of(cluster)::isSeen)) {
             log.notMeasured(queue, "no leader was detected within "
                     + TimeUnit.NANOSECONDS.toSeconds(trials.leaderWait())
@@ -127,6 +154,7 @@ final class TrialRunner {
             if (meanwhile.isPresent()) {
                 return meanwhile;
             }
+            HealWatch.pause(cluster);
             cluster.advanceTo(cluster.now() + PAUSE);
         }
         return Optional.empty();
@@ -210,11 +238,11 @@ final class TrialRunner {
         } finally {
             cluster.trial("");
         }
-        // Built-in nodes report their own stalls, and the nodes of an existing cluster do not run on this host.
         // Each step of a throughput trial records the load of the host itself.
-        if (!cell.yardstick() && cluster.faultsAreCheap() && type.kind() != TrialKind.THROUGHPUT) {
-            result = starved.judge(type.stage(), result, trials.cap(type.kind()),
-                    !turn.wasAlone() && (shared || turn.sharesHost()),
+        if (dependsOnHost() && type.kind() != TrialKind.THROUGHPUT) {
+            boolean crowded = !turn.wasAlone() && (shared || turn.sharesHost());
+            recordOverloads(crowded);
+            result = starved.judge(type.stage(), result, trials.cap(type.kind()), crowded,
                     queue.plan().share().whole().get(type.kind()) >= TrialQueue.SAMPLES_FOR_INTERVAL);
         }
         return conclude(entry, name, streams.seed(), result);
@@ -279,6 +307,11 @@ final class TrialRunner {
         // An overloaded host would spoil the replacement too. An existing cluster gets no fault just for precision.
         if (!precise && !overloaded && (!result.valid() || cluster.faultsAreCheap())) {
             queue.replace(entry, result.valid(), !result.effects().isEmpty());
+            if (!result.valid() && trials.traits().faultsServices() && type.stage() == Stage.FAILOVER
+                    && result.effects().stream()
+                            .anyMatch(effect -> !Collections.disjoint(effect.nodes(), cluster.aimedAt().leaders()))) {
+                queue.repeatOnLeader(entry);
+            }
         }
         log.print(line);
         giveUpIfFutile(type, result);

@@ -71,7 +71,7 @@ record ApplicationTrial(TrialKind kind, Trials trials, HostReservation host) imp
             measure(run, steps);
             steps.end();
         } catch (Session.Unusable unusable) {
-            steps.invalid(TrialCause.OPERATION_FAILED, unusable.getMessage());
+            steps.outcome().invalid(TrialCause.OPERATION_FAILED, unusable.getMessage());
         } finally {
             host.release();
         }
@@ -83,7 +83,7 @@ record ApplicationTrial(TrialKind kind, Trials trials, HostReservation host) imp
         List<Integer> first = cluster.world().nodesWith(NodeRole.VOTER).subList(0, 1);
         if (trials.rotatesLeader() && LeaderPlacement.betweenTrials(cluster, trials, first,
                 cluster.now() + 3 * trials.leaderWait()) == LeaderPlacement.Result.DAMAGED) {
-            steps.abandonCluster("the cluster did not recover after its leader was moved");
+            steps.outcome().abandonCluster("the cluster did not recover after its leader was moved");
             return false;
         }
         return true;
@@ -94,7 +94,7 @@ record ApplicationTrial(TrialKind kind, Trials trials, HostReservation host) imp
             try {
                 loads().forEach(run::measureCapacity);
             } catch (Session.Unusable collapsed) {
-                steps.collapsed(collapsed.getMessage());
+                steps.outcome().collapsed(collapsed.getMessage());
             }
             return;
         }

@@ -52,7 +52,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
         long phase = trials.traits().timersRunOn() ? timeout / 2 : 0;
         long failover = kind == TrialKind.KILL && losesQuorum(trials)
                 ? trials.cap(kind)
-                : Math.min(trials.cap(kind), 2 * trials.election());
+                : Math.min(Math.min(trials.cap(kind), trials.leaderWait()), 2 * trials.election());
         boolean slowRestart = kind.nature().leader() == FaultNature.Leader.ENDS && trials.traits().steadiesLate();
         return Trials.OVERHEAD + measuring(trials) + phase + 8 * trials.longestRtt() + failover
                 + (slowRestart ? 2 * timeout : 0);
@@ -70,7 +70,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = TrialSteps.start(cluster, trials);
+        TrialSteps course = TrialSteps.start(cluster, trials, trials.watch(kind, index));
         try {
             if (course.warmForFaults(load())) {
                 if (trials.clients() == Clients.RESTING) {
@@ -125,12 +125,12 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
             // With PreVote and stickiness nothing is to happen here: watch for as long as an election would take.
             cluster.advanceTo(cluster.now() + Math.max(trials.settle(), 1_000_000_000L));
         } else if (before.isPresent()) {
-            course.attend(ManualStep.Purpose.RECOVERY);
+            course.faults().attend(ManualStep.Purpose.RECOVERY);
             awaitService(cluster, course, before.get());
         }
         course.end();
         if (heal(cluster, course)) {
-            course.attend(ManualStep.Purpose.RETURN);
+            course.faults().attend(ManualStep.Purpose.RETURN);
             proveLive(cluster, course);
         }
     }
@@ -165,7 +165,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
 
     private void awaitService(Cluster cluster, TrialSteps course, ClusterView before) {
         long begun = cluster.now();
-        long deadline = begun + trials.leaderWait();
+        long deadline = begun + trials.faultLimit();
         if (!course.servesAgain(before, deadline)) {
             return;
         }
@@ -186,7 +186,7 @@ record FaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, 
             cluster.advanceTo(cluster.now() + DEGRADED);
         }
         if (!course.probesResume(deadline)) {
-            course.reason("probes still failed when the fault reached its time limit");
+            course.outcome().reason("probes still failed when the fault reached its time limit");
         }
     }
 

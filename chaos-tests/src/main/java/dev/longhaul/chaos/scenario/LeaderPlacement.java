@@ -42,6 +42,7 @@ public final class LeaderPlacement {
     public static Result betweenTrials(Cluster cluster, Trials trials, List<Integer> wanted, long deadline) {
         LeaderPlacement placement = new LeaderPlacement(cluster, trials,
                 new TrialSteps(cluster, trials, cluster.now()), wanted, deadline);
+        HealWatch.pause(cluster);
         placement.transfer(trials.settle());
         // A built-in node that cannot take over by a transfer would not win an election either.
         if (!trials.isBuiltIn() && !placement.elect()) {
@@ -57,8 +58,10 @@ public final class LeaderPlacement {
             return false;
         }
         if (!leads()) {
-            steps.reason("not measured: node " + wanted.get(0) + " could not be made leader in " + attempts + " of "
-                    + maxAttempts() + " attempts" + (attempts < maxAttempts() ? " before the time ran out" : ""));
+            steps.outcome()
+                    .reason("not measured: node " + wanted.get(0) + " could not be made leader in " + attempts + " of "
+                            + maxAttempts() + " attempts"
+                            + (attempts < maxAttempts() ? " before the time ran out" : ""));
         }
         return leads();
     }

@@ -1,5 +1,8 @@
 package dev.longhaul.chaos.scenario;
 
+import dev.longhaul.results.evaluation.Criterion;
+import dev.longhaul.results.figure.Figure;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The properties {@code -Dobjective.NAME}, which {@link Settings} registers. */
@@ -10,7 +13,7 @@ final class ObjectiveSettings {
             .help("Minimum requests per second of the application's mix, in the Throughput suite.");
     static final Setting<Long> LATENCY = objective("latency", "TIME", Parsers::duration)
             .help("Maximum p99 latency of each operation from each region, in the Operations or Throughput suite.");
-    static final List<Setting<Long>> ALL = List.of(
+    static final List<Setting<Long>> ALL = withFigures(
             objective("timeToLeader", "TIME", Parsers::duration)
                     .spelled("objective.timeToLeader", "objective.failover")
                     .help("Maximum median time to leader, such as `2s`."),
@@ -35,6 +38,22 @@ final class ObjectiveSettings {
                     .help("With `on`, the RTO, RPO and revocation objectives decide the exit code."));
 
     private ObjectiveSettings() {
+    }
+
+    /** Adds a property for each objective that is declared with its figure. */
+    @SafeVarargs
+    private static List<Setting<Long>> withFigures(Setting<Long>... others) {
+        List<Setting<Long>> all = new ArrayList<>();
+        for (Setting<Long> other : others) {
+            all.add(other);
+        }
+        for (Criterion criterion : Criterion.values()) {
+            criterion.figure().map(figure -> (figure.unit() == Figure.Unit.NANOSECONDS
+                    ? objective(criterion.key(), "TIME", Parsers::durationOrZero)
+                    : objective(criterion.key(), "N", Parsers.whole(0, MAX_OBJECTIVE)))
+                    .help("Limits the " + figure.definition() + ".")).ifPresent(all::add);
+        }
+        return List.copyOf(all);
     }
 
     private static Setting<Long> objective(String name, String label, Setting.Parser<Long> parser) {

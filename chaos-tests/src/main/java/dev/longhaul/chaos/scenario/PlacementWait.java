@@ -20,6 +20,7 @@ public final class PlacementWait {
     /** Returns whether the cluster is fit for a trial. A new cluster always is, because another would do no better. */
     public static boolean await(Cluster cluster, Trials trials, boolean isNew) {
         return cluster.placement().map(placement -> {
+            HealWatch.pause(cluster);
             Optional<String> failure = place(cluster, trials, placement)
                     .or(() -> moveLeader(cluster, trials, placement.region()));
             failure.filter(any -> isNew).ifPresent(placement::giveUp);

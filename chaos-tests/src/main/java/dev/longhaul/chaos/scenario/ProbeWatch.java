@@ -5,22 +5,19 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Probes;
-import dev.longhaul.results.measure.Downtime;
-import dev.longhaul.results.measure.PartialOutage;
-import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.record.FaultRecord;
-import dev.longhaul.results.record.Operation;
-import dev.longhaul.results.record.Probe;
-import java.util.Collection;
+import dev.longhaul.results.timeline.LiveProbes;
+import dev.longhaul.results.timeline.PartialOutage;
+import dev.longhaul.results.timeline.Timeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -28,14 +25,13 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ProbeWatch {
     private static final long POLL = 20_000_000;
-    /** With a tenth of the keys down, the chance of this many successes in a row is 1%. */
-    private static final int CONFIRMING_PROBES = 44;
+
     /** The writes per second of all regions together while they confirm a recovery, unless requests are costly. */
     private static final double CONFIRMING_RATE = 30;
     private static final double MIN_ACCELERATED_RATE = 5;
     private static final double MAX_ACCELERATION = 3;
     private static final long MAX_ACCELERATED_TIME = 4 * Trials.SECOND;
-    private static final int FAILURES_TO_BE_DOWN = 5;
+
     /** A read-back gives up after this long without progress. */
     private static final long READ_BACK_PATIENCE = 30 * Trials.SECOND;
     /** Enough to show a loss, where reads are unlikely to work. */
@@ -45,6 +41,10 @@ public final class ProbeWatch {
     private Optional<Probes> running = Optional.empty();
     private Probes.Plan plan;
     private CompletableFuture<Void> finished;
+    /** Set if the probes go on after the trial. */
+    private Optional<HealWatch> watch = Optional.empty();
+    /** The source of the background error rates. */
+    private Optional<Timeline> baseline = Optional.empty();
     /** The start of a fault during which writes did not resume. */
     private OptionalLong unresumedSince = OptionalLong.empty();
 
@@ -54,6 +54,7 @@ public final class ProbeWatch {
 
     /** Reads all probe writes of a cluster back for the last time. */
     public static void readAllBack(Cluster cluster) {
+        HealWatch.close(cluster);
         boolean serves = Service.of(cluster).isThere(cluster.view(), Optional.empty(), cluster.now());
         cluster.probes().ifPresent(probes -> await(cluster, probes.readAllBack(patience(serves))));
     }
@@ -62,7 +63,7 @@ public final class ProbeWatch {
         return serves ? READ_BACK_PATIENCE : BRIEF_PATIENCE;
     }
 
-    private static void await(Cluster cluster, CompletableFuture<Void> task) {
+    static void await(Cluster cluster, CompletableFuture<Void> task) {
         while (!task.isDone()) {
             cluster.advanceTo(cluster.now() + POLL);
         }
@@ -79,6 +80,23 @@ public final class ProbeWatch {
         }
     }
 
+    /** Keeps the probes running after this trial. Call it just before the first fault. */
+    void keepWatching(Trials trials) {
+        watch = HealWatch.of(cluster);
+        watch.ifPresent(one -> one.beforeFault(trials));
+        baseline = watch.map(HealWatch::timeline);
+    }
+
+    Optional<HealWatch> watch() {
+        return watch;
+    }
+
+    /** Returns until when a fault must last for an outage that began late to miss the RTO. */
+    long extend(long deadline, Effect effect, long rtoWait) {
+        return watch.stream().flatMapToLong(one -> one.openSince(List.of(TrialResult.fault(effect, cluster, "")))
+                .stream()).map(since -> since + rtoWait).reduce(deadline, Math::max);
+    }
+
     /** Returns the load, which counts as served when the probes are. */
     Load beside(Load load) {
         return running.<Load>map(probes -> new ProbedLoad(load, probes, cluster.world().clients())).orElse(load);
@@ -90,16 +108,16 @@ public final class ProbeWatch {
      * @param mayBePartial whether the system may serve only some keys or connections
      * @return whether writes have resumed
      */
-    boolean awaitResumed(Effect effect, boolean mayBePartial, long deadline) {
+    boolean awaitResumed(Effect effect, boolean mayBePartial, long deadline, long rtoWait) {
         if (running.isEmpty()) {
             return true;
         }
         List<FaultRecord> fault = List.of(TrialResult.fault(effect, cluster, ""));
         long regions = cluster.world().clients().stream().filter(region -> connected(region, fault)).distinct().count();
-        Predicate<Boolean> served = writes -> regions(effect.inEffect(), fault, writes).stream()
-                .filter(probes -> served(probes, fault)).count() == regions;
-        BooleanSupplier resumed = () -> regions == 0 || kinds().allMatch(writes -> served.test(writes)
-                && (!mayBePartial || confirmed(regions(effect.inEffect(), fault, writes))));
+        Function<Boolean, LiveProbes> seen = writes -> live(effect.inEffect(), fault, writes);
+        Predicate<Boolean> served = writes -> seen.apply(writes).served() == regions;
+        BooleanSupplier resumed = () -> regions == 0 || kinds().map(seen)
+                .allMatch(live -> live.served() == regions && (!mayBePartial || live.confirmed()));
         poll(deadline, () -> kinds().allMatch(served));
         if (mayBePartial && plan.rate() >= MIN_ACCELERATED_RATE) {
             // A longer partition costs twice, because TCP then backs off for longer.
@@ -109,24 +127,21 @@ public final class ProbeWatch {
             running.get().accelerate(region -> true, 1);
         }
         poll(deadline, resumed);
+        if (!resumed.getAsBoolean()) {
+            poll(extend(deadline, effect, rtoWait), resumed);
+        }
         // At a low rate, the time limit can come before the probes have shown either answer.
         poll(cluster.now() + overtime(),
-                () -> resumed.getAsBoolean() || regions(effect.inEffect(), fault, plan.writes())
-                        .stream().anyMatch(probes -> isDown(probes, fault)));
+                () -> resumed.getAsBoolean() || seen.apply(plan.writes()).isDown());
         awaitCertainty(effect.inEffect(), List.of(effect));
         boolean back = served.test(plan.writes());
         unresumedSince = back ? OptionalLong.empty() : OptionalLong.of(effect.inEffect());
         return back;
     }
 
-    /** After the heal of a fault during which writes did not resume: returns the partial outages since its start. */
-    List<PartialOutage> lingering(List<Effect> effects) {
-        if (unresumedSince.isEmpty()) {
-            return List.of();
-        }
-        awaitCertainty(unresumedSince.getAsLong(), effects);
-        return regions(unresumedSince.getAsLong(), List.of(), plan.writes()).stream()
-                .flatMap(probes -> PartialOutage.find(answered(probes), List.of(), Probes.OPEN).stream()).toList();
+    /** After the heal of a fault during which writes did not resume, waits for the end of a partial outage. */
+    void awaitLingering(List<Effect> effects) {
+        unresumedSince.ifPresent(since -> awaitCertainty(since, effects));
     }
 
     /** If a partial outage may just have ended, waits until it has either shown itself again or proved to be over. */
@@ -137,75 +152,28 @@ public final class ProbeWatch {
         List<FaultRecord> faults = effects.stream().map(effect -> TrialResult.fault(effect, cluster, "")).toList();
         long now = cluster.now();
         poll(now + overtime(),
-                () -> kinds().allMatch(writes -> regions(since, faults, writes).stream()
-                        .flatMap(probes -> openOutages(answered(probes), faults)).mapToLong(PartialOutage::to).max()
+                () -> kinds().allMatch(writes -> live(since, faults, writes).lastOpenFailure()
                         .orElse(now) >= now));
-    }
-
-    private static Stream<PartialOutage> openOutages(List<Operation> probes, List<FaultRecord> faults) {
-        return PartialOutage.find(probes, ServiceLog.changes(faults), Probes.OPEN).stream()
-                .filter(outage -> !outage.over());
     }
 
     private long overtime() {
         return PartialOutage.MAX_GAP * plan.interval() + plan.timeout();
     }
 
-    private static boolean isDown(List<Operation> probes, List<FaultRecord> faults) {
-        List<Operation> known = answered(probes);
-        return known.stream().skip(Math.max(0, known.size() - FAILURES_TO_BE_DOWN)).allMatch(Operation::failed)
-                || openOutages(known, faults).findAny().isPresent();
-    }
-
     private Stream<Boolean> kinds() {
         return Stream.of(plan.writes(), false).distinct();
     }
 
-    private Stream<Operation> probes(long since, List<FaultRecord> faults) {
+    private LiveProbes live(long since, List<FaultRecord> faults, boolean writes) {
         Set<String> connected = cluster.world().clients().stream().filter(region -> connected(region, faults))
                 .collect(Collectors.toSet());
-        return running.orElseThrow().since(since).stream().filter(probe -> connected.contains(probe.client()))
-                .map(Probe::request);
+        return new LiveProbes(running.orElseThrow().since(since).stream()
+                .filter(probe -> probe.writes() == writes && connected.contains(probe.client())), faults, baseline);
     }
 
     private boolean connected(String region, List<FaultRecord> faults) {
         return faults.stream()
                 .noneMatch(fault -> fault.activeAt(cluster.now()) && fault.cutsOff(region, cluster.world().nodes()));
-    }
-
-    private Collection<List<Operation>> regions(long since, List<FaultRecord> faults, boolean writes) {
-        return Downtime.byClient(probes(since, faults).filter(probe -> probe.writes() == writes)).values();
-    }
-
-    /** Cuts the probes at the first one that is open after a success. Earlier open ones hang at a failed node. */
-    private static List<Operation> answered(List<Operation> probes) {
-        int end = (int) probes.stream().takeWhile(Operation::failed).count();
-        while (end < probes.size() && probes.get(end).end() != Probes.OPEN) {
-            end++;
-        }
-        return probes.subList(0, end);
-    }
-
-    private static boolean served(List<Operation> probes, List<FaultRecord> faults) {
-        List<Operation> known = answered(probes);
-        // If a probe has been open for much longer than the last success took, a new outage may have begun.
-        Operation last = known.get(known.size() - 1);
-        boolean hangs = known.size() < probes.size() && probes.get(probes.size() - 1).t()
-                - probes.get(known.size()).t() > Trials.SECOND + 2 * (last.end() - last.t());
-        return !last.failed() && !hangs && openOutages(known, faults).findAny().isEmpty();
-    }
-
-    /** Returns whether enough probes of all regions together have succeeded since the last failure. */
-    private static boolean confirmed(Collection<List<Operation>> regions) {
-        List<List<Operation>> known = regions.stream().map(ProbeWatch::answered).toList();
-        long lastFailure = known.stream().flatMap(List::stream).filter(Operation::failed).mapToLong(Operation::t).max()
-                .orElse(0);
-        long knownUntil = known.stream().mapToLong(probes -> probes.get(probes.size() - 1).t()).min().orElse(0);
-        // A lone failure between successes suggests a partial outage.
-        boolean suspect = known.stream().anyMatch(probes -> IntStream.range(1, probes.size() - 1).anyMatch(
-                at -> probes.get(at).failed() && !probes.get(at - 1).failed() && !probes.get(at + 1).failed()));
-        return known.stream().flatMap(List::stream).filter(probe -> probe.t() > lastFailure && probe.t() <= knownUntil)
-                .count() >= (suspect ? PartialOutage.MAX_GAP : CONFIRMING_PROBES);
     }
 
     private void poll(long deadline, BooleanSupplier goal) {
@@ -219,13 +187,15 @@ public final class ProbeWatch {
     }
 
     /**
-     * Stops the probes and begins to read their writes back.
+     * Begins to read the probe writes back, and stops the probes unless they keep watching.
      *
      * @param serves whether the cluster is expected to answer
      */
     void beginFinish(boolean serves) {
         if (finished == null) {
-            running.ifPresent(probes -> finished = probes.finish(patience(serves)));
+            running.ifPresent(probes -> finished = watch.isPresent() && serves
+                    ? probes.verify(patience(true))
+                    : probes.finish(patience(serves)));
         }
     }
 

@@ -7,10 +7,11 @@ import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.schedule.Schedule;
 import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.results.record.TrialCause;
+import dev.longhaul.results.record.TrialKind;
 import java.util.List;
 
 /** Runs a schedule with operator steps. They may change the cluster for good, so no later trial uses it. */
-record ProcedureTrial(Trials trials, Schedule schedule, String name) implements Trial {
+record ProcedureTrial(Trials trials, Schedule schedule, String name, int index) implements Trial {
 
     private static final long MIN_RECOVERY = 120 * Trials.SECOND;
     /** Shows normal service before the first step and after the last. */
@@ -18,10 +19,10 @@ record ProcedureTrial(Trials trials, Schedule schedule, String name) implements 
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = TrialSteps.start(cluster, trials);
+        TrialSteps course = TrialSteps.start(cluster, trials, trials.watch(TrialKind.SCHEDULE, index));
         try {
             ProcedurePlayer player = new ProcedurePlayer(cluster, schedule.title(), schedule.procedure(),
-                    course.faults(), random.named("schedule").generator());
+                    course.faults().ofProcedure(), random.named("schedule").generator());
             Workload load = schedule.workload().orElseGet(() -> trials.withLocalReads(trials.workload()));
             if (course.warmForFaults(load.withKeyPrefix(name + "-"))) {
                 cluster.advanceTo(cluster.now() + MARGIN);
@@ -33,15 +34,15 @@ record ProcedureTrial(Trials trials, Schedule schedule, String name) implements 
             }
         } catch (StepFailure failure) {
             if (failure.isFinding()) {
-                course.unfinished(failure.getMessage());
+                course.outcome().unfinished(failure.getMessage());
             } else {
-                course.invalid(TrialCause.FAULT_FAILED, failure.getMessage());
+                course.outcome().invalid(TrialCause.FAULT_FAILED, failure.getMessage());
             }
         } finally {
             course.stopClients();
         }
         course.finish();
-        course.retireCluster();
+        course.outcome().retireCluster();
         return course.result();
     }
 

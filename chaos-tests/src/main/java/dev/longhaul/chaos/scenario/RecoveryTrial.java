@@ -75,7 +75,7 @@ record RecoveryTrial(Trials trials, String name, int index, long deadline) imple
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps course = TrialSteps.start(cluster, trials);
+        TrialSteps course = TrialSteps.start(cluster, trials, trials.watch(TrialKind.RECOVERY, index));
         try {
             if (course.warmForFaults(trials.workload().withKeyPrefix(name + "-")) && course.allVote()
                     && course.stillServes()) {
@@ -94,11 +94,11 @@ record RecoveryTrial(Trials trials, String name, int index, long deadline) imple
             return;
         }
         long end = course.windowBegin() + length;
-        course.attend(ManualStep.Purpose.RECOVERY);
+        course.faults().attend(ManualStep.Purpose.RECOVERY);
         cluster.advanceTo(end);
         course.end();
         if (course.heal()) {
-            course.attend(ManualStep.Purpose.RETURN);
+            course.faults().attend(ManualStep.Purpose.RETURN);
             course.live();
             course.awaitRecovery();
         }

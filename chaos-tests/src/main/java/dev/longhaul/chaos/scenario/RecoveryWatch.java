@@ -7,8 +7,9 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.cluster.TcpBackoff;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.workload.Load;
-import dev.longhaul.results.measure.PartialOutage;
+import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.record.RecoveryRecord;
+import dev.longhaul.results.timeline.Outage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +26,8 @@ final class RecoveryWatch {
     private static final long POLL = 5_000_000;
     /** A wait this short only confirms a state. */
     private static final long PROMPT = Trials.SECOND;
+
+    private static final long JUST_AFTER = 5 * Trials.SECOND;
 
     private final Cluster cluster;
     private final Trials trials;
@@ -224,16 +227,17 @@ final class RecoveryWatch {
         return instants[0] == 0 ? 0 : instants[instants.length - 1];
     }
 
-    /** One acknowledged write shows no recovery while a partial outage from before the heal continues. */
-    void extendBy(PartialOutage outage) {
+    /** One acknowledged write shows no recovery if an outage continues, or begins just after the rejoin. */
+    void extendBy(Outage outage) {
         measured.replaceAll(seen -> {
-            if (outage.from() > seen.from() || seen.served() == 0 || outage.to() <= seen.served()) {
+            Span span = outage.span();
+            if (span.from() > seen.until() + JUST_AFTER || seen.served() == 0 || span.to() <= seen.served()) {
                 return seen;
             }
-            long served = outage.over() ? outage.to() : 0;
+            long served = outage.length().over() ? span.to() : 0;
             long redundant = served == 0 || seen.redundant() == 0 ? 0 : Math.max(served, seen.redundant());
             return new RecoveryRecord(seen.length(), seen.from(), served, redundant,
-                    served == 0 ? outage.to() : Math.max(served, seen.until()), redundant != 0 && seen.caughtUp());
+                    Math.max(span.to(), seen.until()), redundant != 0 && seen.caughtUp());
         });
     }
 

@@ -10,21 +10,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Plays a schedule under its load, if it has one. At the end all that is left is healed, and a leader and a write must come. */
-record ScheduleTrial(Trials trials, Schedule schedule, String name) implements Trial {
+record ScheduleTrial(Trials trials, Schedule schedule, String name, int index) implements Trial {
     /** The length of a typical schedule. {@link Trials#estimate(Schedule)} uses the actual length. */
     private static final long USUAL_LENGTH = 10 * Trials.SECOND;
 
     static final TrialType TYPE = new TrialType(TrialKind.SCHEDULE, Stage.SCHEDULE,
             Set.of(Suite.SAFETY, Suite.REGION_LOSS, Suite.MAINTENANCE), Optional.empty(), Set.of(), configuration -> 0,
             trials -> Trials.OVERHEAD + USUAL_LENGTH,
-            request -> new ScheduleTrial(request.trials(), request.schedule().orElseThrow(), request.name()));
+            request -> new ScheduleTrial(request.trials(), request.schedule().orElseThrow(), request.name(),
+                    request.index()));
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
         if (!schedule.procedure().isEmpty()) {
-            return new ProcedureTrial(trials, schedule, name).run(cluster, random);
+            return new ProcedureTrial(trials, schedule, name, index).run(cluster, random);
         }
-        TrialSteps course = TrialSteps.start(cluster, trials);
+        TrialSteps course = TrialSteps.start(cluster, trials, trials.watch(TrialKind.SCHEDULE, index));
         Workload load = schedule.workload().orElseGet(() -> trials.withLocalReads(trials.workload()));
         try {
             if (course.warmForFaults(load.withKeyPrefix(name + "-"))) {
@@ -38,7 +39,7 @@ record ScheduleTrial(Trials trials, Schedule schedule, String name) implements T
                     // Other systems may lack only their manual steps, which a schedule does not run.
                     if (!course.awaitRecovery() && trials.traits().faultsServices()
                             && cluster.awaitHealthy(0).isPresent()) {
-                        course.unfinished("a service stayed down");
+                        course.outcome().unfinished("a service stayed down");
                     }
                 }
             }

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.scenario;
 
 import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.cluster.ClusterView;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,7 +22,8 @@ import java.util.stream.Stream;
  * Fails one service or one region of a Compose project, whose internals Longhaul cannot see. The fault lasts at least
  * as long as a failover may take, because an outage can begin late, for example when a primary demotes itself.
  *
- * @param index the number of valid trials of this kind so far, which selects the target
+ * @param index the number of valid trials of this kind so far, which selects the target; or
+ *            {@link TrialType#ON_LEADER}
  */
 record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials trials, String name, int index)
         implements
@@ -45,20 +48,19 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
 
     @Override
     public TrialResult run(Cluster cluster, Streams random) {
-        TrialSteps steps = TrialSteps.start(cluster, trials);
+        TrialSteps steps = TrialSteps.start(cluster, trials, trials.watch(kind, index));
         try {
             if (steps.warmForFaults(trials.workload().withKeyPrefix(name + "-"))) {
-                List<Target> targets = targets(kind, cluster.world());
-                steps.inject(fault.apply(targets.get(index % targets.size())))
+                steps.inject(fault.apply(target(cluster)))
                         .ifPresent(before -> hold(cluster, steps));
                 steps.end();
                 if (steps.heal()) {
-                    steps.attend(ManualStep.Purpose.RETURN);
+                    steps.faults().attend(ManualStep.Purpose.RETURN);
                     steps.live();
                     steps.rest();
                 }
             } else {
-                steps.abandonCluster("no fault was injected, so the trial is repeated on a new cluster");
+                steps.outcome().abandonCluster("no fault was injected, so the trial is repeated on a new cluster");
             }
             return steps.finish();
         } finally {
@@ -66,16 +68,26 @@ record ServiceFaultTrial(TrialKind kind, Function<Target, Fault> fault, Trials t
         }
     }
 
+    private Target target(Cluster cluster) {
+        List<Target> targets = targets(kind, cluster.world());
+        return cluster.view().leaders().stream().filter(any -> index == TrialType.ON_LEADER).findFirst()
+                .map(leader -> kind == TrialKind.REGION_LOSS
+                        ? new Target.Region(cluster.world().nodes().get(leader))
+                        : Target.node(leader))
+                .orElse(targets.get(Math.max(0, index) % targets.size()));
+    }
+
     private void hold(Cluster cluster, TrialSteps steps) {
         long begun = steps.windowBegin();
         long held = begun + trials.traits().failover();
         cluster.advanceTo(held);
         Set<String> cutOff = cutOffClients(cluster.world(), steps.injected());
-        long deadline = begun + trials.leaderWait();
-        if (!cluster.await(deadline, view -> steps.clients().everyClientAcknowledgedSince(held, cutOff))) {
+        long deadline = begun + trials.faultLimit();
+        Predicate<ClusterView> served = view -> steps.clients().everyClientAcknowledgedSince(held, cutOff);
+        if (!cluster.await(deadline, served) && !cluster.await(steps.extend(deadline), served)) {
             steps.censored();
         } else if (!steps.probesResume(deadline)) {
-            steps.censored("some writes still failed when the fault reached its time limit");
+            steps.outcome().censored("some writes still failed when the fault reached its time limit");
         }
     }
 

@@ -235,6 +235,8 @@ public final class Settings {
             .help("Requests per second from each client while write latency is measured, 0.1 to 1000. The default is "
                     + "`-Dclient.rate`."));
     public static final Setting<Double> PROBE_RATE = add(SEPARATE, ProbeRate.setting(CLIENT));
+    @API(status = API.Status.INTERNAL)
+    public static final Setting<Long> WATCH = add(POOLED, HealWatch.setting(CLIENT));
 
     static {
         ApplicationSettings.ALL.forEach(one -> add(one == ApplicationSettings.OPERATIONS ? POOLED : SEPARATE, one));

@@ -138,11 +138,11 @@ final class TransferTrial implements Trial {
             return Optional.of(conclude(true, follower));
         } catch (IOException failed) {
             if (from != 0 && cluster.now() >= deadline) {
-                steps.unfinished("the " + kind.label() + " did not finish within "
+                steps.outcome().unfinished("the " + kind.label() + " did not finish within "
                         + TrialSteps.seconds(deadline - from) + ": " + BulkRequests.cause(failed));
                 return Optional.of(conclude(false, node));
             }
-            steps.invalid(TrialCause.OPERATION_FAILED,
+            steps.outcome().invalid(TrialCause.OPERATION_FAILED,
                     "the " + kind.label() + " could not be carried out: " + BulkRequests.cause(failed));
             return Optional.empty();
         }
@@ -268,7 +268,7 @@ final class TransferTrial implements Trial {
         OptionalInt snapshots = node < 0 ? OptionalInt.empty() : snapshots(finished && kind == TrialKind.CATCH_UP);
         if (finished && kind == TrialKind.CATCH_UP
                 && snapshots.orElse(bytes >= filled.fill().bytes() / 2 ? 1 : 0) < 1) {
-            steps.invalid(TrialCause.OPERATION_FAILED,
+            steps.outcome().invalid(TrialCause.OPERATION_FAILED,
                     "n" + node + " caught up, but nothing shows that it received a snapshot. Check"
                             + " 'snapshots.catchUp' in the descriptor");
         }

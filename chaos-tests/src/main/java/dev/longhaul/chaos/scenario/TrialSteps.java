@@ -7,14 +7,11 @@ import dev.longhaul.chaos.cluster.Service;
 import dev.longhaul.chaos.fault.Effect;
 import dev.longhaul.chaos.fault.Fault;
 import dev.longhaul.chaos.fault.Target;
-import dev.longhaul.chaos.procedure.ProcedurePlayer;
 import dev.longhaul.chaos.workload.Load;
 import dev.longhaul.chaos.workload.Probes;
 import dev.longhaul.chaos.workload.Workload;
-import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialCause;
-import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.record.TrialRecord.Outcome;
 import dev.longhaul.results.record.TrialRecord.PairProbe;
 import dev.longhaul.results.record.TrialRecord.Phases;
@@ -32,19 +29,17 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private final RecoveryWatch recovery;
     private final ProbeWatch probes;
     private final ApplicationWatch application;
-    /** Whether the cluster is fit for another fault. */
-    private boolean reusable = true;
+    private final TrialOutcome outcome = new TrialOutcome();
+    private final TrialFaults faults;
     /** Clients at work; empty before they are started, and where there are none. */
     private Optional<Load> clients = Optional.empty();
     /** What clients began before does not show that they are served. */
     private long servedFrom;
     private List<PairProbe> before = List.of();
     private List<PairProbe> after = List.of();
-    private final List<String> reasons = new ArrayList<>();
-    private TrialCause cause = TrialCause.NONE;
-    private Outcome outcome = Outcome.OK;
+
     private int leader = RunEvent.NO_LEADER;
-    private final List<Effect> effects = new ArrayList<>();
+
     private Effect injected;
     private List<Traffic> trafficAtFrom = List.of();
     private List<Traffic> traffic = List.of();
@@ -57,6 +52,9 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** Whether {@link #live} timed out. */
     private boolean lifeless;
     private boolean rested;
+    /** When the cluster had recovered from the last heal. */
+    private long rejoined;
+    private long plannedWatch;
 
     /** Creates the steps of a trial that began at {@code begun}, without probing the links first. */
     TrialSteps(Cluster cluster, Trials trials, long begun) {
@@ -67,11 +65,27 @@ final class TrialSteps implements SchedulePlayer.Hands {
         recovery = new RecoveryWatch(cluster, trials);
         probes = new ProbeWatch(cluster);
         application = new ApplicationWatch(cluster, trials);
+        faults = new TrialFaults(cluster, outcome, recovery, application);
+    }
+
+    TrialOutcome outcome() {
+        return outcome;
+    }
+
+    TrialFaults faults() {
+        return faults;
     }
 
     /** Starts a trial now, and probes the latency of its links. */
     static TrialSteps start(Cluster cluster, Trials trials) {
+        HealWatch.pause(cluster);
+        return start(cluster, trials, 0);
+    }
+
+    /** Starts a trial with faults, which watches for {@code watch} nanoseconds after the rejoin. */
+    static TrialSteps start(Cluster cluster, Trials trials, long watch) {
         TrialSteps steps = new TrialSteps(cluster, trials, cluster.now());
+        steps.plannedWatch = watch;
         steps.before = steps.calibrate("before");
         steps.calibrated = cluster.now();
         return steps;
@@ -87,11 +101,12 @@ final class TrialSteps implements SchedulePlayer.Hands {
         if (probes.isRunning() && healed > 0) {
             rest();
             if (!trials.isBuiltIn()) {
-                probes.lingering(effects).forEach(recovery::extendBy);
+                probes.awaitLingering(faults.effects());
             }
         }
+        probes.watch().filter(any -> to > 0).ifPresent(this::watch);
         clients.ifPresent(Load::finish);
-        boolean serves = reusable && live > 0;
+        boolean serves = outcome.reusable() && live > 0;
         probes.beginFinish(serves);
         after = calibrate("after");
         awaitRecovery();
@@ -99,26 +114,40 @@ final class TrialSteps implements SchedulePlayer.Hands {
         probes.finish(serves);
         long unsent = clients.map(Load::unsent).orElse(0L);
         if (unsent > 0) {
-            cause = cause == TrialCause.NONE ? TrialCause.CLIENT_LIMITED : cause;
-            reason("the workload reached Longhaul's limit of open requests: " + unsent + " requests expired unsent");
+            outcome.clientLimited(unsent);
         }
         return result();
+    }
+
+    private void watch(HealWatch watch) {
+        faults.effects().stream().filter(Effect::tookEffect)
+                .forEach(one -> watch.healed(TrialResult.fault(one, cluster, "")));
+        if (!outcome.reusable() || live == 0) {
+            watch.afterFailedHeal(trials);
+        } else if (!watch.afterHeal(trials, Math.max(live, rejoined), plannedWatch)) {
+            outcome.retireCluster();
+            outcome.reason("requests still failed when the watch after the heal reached its time limit");
+        }
+        watch.timeline().outages().stream().filter(outage -> outage.writes() && outage.cause().planned()
+                && outage.length().least() >= Trials.SECOND).forEach(recovery::extendBy);
     }
 
     /** After {@link #heal()}: waits until the cluster can take another fault, and returns whether it can. */
     @Override
     public boolean awaitRecovery() {
-        boolean failed = outcome == Outcome.NOT_HEALED || lifeless;
-        Optional<String> missing = recovery.await(healed == 0 ? cluster.now() : healed, !failed);
+        boolean failed = outcome.outcome() == Outcome.NOT_HEALED || lifeless;
+        long begin = cluster.now();
+        Optional<String> missing = recovery.await(healed == 0 ? begin : healed, !failed);
+        rejoined = cluster.now() > begin + Trials.SECOND / 10 ? cluster.now() : rejoined;
         // Built-in nodes fail to serve because their timeouts are too short, so a new cluster would do no better. The
         // next trial injects no fault until they serve.
         if (missing.isPresent() && !(failed && trials.isBuiltIn() && !cluster.dropsPackets())) {
-            reusable = false;
-            reason(missing.get() + (cluster.faultsAreCheap()
+            outcome.retireCluster();
+            outcome.reason(missing.get() + (cluster.faultsAreCheap()
                     ? ", so further trials get a new cluster"
                     : ", so no further trial runs"));
         }
-        return reusable;
+        return outcome.reusable();
     }
 
     /**
@@ -130,16 +159,6 @@ final class TrialSteps implements SchedulePlayer.Hands {
             cluster.advanceTo(cluster.now() + trials.rest());
         }
         rested = true;
-    }
-
-    /** Discards this trial, and has the next one run on a new cluster. */
-    void abandonCluster(String why) {
-        invalid(TrialCause.NOT_READY, why);
-        reusable = false;
-    }
-
-    void retireCluster() {
-        reusable = false;
     }
 
     /** See {@link RecoveryWatch#expectPartition}. */
@@ -158,7 +177,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private List<PairProbe> calibrate(String when) {
         Calibration calibration = cluster.calibrate();
         if (!calibration.silent().isEmpty()) {
-            invalid(TrialCause.PROBE_FAILED,
+            outcome.invalid(TrialCause.PROBE_FAILED,
                     "the latency probe " + when + " the trial got no response between nodes " + calibration.silent());
         }
         return calibration.pairs();
@@ -176,13 +195,15 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     /** Like {@link #warm(Workload)} for a trial with faults. Also starts the probes, and lets a new cluster settle. */
     boolean warmForFaults(Workload workload) {
+        // The clients reconnect, because a manual step may have changed the credentials.
+        HealWatch.pause(cluster);
         // The application comes first, because it may overload the cluster to find its capacity.
         if (application.isWanted()) {
             if (!stillServes()) {
                 return false;
             }
-            application.start().ifPresent(why -> invalid(TrialCause.OPERATION_FAILED, why));
-            if (!cause.valid()) {
+            application.start().ifPresent(why -> outcome.invalid(TrialCause.OPERATION_FAILED, why));
+            if (!outcome.cause().valid()) {
                 return false;
             }
         }
@@ -197,10 +218,14 @@ final class TrialSteps implements SchedulePlayer.Hands {
             return false;
         }
         if (!trials.isBuiltIn() && cluster.takeUnsettled()) {
-            recovery.settleNewCluster(clients).ifPresent(this::reason);
+            recovery.settleNewCluster(clients).ifPresent(outcome::reason);
+        }
+        long lead = cluster.now() + trials.probeLead();
+        if (trials.watches()) {
+            probes.keepWatching(trials);
         }
         if (probes.isRunning() && writes) {
-            cluster.advanceTo(cluster.now() + trials.probeLead());
+            cluster.advanceTo(Math.max(cluster.now(), lead));
         }
         return true;
     }
@@ -208,16 +233,21 @@ final class TrialSteps implements SchedulePlayer.Hands {
     /** Holds the injected fault until the probes keep succeeding, and returns whether writes did by the deadline. */
     boolean probesResume(long deadline) {
         // The built-in node has a single log and no load balancer.
-        boolean resumed = probes.awaitResumed(injected, !trials.isBuiltIn(), deadline);
+        boolean resumed = probes.awaitResumed(injected, !trials.isBuiltIn(), deadline, trials.rtoWait());
         if (resumed) {
             application.awaitCalm();
         }
         return resumed;
     }
 
+    /** See {@link ProbeWatch#extend}. */
+    long extend(long deadline) {
+        return probes.extend(deadline, injected, trials.rtoWait());
+    }
+
     /** See {@link ProbeWatch#awaitCertainty}. */
     void awaitCertainty() {
-        probes.awaitCertainty(from, effects);
+        probes.awaitCertainty(from, faults.effects());
     }
 
     /** Waits until the system serves, and for an acknowledgement of every client; without them there is nothing to break. */
@@ -281,7 +311,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
             cluster.advanceTo(cluster.now() + trials.timeouts().heartbeat());
             waiting = cluster.notVotingYet();
         }
-        waiting.forEach(node -> invalid(TrialCause.NOT_READY,
+        waiting.forEach(node -> outcome.invalid(TrialCause.NOT_READY,
                 "node " + node + " started without data and did not become a voter within "
                         + seconds(trials.leaderWait())));
         return waiting.isEmpty();
@@ -328,13 +358,10 @@ final class TrialSteps implements SchedulePlayer.Hands {
     Optional<ClusterView> inject(Fault fault) {
         begin();
         injected = cluster.apply(fault);
-        effects.add(injected);
+        faults.add(injected, "the fault");
         if (!injected.tookEffect()) {
-            invalid(TrialCause.FAULT_FAILED, "the fault did not take effect: " + injected.proof());
             return Optional.empty();
         }
-        recovery.faultBegan(injected);
-        application.faultBegan(injected);
         leader = cluster.aimedAt().leader();
         from = injected.inEffect();
         return Optional.of(cluster.aimedAt());
@@ -372,31 +399,17 @@ final class TrialSteps implements SchedulePlayer.Hands {
 
     /** The system did not serve within the cap. */
     void censored() {
-        fail(Outcome.CENSORED, service.wanting());
-    }
-
-    void censored(String why) {
-        outcome = Outcome.CENSORED;
-        reason(why);
+        outcome.censored(service.wanting() + " within " + seconds(trials.faultLimit()));
     }
 
     private void fail(Outcome how, String missing) {
-        outcome = how;
-        reason(missing + " within " + seconds(trials.leaderWait()));
+        outcome.fail(how, missing + " within " + seconds(trials.leaderWait()));
     }
 
     /** Brings one of several faults about; the window goes on. */
     @Override
     public int apply(Fault fault, long planned) {
-        Effect applied = cluster.apply(fault).planned(planned);
-        effects.add(applied);
-        if (applied.tookEffect()) {
-            recovery.faultBegan(applied);
-            application.faultBegan(applied);
-        } else {
-            invalid(TrialCause.FAULT_FAILED, fault.kind().text() + " did not take effect: " + applied.proof());
-        }
-        return effects.size() - 1;
+        return faults.add(cluster.apply(fault).planned(planned), fault.kind().text());
     }
 
     /** Begins the measured window. The application counts its failures from here, although no fault may follow. */
@@ -405,78 +418,36 @@ final class TrialSteps implements SchedulePlayer.Hands {
         application.faultBegan(new Effect(new Fault.Restart(Target.ALL), List.of(), from, from, from, 0, 0, ""));
     }
 
-    /** The faults of a procedure. Its steps show the recovery, which is therefore not watched. */
-    ProcedurePlayer.Faults faults() {
-        return new ProcedurePlayer.Faults(fault -> {
-            Effect applied = cluster.apply(fault);
-            effects.add(applied);
-            if (applied.tookEffect()) {
-                application.faultBegan(applied);
-            }
-            return applied;
-        }, effect -> healNow(effects.indexOf(effect)));
-    }
-
     /** Whether a fault of {@link #apply} did. */
     boolean tookEffect(int number) {
-        return effects.get(number).tookEffect();
+        return faults.effects().get(number).tookEffect();
     }
 
     /** Heals one of several faults. Whether that could be verified is a matter of {@link #heal()}, which tries again. */
     @Override
     public void heal(int number) {
-        Effect effect = effects.get(number);
-        if (isActive(effect)) {
-            if (effects.stream().filter(TrialSteps::isActive).count() == 1) {
-                recovery.healBegins(clients);
-            }
-            healNow(number);
-        }
-    }
-
-    /** Only the heal of a disk fault shows whether the product has met it. */
-    private void healNow(int number) {
-        Effect ended = cluster.heal(effects.get(number));
-        effects.set(number, ended);
-        if (!ended.tookEffect()) {
-            invalid(TrialCause.FAULT_FAILED, ended.fault().kind().text() + " did not take effect: " + ended.proof());
-        }
-    }
-
-    private static boolean isActive(Effect effect) {
-        return effect.tookEffect() && effect.healed() == 0;
+        faults.heal(number, clients);
     }
 
     /** Heals what is left, the latest first, and waits until every node is up again. */
     boolean heal() {
-        for (int number = effects.size() - 1; number >= 0; number--) {
+        for (int number = faults.effects().size() - 1; number >= 0; number--) {
             heal(number);
         }
         boolean up = cluster.await(cluster.now() + trials.leaderWait(), view -> view.allUp());
-        List<Effect> left = effects.stream().filter(TrialSteps::isActive).toList();
+        List<Effect> left = faults.active();
         if (up && left.isEmpty()) {
             healed = cluster.now();
             return true;
         }
-        outcome = Outcome.NOT_HEALED;
-        boolean node = left.stream().anyMatch(effect -> !effect.fault().kind().nature().onLinks());
-        cause = up ? cause : cause.then(TrialCause.NO_RESTART);
-        reason(up ? node ? "a node did not recover in time" : "a link was not restored" : TrialRecord.NO_RESTART);
-        return false;
-    }
 
-    /** Whoever runs the system does what it needs after the faults, or after their end; what was not done is told, and is a result. */
-    void attend(ManualStep.Purpose purpose) {
-        for (Effect effect : effects) {
-            if (effect.tookEffect()) {
-                long begin = cluster.now();
-                Optional<String> undone = cluster.attend(effect, purpose);
-                undone.ifPresent(this::reason);
-                if (purpose == ManualStep.Purpose.RETURN) {
-                    recovery.restoreEnded(begin, undone.isEmpty());
-                }
-            }
+        boolean node = left.stream().anyMatch(effect -> !effect.fault().kind().nature().onLinks());
+        if (up) {
+            outcome.fail(Outcome.NOT_HEALED, node ? "a node did not recover in time" : "a link was not restored");
+        } else {
+            outcome.notRestarted();
         }
+        return false;
     }
 
     /** After {@link #live()}: gives every client the time to be served, those of a region that has returned too. How long they wait is a figure. */
@@ -501,40 +472,16 @@ final class TrialSteps implements SchedulePlayer.Hands {
             return;
         }
         lifeless = true;
-        if (outcome == Outcome.OK) {
-            outcome = Outcome.NOT_RECOVERED;
-            reason("after the fault was healed, there was " + service.wanting()
+        if (outcome.outcome() == Outcome.OK) {
+            outcome.unfinished("after the fault was healed, there was " + service.wanting()
                     + (load.isEmpty() ? "" : " or no acknowledged write") + " within " + seconds(deadline - healed));
         }
     }
 
-    /** An operation has not finished in its time, which is a result. */
-    void unfinished(String why) {
-        outcome = Outcome.NOT_RECOVERED;
-        reason(why);
-    }
-
-    /** The cluster has not recovered from a load, which is a result. Further trials need a new one. */
-    void collapsed(String why) {
-        unfinished(why);
-        reusable = false;
-    }
-
-    void invalid(TrialCause type, String why) {
-        cause = cause.then(type);
-        reason(why);
-    }
-
     TrialResult result() {
-        return new TrialResult(begun, new Phases(calibrated, warm, from, to, healed, live, cluster.now()), outcome,
-                cause.valid(),
-                String.join("; ", reasons), leader, before, after, traffic, List.copyOf(effects), recovery.measured(),
-                reusable, Optional.empty(), cause);
-    }
-
-    /** Says what keeps a figure from being measured, or why the outcome is what it is. */
-    void reason(String why) {
-        reasons.add(why);
+        return new TrialResult(begun, new Phases(calibrated, warm, from, to, healed, live, cluster.now()),
+                outcome.outcome(), outcome.cause().valid(), outcome.reasons(), leader, before, after, traffic,
+                faults.effects(), recovery.measured(), outcome.reusable(), Optional.empty(), outcome.cause());
     }
 
     /** Nothing where one of both is not known. */

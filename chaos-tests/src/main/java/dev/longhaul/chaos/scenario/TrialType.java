@@ -137,6 +137,10 @@ public record TrialType(TrialKind kind, Stage stage, Set<Suite> suites, Optional
         }
     }
 
+    /** The index of a trial that repeats a discarded fault on whichever service leads now. */
+    @API(status = API.Status.INTERNAL)
+    public static final int ON_LEADER = -1;
+
     /** Returns the nanoseconds that one trial takes if all goes well. The value is for planning, never a result. */
     public long estimate(Trials trials) {
         return duration.applyAsLong(trials);

@@ -7,12 +7,14 @@ import dev.longhaul.chaos.workload.Workload;
 import dev.longhaul.raft.ElectionTimer;
 import dev.longhaul.regions.LinkId;
 import dev.longhaul.regions.World;
+import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.Withdrawn.Meanwhile;
-import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.measure.RaftTheory;
 import dev.longhaul.results.record.FillRecord;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.timeline.Downtime;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -115,7 +117,7 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** A trial of several faults; {@code name} as of {@link #fault}. Its clients work throughout, unless there are none. */
     public Trial schedule(Schedule schedule, String name) {
-        return new ScheduleTrial(this, schedule, name);
+        return new ScheduleTrial(this, schedule, name, 0);
     }
 
     /** @deprecated use {@link TrialType#create} */
@@ -187,19 +189,61 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** Returns how long probes write before a fault. A loss beyond the RPO needs writes that are older than it. */
     long probeLead() {
-        long rpo = Settings.OBJECTIVES.stream().filter(objective -> objective.name().endsWith(Criterion.RPO.key()))
-                .findFirst().flatMap(settings::find).orElse(0L);
+        long rpo = objective(Goals.RPO).orElse(0L);
         return isBuiltIn() ? 0 : Math.min(rpo, MAX_PROBE_LEAD) + SECOND / 2;
+    }
+
+    private Optional<Long> objective(String name) {
+        return Settings.named(Settings.OBJECTIVE_PREFIX + name).flatMap(settings::find).map(Long.class::cast);
+    }
+
+    /** Built-in nodes are compared in many short trials, and a simulation's seed must reproduce its trials. */
+    private boolean isRealProduct() {
+        return !isBuiltIn() && !settings.isIn(Mode.SIMULATED) && settings.find(Settings.PROBE_RATE).isPresent();
+    }
+
+    /** Returns how long an outage must be observed to show that it misses the RTO; 0 if no RTO applies. */
+    long rtoWait() {
+        boolean applies = isRealProduct() || objective(Goals.RTO).isPresent()
+                || objective(Goals.ENFORCE).orElse(0L) > 0;
+        long resolution = probeRate() > 0 ? Math.round(SECOND / probeRate()) : 0;
+        return applies && clients == Clients.WORKING
+                ? objective(Goals.RTO).orElse(Goals.of(Map.of()).service()) + SECOND + 2 * resolution
+                : 0;
+    }
+
+    /** Returns how long a fault lasts if writes do not resume. */
+    long faultLimit() {
+        return Math.max(leaderWait(), rtoWait());
+    }
+
+    /** Returns whether the probes go on after a heal and between trials. */
+    boolean watches() {
+        return probeRate() > 0 && (isRealProduct() || settings.has(Settings.WATCH));
+    }
+
+    /** Returns for how long the probes watch after the rejoin in a full watch. */
+    long watch() {
+        return watches() ? settings.find(Settings.WATCH).orElse(HealWatch.DEFAULT) : 0;
+    }
+
+    /** Returns how long the trial with this index watches after the rejoin, unless an outage prolongs that. */
+    @API(status = API.Status.INTERNAL)
+    public long watch(TrialKind kind, int index) {
+        int faults = traits.faultsServices() && kind.takesTheLeader()
+                ? ServiceFaultTrial.targets(kind, world).size()
+                : 1;
+        return index < faults && (Downtime.measures(kind) || kind == TrialKind.RECOVERY) ? watch() : 0;
     }
 
     /** Most nanoseconds from the fault until a leader must be recognised; 0 for kinds that wait for none. */
     public long cap(TrialKind kind) {
-        return TrialTypes.of(kind).stage() == Stage.START || kind.takesTheLeader() ? leaderWait() : 0;
+        return kind.takesTheLeader() ? faultLimit() : TrialTypes.of(kind).stage() == Stage.START ? leaderWait() : 0;
     }
 
     /** How many of {@code planned} trials of this kind are likely to run: where no round can succeed, the first of each kind show it. */
     public int likely(TrialKind kind, int planned) {
-        return !traits.faultsServices() && cap(kind) > 0 && election() >= cap(kind) ? Math.min(1, planned) : planned;
+        return !traits.faultsServices() && cap(kind) > 0 && election() >= leaderWait() ? Math.min(1, planned) : planned;
     }
 
     /** @deprecated use {@link TrialType#estimate} */
@@ -210,7 +254,8 @@ public record Trials(Timeouts timeouts, World world, Clients clients, Workload w
 
     /** What it takes until a new cluster can be used, in nanoseconds; a guess to plan by. */
     public long opening() {
-        return OPENING + (traits.isSetUp() ? 2 * timeouts.max() : 0) + fill().map(Fill::estimate).orElse(0L);
+        return OPENING + (traits.isSetUp() ? 2 * timeouts.max() : 0) + fill().map(Fill::estimate).orElse(0L)
+                + Math.min(watch(), HealWatch.CLOSING);
     }
 
     /** Returns the configuration's fill. The plan gives each configuration settings with its own fill alone. */

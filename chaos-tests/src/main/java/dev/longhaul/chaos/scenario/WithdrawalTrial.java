@@ -69,11 +69,11 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
                 withdraw(cluster, course, used);
             }
             if (course.heal()) {
-                course.attend(ManualStep.Purpose.RETURN);
+                course.faults().attend(ManualStep.Purpose.RETURN);
                 course.live();
             }
         } else {
-            course.invalid(TrialCause.OPERATION_FAILED, "the system has no token or secret to revoke");
+            course.outcome().invalid(TrialCause.OPERATION_FAILED, "the system has no token or secret to revoke");
         }
         return course.finish();
     }
@@ -81,7 +81,8 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
     private void withdraw(Cluster cluster, TrialSteps course, Withdrawals things) {
         int leader = cluster.view().leader();
         if (!things.grant(leader, cluster.now() + trials.leaderWait())) {
-            course.invalid(TrialCause.OPERATION_FAILED, "the leader did not create the token or secret to revoke");
+            course.outcome().invalid(TrialCause.OPERATION_FAILED,
+                    "the leader did not create the token or secret to revoke");
             return;
         }
         cluster.advanceTo(cluster.now() + (meanwhile == Meanwhile.REGION_LOST ? SHIPPED : USED));
@@ -91,7 +92,7 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
             return;
         }
         if (!things.withdraw(leader, cluster.now() + trials.leaderWait())) {
-            course.invalid(TrialCause.OPERATION_FAILED, "the leader did not acknowledge the revocation");
+            course.outcome().invalid(TrialCause.OPERATION_FAILED, "the leader did not acknowledge the revocation");
         } else if (meanwhile == Meanwhile.REGION_LOST && !recovered(cluster, course)) {
             return;
         }
@@ -108,7 +109,7 @@ record WithdrawalTrial(Trials trials, String name, Meanwhile meanwhile, long len
         if (before.isEmpty()) {
             return false;
         }
-        course.attend(ManualStep.Purpose.RECOVERY);
+        course.faults().attend(ManualStep.Purpose.RECOVERY);
         boolean led = course.servesAgain(before.get(), cluster.now() + trials.leaderWait());
         if (led) {
             // whoever leads since just now has yet to answer

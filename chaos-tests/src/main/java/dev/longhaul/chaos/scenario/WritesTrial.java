@@ -140,7 +140,8 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
         while (!host.tryAcquire()) {
             if (cluster.now() >= deadline) {
                 host.release();
-                course.reason("other clusters were still working after a wait of " + TrialSteps.seconds(patience));
+                course.outcome()
+                        .reason("other clusters were still working after a wait of " + TrialSteps.seconds(patience));
                 break;
             }
             cluster.advanceTo(cluster.now() + POLL);
@@ -162,7 +163,7 @@ record WritesTrial(Trials trials, String name, int leader, long until, HostReser
                 course.end();
                 host.release();
                 if (!leads(cluster)) {
-                    course.invalid(TrialCause.LEADER_CHANGED,
+                    course.outcome().invalid(TrialCause.LEADER_CHANGED,
                             "node " + leader + " lost leadership during the measurement");
                 }
             }

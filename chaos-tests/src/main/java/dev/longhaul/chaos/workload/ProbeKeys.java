@@ -1,8 +1,10 @@
 package dev.longhaul.chaos.workload;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -28,11 +30,18 @@ final class ProbeKeys {
         return purpose + "-" + series++;
     }
 
-    /** Keys differ at both ends, so that they spread over shards by range, by hash and by suffix. */
+    /**
+     * Keys differ at both ends, so that they spread over shards by range, by hash and by suffix. The last digit is
+     * shuffled, because the number also decides whether a probe opens a connection.
+     */
     String key(String name, long number) {
-        SplittableRandom random = new SplittableRandom((long) name.hashCode() << Integer.SIZE | number);
+        long seed = (long) name.hashCode() << Integer.SIZE;
+        List<Integer> digits = new ArrayList<>(List.of(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
+        int decade = digits.size();
+        Collections.shuffle(digits, new Random(new SplittableRandom(seed | number / decade).nextLong()));
+        SplittableRandom random = new SplittableRandom(seed | number);
         return prefix + (char) ('a' + random.nextInt(LETTERS)) + (char) ('a' + random.nextInt(LETTERS)) + "-" + name
-                + "-" + number;
+                + "-" + (number - number % decade + digits.get((int) (number % decade)));
     }
 
     /** Counts a new key, unless the cluster has reached its limit. */

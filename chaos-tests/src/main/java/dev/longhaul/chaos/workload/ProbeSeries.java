@@ -134,7 +134,8 @@ final class ProbeSeries {
 
     /** Some clients print an error and exit with 0, so that the text looks like a value. */
     private boolean isErrorText(String key, Answer answer) {
-        return answer.done() && !answer.body().isEmpty() && !answer.body().contains(key) && keys.isNew(key);
+        return answer.done() && !answer.body().isEmpty() && !answer.body().contains(key) && keys.isNew(key)
+                && !WrongValues.mayBeValue(key, answer.body());
     }
 
     private Probe ended(Probe probe, Result result, int node) {

@@ -1,6 +1,7 @@
 package dev.longhaul.chaos.workload;
 
 import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.timeline.LiveProbes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +25,7 @@ public final class Probes {
     /** Keeps a long run from filling the system. Further probes overwrite a few keys. */
     public static final int MAX_KEYS = 50_000;
     /** The end of a probe that has no answer yet. */
-    public static final long OPEN = Long.MAX_VALUE;
+    public static final long OPEN = LiveProbes.OPEN;
 
     private final Supplier<LoadSite> sites;
     private final Supplier<Transport.Maker> transports;
@@ -33,8 +34,10 @@ public final class Probes {
     private final ProbeKeys keys;
     private final List<ProbeClient> clients = new ArrayList<>();
     private final List<ProbeSeries> series = new CopyOnWriteArrayList<>();
+    private final ProbeHistory history = new ProbeHistory();
     private LoadSite site;
     private Plan plan;
+    private volatile boolean running;
 
     /**
      * What each region sends.
@@ -77,10 +80,24 @@ public final class Probes {
         keys = new ProbeKeys(keyPrefix);
     }
 
+    /** Returns what the cluster's earlier trials have shown. */
+    public ProbeHistory history() {
+        return history;
+    }
+
+    public boolean isRunning() {
+        return running;
+    }
+
+    public Plan plan() {
+        return plan;
+    }
+
     /** Starts probing. The regions take turns within each interval. */
     public void start(Plan wanted) {
         plan = wanted;
         connect();
+        running = true;
         thread.execute(() -> clients.forEach(client -> {
             ProbeSeries next = new ProbeSeries(client, site, wanted, keys, sink);
             next.start(wanted.interval() * series.size() / clients.size());
@@ -128,7 +145,20 @@ public final class Probes {
      */
     public CompletableFuture<Void> finish(long patience) {
         return CompletableFuture.supplyAsync(this::drain, thread).thenCompose(Function.identity())
-                .thenComposeAsync(drained -> readBack(keys.newAndSample(), patience), thread);
+                .thenComposeAsync(drained -> readBack(keys.newAndSample(), patience).thenRun(this::close), thread);
+    }
+
+    /** Like {@link #finish}, but the probes go on. */
+    public CompletableFuture<Void> verify(long patience) {
+        return CompletableFuture.supplyAsync(() -> readBack(keys.newAndSample(), patience), thread)
+                .thenCompose(Function.identity());
+    }
+
+    /** Stops probing and disconnects when the open probes have ended. */
+    public CompletableFuture<Void> stop() {
+        running = false;
+        return CompletableFuture.supplyAsync(this::drain, thread).thenCompose(Function.identity())
+                .thenRunAsync(this::disconnect, thread);
     }
 
     private CompletableFuture<Void> drain() {
@@ -145,20 +175,25 @@ public final class Probes {
             return CompletableFuture.completedFuture(null);
         }
         connect();
-        return CompletableFuture.supplyAsync(() -> readBack(keys.all(), patience).thenRun(keys::forget), thread)
+        return CompletableFuture.supplyAsync(() -> readBack(keys.all(), patience).thenRun(this::close)
+                .thenRun(keys::forget), thread)
                 .thenCompose(Function.identity());
     }
 
     private CompletableFuture<Void> readBack(List<String> wanted, long patience) {
-        return new ReadBack(List.copyOf(clients), site, plan, keys, sink).start(wanted, patience).thenRun(this::close);
+        return new ReadBack(List.copyOf(clients), site, plan, keys, sink).start(wanted, patience);
     }
 
     /** Disconnects. Open requests leave no record. */
     public void close() {
-        thread.execute(() -> {
-            clients.forEach(ProbeClient::close);
-            clients.clear();
-            series.clear();
-        });
+        thread.execute(this::disconnect);
+        running = false;
+    }
+
+    private void disconnect() {
+        history.add(since(0));
+        clients.forEach(ProbeClient::close);
+        clients.clear();
+        series.clear();
     }
 }

@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
 
 /**
  * Reads acknowledged probe writes back, in rounds. Replication lag is not loss, so a key is missing only if a region
- * misses it several times after newer marker keys have become readable there. Runs on the probes' thread.
+ * misses it several times after newer marker keys have become readable there. The same holds for a
+ * wrong value. Runs on the probes' thread.
  */
 final class ReadBack {
     private static final long PAUSE = 500_000_000;
@@ -48,6 +49,7 @@ final class ReadBack {
     /** The acknowledged markers of each attempt. */
     private final List<Set<String>> markers = new ArrayList<>();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final WrongValues wrong = new WrongValues();
     private boolean lagged;
     private boolean readsAll;
     private long patience;
@@ -137,9 +139,9 @@ final class ReadBack {
         }
         // A key that no reader reached keeps the result of its earlier read-back, if it had one.
         unread.stream().filter(unanswered::contains)
-                .forEach(key -> region(0).record(key, Result.FAILED, now(), Belief.NOBODY));
+                .forEach(key -> region(0).record(key, Result.FAILED, now(), Belief.NOBODY, ""));
         regions.forEach(region -> region.misses.keySet()
-                .forEach(key -> region.record(key, Result.FAILED, now(), Belief.NOBODY)));
+                .forEach(key -> region.record(key, Result.FAILED, now(), Belief.NOBODY, "")));
         done.complete(null);
     }
 
@@ -180,10 +182,11 @@ final class ReadBack {
             long begun = now();
             client.send(Kind.READ_BACK, key, false, (answer, node) -> {
                 boolean present = answer.done() && answer.body().equals(key);
-                // Any other text may be an error message that the client took for a value.
-                if (present || answer.kind() == Answer.Kind.ABSENT || answer.done() && answer.body().isEmpty()) {
+                boolean absent = answer.kind() == Answer.Kind.ABSENT || answer.done() && answer.body().isEmpty();
+                if (present || absent || answer.done() && WrongValues.mayBeValue(key, answer.body())) {
                     if (included.contains(key)) {
-                        decide(key, present).ifPresent(result -> record(key, result, begun, node));
+                        String value = present || absent ? "" : WrongValues.shortened(answer.body());
+                        decide(key, present, value).ifPresent(result -> record(key, result, begun, node, value));
                     } else if (present) {
                         seenMarkers.add(key);
                     }
@@ -196,12 +199,14 @@ final class ReadBack {
             });
         }
 
-        private Optional<Result> decide(String key, boolean present) {
-            if (present || converged || !misses.containsKey(key)) {
+        /** @param value the text that the key returned in place of its value, if any */
+        private Optional<Result> decide(String key, boolean present, String value) {
+            // A text that changes with each read, such as a message with a request ID, is no progress.
+            if (present || converged && value.isEmpty() || !misses.containsKey(key)) {
                 lastProgress = now();
             }
             if (present) {
-                boolean late = misses.remove(key) != null;
+                boolean late = misses.remove(key) != null && !wrong.has(key);
                 lagged |= late;
                 return Optional.of(late ? Result.LAGGED : Result.OK);
             }
@@ -210,6 +215,15 @@ final class ReadBack {
                 readsAll = true;
                 include(keys.found());
             }
+            if (!value.isEmpty()) {
+                misses.putIfAbsent(key, 0);
+                if (!wrong.persists(key, value, now()) || !converged) {
+                    return Optional.empty();
+                }
+                misses.remove(key);
+                lastProgress = now();
+                return Optional.of(Result.CORRUPTED);
+            }
             if (misses.merge(key, converged ? 1 : 0, Integer::sum) < (lagged ? MISSES_AFTER_LAG : MISSES)) {
                 return Optional.empty();
             }
@@ -217,12 +231,12 @@ final class ReadBack {
             return Optional.of(Result.MISSING);
         }
 
-        void record(String key, Result result, long begun, int node) {
+        void record(String key, Result result, long begun, int node, String value) {
             if (result != Result.FAILED) {
-                keys.verified(key, result != Result.MISSING);
+                keys.verified(key, result == Result.OK || result == Result.LAGGED);
             }
             sink.accept(new Probe(begun, site.cluster(), site.trial().get(), client.region(), Kind.READ_BACK, key,
-                    false, result, now(), node));
+                    false, result, now(), node, value));
         }
     }
 }

@@ -31,6 +31,11 @@ final class CalibrationStore {
     /** The writes of each key, newest first. */
     private final Map<String, Deque<Entry>> data = new HashMap<>();
     private final List<Window> outages = new ArrayList<>();
+    private final List<Program.Period> periods = new ArrayList<>();
+    private final List<Program.Period> damage = new ArrayList<>();
+    private final Map<Program.Anchor, Integer> anchors = new HashMap<>();
+    private final SplittableRandom chance = new SplittableRandom(1);
+    private Program program = Program.NONE;
     private long version;
     private long faultAt = Long.MIN_VALUE;
     private long staleUntil = Long.MIN_VALUE;
@@ -42,8 +47,49 @@ final class CalibrationStore {
         limits = new PlantedLimits(clock);
     }
 
+    /** Runs a program beside the planted behavior. */
+    synchronized void run(Program wanted) {
+        program = wanted;
+        reach(Program.Anchor.START);
+    }
+
+    private void reach(Program.Anchor anchor) {
+        List<Program.Period> started = program.startedBy(anchor, anchors.merge(anchor, 1, Integer::sum),
+                clock.getAsLong());
+        periods.addAll(started);
+        started.stream().filter(one -> one.effect() == Program.Effect.LOSE || one.effect() == Program.Effect.GARBLE)
+                .forEach(damage::add);
+    }
+
+    /** Returns the program's episodes so far. */
+    synchronized List<Program.Period> periods() {
+        return List.copyOf(periods);
+    }
+
+    synchronized boolean isIn(Program.Effect effect, long time) {
+        return periods.stream().anyMatch(period -> period.effect() == effect && period.contains(time));
+    }
+
+    /** Whether the next request is a background error. */
+    synchronized boolean rejects() {
+        return program.errors() > 0 && chance.nextDouble() < program.errors();
+    }
+
+    private void applyDamage() {
+        for (Program.Period due : damage.stream().filter(one -> one.from() <= clock.getAsLong()).toList()) {
+            damage.remove(due);
+            Predicate<Entry> hit = write -> write.time >= 2 * due.from() - due.to() && write.time < due.from();
+            List<Entry> garbled = data.values().stream().flatMap(Deque::stream).filter(hit)
+                    .filter(write -> due.effect() == Program.Effect.GARBLE && write.key.equals(write.value)).toList();
+            drop(due.effect() == Program.Effect.LOSE ? hit : garbled::contains);
+            garbled.forEach(write -> data.get(write.key).push(
+                    new Entry(write.key, write.value.substring(0, write.key.length() / 2), write.version, write.time)));
+        }
+    }
+
     /** Starts the planted behavior. */
     synchronized void fault() {
+        reach(Program.Anchor.FAULT);
         long previous = faultAt;
         faultAt = clock.getAsLong();
         log.accept("fault " + faultAt);
@@ -64,6 +110,7 @@ final class CalibrationStore {
     }
 
     synchronized void heal() {
+        reach(Program.Anchor.HEAL);
         staleUntil = Long.MIN_VALUE;
         if (outages.removeIf(window -> window.to == OPEN)) {
             outage(faultAt, clock.getAsLong() - faultAt);
@@ -96,6 +143,10 @@ final class CalibrationStore {
     /** Whether such a request fails now. */
     synchronized boolean fails(String key, boolean write, boolean newConnection) {
         long now = clock.getAsLong();
+        if (periods.stream().anyMatch(period -> period.contains(now) && period.effect().stops(write)
+                && (period.effect() != Program.Effect.SHARD_DOWN || slot(key) < 5))) {
+            return true;
+        }
         return outages.stream().anyMatch(window -> window.from <= now && now < window.to) && switch (plant.behavior()) {
             case READS_DOWN -> !write;
             case NEW_CONNECTIONS_DOWN -> newConnection;
@@ -122,6 +173,10 @@ final class CalibrationStore {
 
     synchronized Entry read(String key) {
         long now = clock.getAsLong();
+        applyDamage();
+        if (key.contains("-probe-") && slot(key) < 2 && isIn(Program.Effect.ERROR_TEXT, now)) {
+            return new Entry(key, "shard 3 is unavailable", 1, now);
+        }
         if (now >= staleUntil) {
             return latest(key);
         }

@@ -109,7 +109,8 @@ record RealCase(Path folder, Plant plant) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JarOutputStream jar = new JarOutputStream(bytes)) {
             for (Class<?> type : Stream
-                    .of(StoreServer.class, CalibrationStore.class, PlantedLimits.class, Plant.class, Behavior.class)
+                    .of(StoreServer.class, CalibrationStore.class, PlantedLimits.class, Plant.class, Behavior.class,
+                            Program.class)
                     .<Class<?>>flatMap(host -> Stream.of(host.getNestMembers())).toList()) {
                 String name = type.getName().replace('.', '/') + ".class";
                 jar.putNextEntry(new JarEntry(name));

@@ -3,7 +3,6 @@ package dev.longhaul.chaos.calibration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longhaul.results.decision.Goals;
-import dev.longhaul.results.decision.ScheduleOutages;
 import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
@@ -13,13 +12,13 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.FigureValue;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.PartialOutage;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.PartialOutage;
 import java.util.List;
 
 /** What Longhaul reports about a run with one configuration. The calibration reads figures only through this class. */
@@ -44,7 +43,7 @@ final class Reported {
 
     /** Returns the nanoseconds by which a downtime may differ from the truth. */
     long resolution(Behavior behavior) {
-        long interval = figures.probeInterval();
+        long interval = figures.disruptions().interval();
         return latency + switch (behavior) {
             case SOME_KEYS_DOWN, SMALL_SHARD_DOWN -> PartialOutage.PROBES_TO_DETECT * interval;
             // Half of the probes fail, and those that hang for less than 2 s are only slow.
@@ -55,7 +54,7 @@ final class Reported {
 
     /** Outages that are less than this far apart may be reported as one. */
     long merge() {
-        return 3 * figures.probeInterval() + latency;
+        return 3 * figures.disruptions().interval() + latency;
     }
 
     long latency() {
@@ -72,13 +71,7 @@ final class Reported {
         if (kind != TrialKind.SCHEDULE) {
             return writes ? figures.writeDowntime(kind) : figures.readDowntime(kind);
         }
-        // A schedule's figure includes isolated clients, so it is comparable only if there are none.
-        if (writes && analysis.run().faults().stream().noneMatch(fault -> fault.nature().onLinks())) {
-            return figures.get(Figures.SCHEDULE_DOWNTIME).times();
-        }
-        return new ScheduleOutages(analysis.run()).of(cell, analysis.run().header().worlds().get(0)).stream()
-                .flatMap(List::stream).map(gap -> writes ? gap.writes() : gap.reads())
-                .reduce(Sample.EMPTY, Sample::plus);
+        return figures.get(writes ? Figures.SCHEDULE_DOWNTIME : Figures.SCHEDULE_READ_DOWNTIME).times();
     }
 
     FigureValue lostWrites() {
@@ -103,7 +96,7 @@ final class Reported {
     }
 
     int singlePoints() {
-        return figures.result().project().orElseThrow().singlePoints().size();
+        return figures.result().targets().singlePoints().size();
     }
 
     long rto() {

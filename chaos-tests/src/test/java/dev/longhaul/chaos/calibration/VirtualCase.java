@@ -7,6 +7,8 @@ import dev.longhaul.chaos.fault.Target;
 import dev.longhaul.chaos.random.Streams;
 import dev.longhaul.chaos.scenario.Clients;
 import dev.longhaul.chaos.scenario.ProbeWatch;
+import dev.longhaul.chaos.scenario.RunConfig;
+import dev.longhaul.chaos.scenario.RunProperties;
 import dev.longhaul.chaos.scenario.Traits;
 import dev.longhaul.chaos.scenario.Trial;
 import dev.longhaul.chaos.scenario.TrialResult;
@@ -49,6 +51,8 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
     /** A Compose project's shortest fault. With this and the timeouts, the time limit of a fault is about 20 s. */
     private static final long FAILOVER = 7 * SECOND;
     private static final Map<String, World> WORLDS = new ConcurrentHashMap<>();
+
+    private static final Map<Map<String, String>, RunConfig> CONFIGS = new ConcurrentHashMap<>();
 
     /** How clients choose a node. */
     enum Style {
@@ -101,17 +105,33 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
         return WORLDS.computeIfAbsent(topology, World::load);
     }
 
+    Cell cell(String system) {
+        return new Cell(world().name(), system, TIMEOUTS, "all");
+    }
+
+    Trials trials(Map<String, String> properties) {
+        // Hundreds of concurrent requests on a few keys would keep the linearizability checker busy.
+        Workload load = Workload.of(workload, rate, "").onKeys(rate > 20 ? 300 : rate > 5 ? 30 : 4);
+        return new Trials(TIMEOUTS, world(), Clients.WORKING, load, new Traits(false, false, false, false, true, false,
+                style.leaderless(), style == Style.ENDPOINTS ? FAILOVER : 0),
+                config(properties).values());
+    }
+
+    static RunConfig config(Map<String, String> properties) {
+        return CONFIGS.computeIfAbsent(Map.copyOf(properties), all -> new RunProperties(all).run(1));
+    }
+
+    /** The slowest request opens a connection to the most distant node. */
+    long latency() {
+        return plant.latency() + 2 * world().clientLinks().stream().mapToLong(world()::roundTrip).max().orElseThrow();
+    }
+
     /** Runs the trials on one cluster, stores them in a new run directory, and compares that run with the truth. */
     Comparison run(Path directory, double probeRate) throws IOException {
         TrialKind kind = scheduled ? TrialKind.SCHEDULE : fault;
         int count = plant.behavior() == Behavior.LOSES_OLD_DATA ? 3 : 1;
-        Cell cell = new Cell(world().name(), "calibration", TIMEOUTS, "all");
-        // Hundreds of concurrent requests on a few keys would keep the linearizability checker busy.
-        Workload load = Workload.of(workload, rate, "").onKeys(rate > 20 ? 300 : rate > 5 ? 30 : 4);
-        Trials trials = new Trials(TIMEOUTS, world(), Clients.WORKING, load,
-                new Traits(false, false, false, false, true, false, style.leaderless(),
-                        style == Style.ENDPOINTS ? FAILOVER : 0))
-                .withProbes(probeRate);
+        Cell cell = cell("calibration");
+        Trials trials = trials(Map.of("probe.rate", "" + probeRate, "objective.rto", "4s", "watch", "1s"));
         List<String> log = new ArrayList<>();
         try (RunWriter writer = new RunWriter(directory,
                 header(cell, Map.of(kind, count), Map.of(Goals.RTO, 4 * SECOND)));
@@ -127,11 +147,9 @@ record VirtualCase(long seed, Plant plant, Style style, String topology, TrialKi
             }
             ProbeWatch.readAllBack(cluster);
         }
-        // The slowest request opens a connection to the most distant node.
-        long latency = plant.latency()
-                + 2 * world().clientLinks().stream().mapToLong(world()::roundTrip).max().orElseThrow();
+
         return new Comparison(plant.behavior(), new Truth(log),
-                new Reported(Analysis.of(RunReader.read(directory)), kind, latency));
+                new Reported(Analysis.of(RunReader.read(directory)), kind, latency()));
     }
 
     private Schedule schedule() {

@@ -208,6 +208,10 @@ final class VirtualCluster implements Cluster {
         view = view.after(event);
     }
 
+    CalibrationStore store() {
+        return store;
+    }
+
     VirtualClock clock() {
         return clock;
     }

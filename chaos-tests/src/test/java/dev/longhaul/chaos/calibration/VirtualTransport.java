@@ -122,7 +122,11 @@ final class VirtualTransport implements Transport {
 
         private void enqueue() {
             long wait = call instanceof Call.Status ? 0 : store.limits.enqueue();
-            if (wait == 0) {
+            if (!(call instanceof Call.Status) && !cluster.isolates(client) && store.rejects()) {
+                respond(Answer.Kind.REFUSED, store.latest(""));
+            } else if (!(call instanceof Call.Status) && store.isIn(Program.Effect.SLOW, now())) {
+                next = schedule(Program.SLOW_LATENCY, this::arrive);
+            } else if (wait == 0) {
                 arrive();
             } else if (wait > PlantedLimits.DEADLINE) {
                 next = schedule(PlantedLimits.DEADLINE, () -> respond(Answer.Kind.UNKNOWN, store.latest("")));

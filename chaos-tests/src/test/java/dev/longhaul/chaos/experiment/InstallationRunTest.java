@@ -91,8 +91,9 @@ class InstallationRunTest {
                   - {region: Paris, address: "127.0.0.1:%d"}
                 faults: {%s}
                 """.formatted(like, nodes.port(0), nodes.port(1), nodes.port(2), faults));
-        return new RunProperties(new TreeMap<>(Map.of("installation", folder.resolve("trial.yaml").toString(), "faults",
-                chosen, "suites", "TimeToLeader", "trials", "1")));
+        return new RunProperties(
+                new TreeMap<>(Map.of("watch", "1s", "installation", folder.resolve("trial.yaml").toString(), "faults",
+                        chosen, "suites", "TimeToLeader", "trials", "1")));
     }
 
     @Tag("long")
@@ -196,8 +197,9 @@ class InstallationRunTest {
         Path file = folder.resolve("trial.yaml");
         String secure = Files.readString(file).replace("\"127.0.0.1", "\"https://127.0.0.1");
         Files.writeString(file, secure + "certificate: node.pem\n");
-        RunProperties chosen = new RunProperties(new TreeMap<>(Map.of("installation", file.toString(), "faults", "kill",
-                "suites", "TimeToLeader", "trials", "1")));
+        RunProperties chosen = new RunProperties(
+                new TreeMap<>(Map.of("watch", "1s", "installation", file.toString(), "faults", "kill",
+                        "suites", "TimeToLeader", "trials", "1")));
         InstalledSystem believed = chosen.run(1).installation().orElseThrow();
         try (Backend backend = Backend.at(believed.installation(), new Operator(Optional.empty(), NOWHERE))) {
             Cluster cluster = open(backend, believed);

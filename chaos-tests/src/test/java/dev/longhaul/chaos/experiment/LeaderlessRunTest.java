@@ -62,7 +62,7 @@ class LeaderlessRunTest {
                 faults: {%s}
                 """.formatted(LIKE, nodes.port(0), nodes.port(1), nodes.port(2), faults));
         RunProperties properties = new RunProperties(
-                new TreeMap<>(Map.of("installation", file.toString(), "faults", chosen,
+                new TreeMap<>(Map.of("watch", "1s", "installation", file.toString(), "faults", chosen,
                         "suites", "TimeToLeader,WriteLatency", "trials", "" + trials)));
         Finished finished = new Experiment(properties.run(1), new PrintStream(told, true, StandardCharsets.UTF_8))
                 .showing(Display.VERBOSE)

@@ -6,7 +6,10 @@ import dev.longhaul.chaos.experiment.TrialQueue.Entry;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.Plan.WorldPlan;
 import dev.longhaul.chaos.scenario.RunProperties;
+import dev.longhaul.chaos.scenario.TrialType;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A trial's index selects its fault, so a repeat needs the same index. */
@@ -50,5 +53,38 @@ class RepeatedTrialsTest {
             discard(queue, partition, true);
         }
         assertThat(queue.pollLong(TIME)).isEmpty();
+    }
+
+    private static Entry nextFault(TrialQueue queue) {
+        return queue.poll(TIME, OptionalInt.empty(), OptionalInt.empty()).orElseThrow();
+    }
+
+    private static TrialQueue kills() {
+        return queue(Map.of("systems", "etcd", "regions", "three-az", "suites", "TimeToLeader", "faults", "kill",
+                "trials", "3"));
+    }
+
+    @Test
+    void aDiscardedFaultKeepsItsTargetWhileAnotherClusterRunsTheNext() {
+        TrialQueue queue = kills();
+        Entry first = nextFault(queue);
+        assertThat(nextFault(queue).index()).isEqualTo(1);
+
+        discard(queue, first, true);
+
+        assertThat(nextFault(queue).index()).isZero();
+        assertThat(nextFault(queue).index()).isEqualTo(2);
+    }
+
+    @Test
+    void aDiscardedFaultOnTheLeaderIsRepeatedOnTheLeaderAndOnItsService() {
+        TrialQueue queue = kills();
+        Entry first = nextFault(queue);
+        discard(queue, first, true);
+        queue.repeatOnLeader(first);
+
+        assertThat(Stream.generate(() -> nextFault(queue).index()).limit(4)).containsExactly(TrialType.ON_LEADER, 0, 1,
+                2);
+        assertThat(queue.hasTrial(TIME)).isFalse();
     }
 }

@@ -58,11 +58,12 @@ class SiteScenariosTest {
     }
 
     @Test
-    void theResultShowsTheDowntimeOfASiteThatIsCutOff() throws IOException {
+    void theWaitOfASiteThatIsCutOffStandsBesideTheDowntime() throws IOException {
         Analysis analysis = run("three-sites", "fault: cut_off, target: region dc3, for: 60s");
-        assertThat(downtimeSeconds(analysis)).containsExactly(0L, 0L, 60L);
-        assertThat(Summary.of(analysis)).containsPattern("dc3 +(59\\.\\d|60) s");
-        assertThat(markdown(analysis)).containsPattern("Longest write downtime (59\\.\\d|60) s, in dc3");
+        assertThat(downtimeSeconds(analysis)).containsExactly(0L, 0L, 0L);
+        assertThat(Summary.of(analysis)).containsPattern("dc3 +none \\((59\\.\\d|60(\\.\\d)?) s while isolated");
+        assertThat(markdown(analysis))
+                .containsPattern("No outage for connected clients; dc3 waited (59\\.\\d|60(\\.\\d)?) s while isolated");
     }
 
     @Test

@@ -88,7 +88,7 @@ public final class ProbeWrites {
             Tally own = tally(write.probe.cluster(), write.probe.trial());
             if (write.missed != null) {
                 Tally loser = tally(write.probe.cluster(), losingTrial(write));
-                loser.lostOldest |= own.written == 0;
+                loser.lostOldest |= own.written == 0 && !write.probe.trial().isEmpty();
                 loser.firstLost = Math.min(loser.firstLost, write.probe.end());
                 loser.lastLost = Math.max(loser.lastLost, write.probe.end());
             } else {
@@ -105,7 +105,7 @@ public final class ProbeWrites {
             tally(probe.cluster(), probe.trial()).capped = true;
         } else if (probe.kind() == Probe.Kind.WRITE && probe.result() == Result.OK) {
             byKey.put(key, new Write(probe));
-        } else if (write != null && probe.result() == Result.MISSING) {
+        } else if (write != null && (probe.result() == Result.MISSING || probe.result() == Result.CORRUPTED)) {
             write.missed = write.missed == null ? probe : write.missed;
         } else if (write != null && probe.result() == Result.FAILED) {
             write.failed = probe;
@@ -124,10 +124,13 @@ public final class ProbeWrites {
             return write.missed.trial();
         }
         Probe present = write.lastFound == null ? write.probe : write.lastFound;
-        return faults.stream().filter(fault -> fault.cluster().equals(present.cluster()))
-                .filter(fault -> fault.inEffect() > present.end() && fault.inEffect() < write.missed.t()
-                        || write.lastFound == null && fault.trial().equals(present.trial()))
-                .min(Comparator.comparingLong(FaultRecord::inEffect)).map(FaultRecord::trial)
+        // A write after the heal of its own trial's fault can be lost by the next fault, or by that heal.
+        List<FaultRecord> before = faults.stream()
+                .filter(fault -> fault.cluster().equals(present.cluster()) && fault.inEffect() < write.missed.t())
+                .sorted(Comparator.comparingLong(FaultRecord::inEffect)).toList();
+        return before.stream().filter(fault -> fault.inEffect() > present.end()
+                || write.lastFound == null && fault.trial().equals(write.missed.trial())).findFirst()
+                .or(() -> before.stream().reduce((earlier, later) -> later)).map(FaultRecord::trial)
                 .orElse(write.probe.trial());
     }
 
@@ -152,9 +155,9 @@ public final class ProbeWrites {
         return tally(line.cluster(), line.trial());
     }
 
-    /** Returns whether a violation is the loss of a probe write. */
+    /** Returns whether a violation is the loss or the corruption of a probe write. */
     public static boolean isLost(Violation violation) {
-        return violation.kind() == Violation.Kind.LOST_WRITE && !violation.evidence().isEmpty()
+        return violation.losesWrite() && !violation.evidence().isEmpty()
                 && violation.evidence().get(0).process() == Probe.PROCESS;
     }
 
@@ -165,9 +168,13 @@ public final class ProbeWrites {
                 Optional<RunLine> unchecked = uncheckedIn(write);
                 check.examined(unchecked.orElse(probe), 1, unchecked.isPresent() ? 1 : 0);
             } else {
+                boolean corrupted = write.missed.result() == Result.CORRUPTED;
                 check.examinedViolation(new Violation(probe.t(), probe.end(), probe.cluster(), losingTrial(write),
-                        Violation.Kind.LOST_WRITE, "the only write of key " + probe.key()
-                                + " was acknowledged, but later reads did not find its value",
+                        corrupted ? Violation.Kind.CORRUPTED_VALUE : Violation.Kind.LOST_WRITE, corrupted
+                                ? "key " + probe.key() + " was written with the value “" + probe.key()
+                                        + "”, but reads kept returning “" + write.missed.value() + "”"
+                                : "the only write of key " + probe.key()
+                                        + " was acknowledged, but later reads did not find its value",
                         List.of(probe.request(), write.missed.request())));
             }
         }

@@ -1,8 +1,8 @@
 package dev.longhaul.results.check;
 
-import java.util.List;
-
 import dev.longhaul.results.record.Operation;
+import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * An invariant broken.
@@ -39,7 +39,9 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
         /** A process did not read what it had written before. */
         OWN_WRITE_MISSED,
         /** Two held one lock. */
-        TWO_HOLDERS
+        TWO_HOLDERS,
+        /** Reads kept returning a value that nobody had written, in place of an acknowledged one. */
+        CORRUPTED_VALUE
     }
 
     public Violation {
@@ -55,6 +57,12 @@ public record Violation(long t, long end, String cluster, String trial, Kind kin
     static Violation of(Kind kind, String detail, Operation... evidence) {
         Operation last = evidence[evidence.length - 1];
         return new Violation(last.invoked(), last.end(), last.cluster(), last.trial(), kind, detail, List.of(evidence));
+    }
+
+    /** Returns whether an acknowledged write was lost or corrupted. */
+    @API(status = API.Status.INTERNAL)
+    public boolean losesWrite() {
+        return kind == Kind.LOST_WRITE || kind == Kind.CORRUPTED_VALUE;
     }
 
     /** Of a stale read how long before it the write that it does not know was acknowledged, ns; 0 for others. */

@@ -2,7 +2,7 @@ package dev.longhaul.results.decision;
 
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
@@ -67,11 +67,9 @@ public record Choice(CellResult cell, Effort effort, Interruptions interruptions
      * would lack the trials in which it was cut off itself. Where nobody leads, the trials are those of the worst node.
      */
     public Optional<Sample> downtime(TrialKind fault, boolean writes) {
-        if (cell.project().isPresent()) {
-            return cell.project().flatMap(project -> project.worstTarget(fault, writes))
-                    .map(ServiceFaults.TargetDowntime::times);
-        }
-        return Optional.of(interruptions.downtime(fault, writes, cell.leaderless())).filter(times -> !times.isEmpty())
+        return cell.targets().worstTarget(fault, writes).map(Targets.TargetDowntime::times)
+                .or(() -> Optional.of(interruptions.downtime(fault, writes, cell.leaderless()))
+                        .filter(times -> !times.isEmpty()))
                 .or(() -> worst(fault, writes).map(gap -> sample(gap, writes)));
     }
 

@@ -45,7 +45,7 @@ public record Decision(Goals goals, List<Choice> choices) {
         Run run = analysis.run();
         Map<String, TrialResult> trials = new HashMap<>();
         analysis.trials().forEach(trial -> trials.put(trial.trial().trial(), trial));
-        Gaps gaps = Gaps.of(run);
+        Gaps gaps = new Gaps(run);
         ProbeWrites probes = new ProbeWrites(run.probes(), run.faults());
         List<Choice> choices = new ArrayList<>();
         for (CellResult cell : analysis.cells()) {
@@ -72,7 +72,7 @@ public record Decision(Goals goals, List<Choice> choices) {
         List<List<Gap>> each = interruptions.trials().stream().map(Interruption::gaps).toList();
         return new Choice(cell, effort, interruptions,
                 each.stream().flatMap(trial -> Outage.of(trial).stream()).toList(),
-                Gaps.pooled(each), gaps.returns(world, own),
+                Gaps.pooled(each), gaps.returns(own),
                 kept.map(check -> Lost.of(check, trials, gaps.failures(own, probes))).orElse(Lost.UNKNOWN),
                 Withdrawn.of(world, accesses(analysis.run(), cell.cell(), trials), trials), contradictions,
                 led(analysis.run(), own));

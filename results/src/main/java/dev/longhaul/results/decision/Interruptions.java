@@ -50,7 +50,7 @@ public record Interruptions(List<Interruption> trials) {
 
     /** Of each cell of a run that lost anything while clients were there. */
     public static Map<Cell, Interruptions> of(Analysis analysis) {
-        Gaps gaps = Gaps.of(analysis.run());
+        Gaps gaps = new Gaps(analysis.run());
         Map<Cell, Interruptions> cells = new LinkedHashMap<>();
         for (CellResult cell : analysis.cells()) {
             Optional<WorldRecord> world = analysis.run().header().worlds().stream()

@@ -75,7 +75,7 @@ public record Lost(long writes, long examined, long reach, int failures, Map<Tri
         Map<String, long[]> spans = new HashMap<>();
         Map<TrialKind, Long> after = new EnumMap<>(TrialKind.class);
         List<Violation> lost = check.violations().stream()
-                .filter(v -> v.kind() == Violation.Kind.LOST_WRITE && !v.evidence().isEmpty()).toList();
+                .filter(v -> v.losesWrite() && !v.evidence().isEmpty()).toList();
         for (Violation violation : lost) {
             Operation write = violation.evidence().get(0);
             String name = ProbeWrites.isLost(violation) ? violation.trial() : write.trial();

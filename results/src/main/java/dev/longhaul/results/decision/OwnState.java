@@ -1,10 +1,10 @@
 package dev.longhaul.results.decision;
 
-import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Requests;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class OwnState {
         Set<Cell> others = new HashSet<>();
         clients.forEach((client, operations) -> {
             if (operations.stream().anyMatch(operation -> operation.op().equals("stale_get"))) {
-                (ServiceLog.readsOnlyLocally(operations) ? alone : others).add(trials.get(client.get(0)).cell());
+                (Requests.readsOnlyLocally(operations) ? alone : others).add(trials.get(client.get(0)).cell());
             }
         });
         alone.removeAll(others);

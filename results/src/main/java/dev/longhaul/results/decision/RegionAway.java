@@ -3,7 +3,6 @@ package dev.longhaul.results.decision;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FaultRecord;
@@ -11,13 +10,14 @@ import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Operation.Outcome;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.Timelines;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -60,17 +60,19 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
         Map<String, List<Operation>> requests = analysis.run().operations().stream()
                 .filter(one -> !one.op().equals("stale_get") && !lateness.excuses(one))
                 .collect(Collectors.groupingBy(Operation::trial));
-        Function<TrialRecord, ServiceLog> logs = ServiceLog.of(analysis.run());
+        Timelines timelines = Timelines.of(analysis.run());
         Map<Cell, RegionAway> all = new HashMap<>();
         analysis.cells().forEach(result -> analysis.run().header().worlds().stream()
                 .filter(world -> world.name().equals(result.cell().world())).findFirst()
-                .ifPresent(world -> all.put(result.cell(), of(world.nodes(), requests, logs, analysis.trials().stream()
-                        .filter(one -> one.trial().valid() && one.trial().cell().equals(result.cell())).toList()))));
+                .ifPresent(world -> all.put(result.cell(),
+                        of(world.nodes(), requests, timelines, analysis.trials().stream()
+                                .filter(one -> one.trial().valid() && one.trial().cell().equals(result.cell()))
+                                .toList()))));
         return all;
     }
 
     private static RegionAway of(List<String> regions, Map<String, List<Operation>> requests,
-            Function<TrialRecord, ServiceLog> logs, List<TrialResult> all) {
+            Timelines timelines, List<TrialResult> all) {
         List<Operation> before = new ArrayList<>();
         List<Operation> failover = new ArrayList<>();
         List<Operation> after = new ArrayList<>();
@@ -91,9 +93,8 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
                 continue;
             }
             // A slow client's next write can come long after the failover.
-            ServiceLog log = logs.apply(trial);
-            List<Operation> evidence = log.probed() ? log.requests().stream().filter(survives).toList() : own;
-            long resumed = Math.min(heal, resumed(due(evidence, fault.inEffect(), heal)));
+            Downtime downtime = timelines.of(trial);
+            long resumed = Math.min(heal, downtime.resumedAt());
             trials++;
             unresumed += resumed == heal ? 1 : 0;
             away.forEach(one -> survivors.add(one.client()));
@@ -106,14 +107,6 @@ public record RegionAway(int trials, int unresumed, Period before, Period failov
                 .forEach(trial -> before.addAll(due(select(requests, trial, one -> survivors.contains(one.client())),
                         trial.phases().from(), trial.phases().to())));
         return new RegionAway(trials, unresumed, Period.of(before), Period.of(failover), Period.of(after));
-    }
-
-    /** Returns when the last region had its first write acknowledged; {@code Long.MAX_VALUE} if one never had. */
-    private static long resumed(List<Operation> away) {
-        return away.stream().filter(Operation::writes)
-                .collect(Collectors.toMap(Operation::client,
-                        one -> one.failed() ? Long.MAX_VALUE : one.end(), Math::min))
-                .values().stream().max(Long::compare).orElse(Long.MAX_VALUE);
     }
 
     private static List<Operation> select(Map<String, List<Operation>> requests, TrialRecord trial,

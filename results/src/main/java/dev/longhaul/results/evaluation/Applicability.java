@@ -1,6 +1,5 @@
 package dev.longhaul.results.evaluation;
 
-import dev.longhaul.results.decision.ScheduleOutages;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.SystemTrait;
@@ -55,26 +54,20 @@ public final class Applicability {
                     ? "Longhaul cannot see the elections of a Compose project or chart"
                     : "the system has no leader");
         }
+        Optional<String> missing = Optional.ofNullable(objective.needs).flatMap(needs -> needs(cell,
+                needs.trials().or(kind -> needs == Criterion.Needs.FAILOVERS && kind == TrialKind.REGION_LOSS
+                        && run.has(cell, SystemTrait.SERVICE_FAULTS)),
+                needs.text()));
         return switch (objective) {
-            case RTO -> needs(cell, kind -> kind.takesTheLeader() || ScheduleOutages.measures(kind),
-                    "a failover or a schedule").or(() -> idle().filter(any -> !plans(cell, TrialKind.SCHEDULE)));
-            case RPO -> needs(cell, kind -> kind.takesTheLeader() || ScheduleOutages.measures(kind),
-                    "a failover or a schedule");
-            case REVOCATION -> needs(cell, TrialKind.WITHDRAWAL::equals, "the Revocation suite");
-            case SPURIOUS_ELECTIONS ->
-                needs(cell, kind -> kind != TrialKind.COLD_START && !kind.movesData() && !kind.measuresApplication(),
-                        "the ElectionFrequency suite").filter(any -> !isSimulatedToo(cell));
-            case THROUGHPUT -> needs(cell, TrialKind.THROUGHPUT::equals, "the Throughput suite");
-            case LATENCY -> needs(cell, TrialKind.OPERATIONS::equals, "the Operations or Throughput suite");
-            case TIME_TO_LEADER -> failovers(cell);
-            case TIME_TO_FIRST_WRITE -> failovers(cell).or(this::idle);
+            case RTO -> missing.or(() -> idle().filter(any -> !plans(cell, TrialKind.SCHEDULE)));
+            case SPURIOUS_ELECTIONS -> missing.filter(any -> !isSimulatedToo(cell));
+            case TIME_TO_FIRST_WRITE -> missing.or(this::idle);
             case WRITE_FACTOR ->
                 run.has(cell, SystemTrait.HIDDEN_ELECTIONS) || run.backendDescription().existingCluster()
                         ? Optional.of("Longhaul does not know the minimum write latency of this system")
-                        : needs(cell, TrialKind.WRITES::equals, "the WriteLatency suite")
-                                .filter(any -> cells().noneMatch(other -> other.world().equals(cell.world())
-                                        && other.system().equals(cell.system()) && plans(other, TrialKind.WRITES)));
-            default -> Optional.empty();
+                        : missing.filter(any -> cells().noneMatch(other -> other.world().equals(cell.world())
+                                && other.system().equals(cell.system()) && plans(other, TrialKind.WRITES)));
+            default -> missing;
         };
     }
 
@@ -86,12 +79,6 @@ public final class Applicability {
 
     private boolean isSimulatedToo(Cell cell) {
         return cell.own() && isOn("twin").orElse(false);
-    }
-
-    private Optional<String> failovers(Cell cell) {
-        return needs(cell, kind -> kind == TrialKind.KILL || kind == TrialKind.CUT_OFF
-                || kind == TrialKind.REGION_LOSS && run.has(cell, SystemTrait.SERVICE_FAULTS),
-                "the kills or partitions of the TimeToLeader suite");
     }
 
     private Optional<String> idle() {

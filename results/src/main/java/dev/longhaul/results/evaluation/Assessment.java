@@ -5,6 +5,8 @@ import dev.longhaul.results.decision.Gap;
 import dev.longhaul.results.decision.Goals;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
+import dev.longhaul.results.figure.FigureSet;
+import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.record.Cell;
@@ -21,7 +23,7 @@ import org.apiguardian.api.API;
 
 /** A configuration with its evaluation and the evidence behind it. */
 @API(status = API.Status.INTERNAL)
-public record Assessment(Choice choice, Goals goals, Confidence confidence, Evaluation evaluation) {
+public record Assessment(Choice choice, FigureSet figures, Goals goals, Confidence confidence, Evaluation evaluation) {
     /** The main faults, by which products are compared. */
     public static final List<TrialKind> FAULTS = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF);
     /** After this many trials without a miss, a {@link Confidence.Claim} is met. */
@@ -59,17 +61,23 @@ public record Assessment(Choice choice, Goals goals, Confidence confidence, Eval
     }
 
     /**
-     * Returns the fault by which the product is ranked: the leader kill, unless another fault stops writes for more
-     * than twice as long. A product may notice a closed socket at once, but need its whole timeout to notice silence.
+     * Returns the fault by which the product is ranked: the one that stops writes for longest. A product may notice a
+     * closed socket at once, but need its whole timeout to notice silence.
      */
     public TrialKind rankedFault() {
-        TrialKind slowest = FAULTS.stream().max(Comparator.comparingLong(this::median)).orElseThrow();
-        return median(slowest) > MUCH_SLOWER * median(TrialKind.KILL) ? slowest : TrialKind.KILL;
+        return FAULTS.stream().max(Comparator.comparingLong(fault -> median(ranked(fault)))).orElseThrow();
     }
 
     /** Returns the write downtime after {@link #rankedFault()}. */
     public Sample rankedDowntime() {
-        return choice.downtime(rankedFault(), true).orElse(Sample.EMPTY);
+        return ranked(rankedFault());
+    }
+
+    /** A rank must hold with the discarded trials too, so they count if they make the median worse. */
+    private Sample ranked(TrialKind fault) {
+        Sample valid = figures.writeDowntime(fault);
+        Sample all = valid.plus(figures.disruptions().discarded(fault));
+        return median(all) > median(valid) ? all : valid;
     }
 
     /** Returns the number of trials of each fault that was measured. */
@@ -134,8 +142,7 @@ public record Assessment(Choice choice, Goals goals, Confidence confidence, Eval
                 && all[all.length / 2] > MUCH_SLOWER * all[all.length / 2 - 1];
     }
 
-    private long median(TrialKind fault) {
-        return choice.downtime(fault, true).flatMap(Sample::median)
-                .filter(median -> fault == TrialKind.KILL || !median.beyond()).map(median -> median.value()).orElse(0L);
+    private static long median(Sample downtime) {
+        return downtime.median().map(Quantile::value).orElse(-1L);
     }
 }

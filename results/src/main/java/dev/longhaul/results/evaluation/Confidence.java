@@ -1,11 +1,10 @@
 package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Gap;
 import dev.longhaul.results.decision.Goals;
-import dev.longhaul.results.decision.Interruption;
 import dev.longhaul.results.decision.Lost;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
+import dev.longhaul.results.figure.Disruptions;
 import dev.longhaul.results.measure.MissRate;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.TrialResult;
@@ -13,6 +12,10 @@ import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.timeline.Cause;
+import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.Outage;
+import dev.longhaul.results.timeline.Wait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,11 +57,17 @@ public record Confidence(List<Claim> claims) {
      * @param trials includes the misses and the undecided trials
      * @param undecided trials that ended too early to tell; they support neither {@code MET} nor {@code MISSED}
      * @param observed the times that the objective limits
+     * @param discarded how many of the misses and of the undecided trials were discarded
      */
     public record Claim(Criterion objective, List<TrialKind> kinds, int trials, int misses, int undecided,
-            Sample observed) {
+            Sample observed, int discarded) {
         public Claim {
             kinds = List.copyOf(kinds);
+        }
+
+        public Claim(Criterion objective, List<TrialKind> kinds, int trials, int misses, int undecided,
+                Sample observed) {
+            this(objective, kinds, trials, misses, undecided, observed, 0);
         }
 
         /** Returns what the trials showed. A single miss is a miss, whatever it proves about the rate. */
@@ -97,21 +106,26 @@ public record Confidence(List<Claim> claims) {
     }
 
     /**
-     * @param schedules the waits of each trial without a single failover
+
      * @param revocations the revocation trials, including discarded ones
      * @param skipped the number of planned revocation trials that did not run
      */
-    static Confidence of(Choice choice, Goals goals, RunHeader.WorldRecord topology, List<List<Gap>> schedules,
+    static Confidence of(Choice choice, Goals goals, RunHeader.WorldRecord topology, Disruptions seen,
             List<TrialResult> revocations, int skipped) {
         List<TrialKind> faults = Assessment.FAULTS.stream()
                 .filter(fault -> fault != TrialKind.REGION_LOSS || Set.copyOf(topology.nodes()).size() > 1).toList();
-        Map<TrialKind, List<List<Gap>>> trials = Stream
-                .concat(choice.interruptions().trials().stream().map(Interruption::gaps), schedules.stream())
-                .map(gaps -> gaps.stream().filter(gap -> !gap.apart()).toList()).filter(gaps -> !waits(gaps).isEmpty())
-                .collect(Collectors.groupingBy(gaps -> gaps.get(0).fault(), TreeMap::new, Collectors.toList()));
+        long rto = goals.service();
+        Map<TrialKind, List<Evidence>> trials = new TreeMap<>();
+        seen.trials().stream().filter(one -> Downtime.measures(one.trial().kind()))
+                .forEach(one -> Evidence.of(one, rto).ifPresent(
+                        found -> trials.computeIfAbsent(one.trial().kind(), kind -> new ArrayList<>()).add(found)));
+        // An outage that no fault caused can miss the RTO too, but says nothing about meeting it.
+        seen.outages(Cause.Type.UNKNOWN, Cause.Type.HOST).stream().map(Outage::length).reduce(Wait::orLonger)
+                .filter(wait -> wait.most() > rto)
+                .ifPresent(wait -> trials.put(TrialKind.QUIET, List.of(new Evidence(wait, false))));
         List<Claim> claims = new ArrayList<>();
         Stream.concat(faults.stream(), trials.keySet().stream()).distinct()
-                .forEach(fault -> claims.add(rto(fault, trials.getOrDefault(fault, List.of()), goals.service())));
+                .forEach(fault -> claims.add(rto(fault, trials.getOrDefault(fault, List.of()), rto)));
         claims.add(rpo(choice, faults, goals));
         claims.add(revocation(choice, goals.revocation(), lacksFault(revocations, skipped)));
         return new Confidence(claims);
@@ -122,30 +136,33 @@ public record Confidence(List<Claim> claims) {
         return claims.stream().filter(claim -> claim.objective == objective && claim.kinds.contains(kind)).findFirst();
     }
 
-    private static Claim rto(TrialKind fault, List<List<Gap>> trials, long limit) {
+    /** The longest wait of one trial. */
+    private record Evidence(Wait longest, boolean discarded) {
+        /** A discarded trial, or one with late clients, counts only if it may have missed the RTO. */
+        static Optional<Evidence> of(Downtime trial, long rto) {
+            boolean exact = trial.trial().valid() && trial.worst(true).or(() -> trial.worst(false)).isPresent();
+            return trial.longest(any -> true)
+                    .map(wait -> wait.censoredIf(exact && trial.blind()))
+                    .filter(wait -> exact || wait.most() > rto || !wait.over() && !trial.trial().valid())
+                    .map(wait -> new Evidence(wait, !trial.trial().valid()));
+        }
+    }
+
+    private static Claim rto(TrialKind fault, List<Evidence> trials, long limit) {
         int misses = 0;
         int undecided = 0;
         Sample longest = Sample.EMPTY;
-        for (List<Gap> trial : trials) {
-            Sample waits = waits(trial);
-            if (waits.longest() > limit) {
-                misses++;
-            } else if (trial.stream().anyMatch(gap -> mayExceed(gap, limit))) {
-                undecided++;
-            }
-            LongStream one = LongStream.of(waits.longest());
-            longest = longest.plus(waits.censoredCount() > 0 ? Sample.of(LongStream.empty(), one) : Sample.of(one));
+        for (Evidence trial : trials) {
+            Wait wait = trial.longest;
+            boolean open = wait.least() <= limit && (wait.most() > limit || !wait.over());
+            misses += wait.least() > limit ? 1 : 0;
+            undecided += open ? 1 : 0;
+            longest = longest.plus(open && wait.most() > limit
+                    ? wait.upperBound()
+                    : wait.lowerBound());
         }
-        return new Claim(Criterion.RTO, List.of(fault), trials.size(), misses, undecided, longest);
-    }
-
-    private static Sample waits(List<Gap> trial) {
-        return trial.stream().flatMap(gap -> Stream.of(gap.writes(), gap.reads())).reduce(Sample.EMPTY, Sample::plus);
-    }
-
-    private static boolean mayExceed(Gap gap, long limit) {
-        return Stream.of(gap.writes(), gap.reads())
-                .anyMatch(wait -> wait.censoredCount() > 0 || wait.longest() + gap.late() > limit);
+        return new Claim(Criterion.RTO, List.of(fault), trials.size(), misses, undecided, longest,
+                (int) trials.stream().filter(Evidence::discarded).count());
     }
 
     private static Claim rpo(Choice choice, List<TrialKind> faults, Goals goals) {

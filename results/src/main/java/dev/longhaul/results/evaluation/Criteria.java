@@ -8,16 +8,18 @@ import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.evaluation.Criterion.Role;
 import dev.longhaul.results.evaluation.CriterionResult.Limit;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.TrialResult;
+import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Cause;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,7 +48,7 @@ final class Criteria {
                 && analysis.cells().stream().allMatch(result -> result.cell().own());
     }
 
-    Evaluation evaluate(Choice choice, Confidence confidence) {
+    Evaluation evaluate(Choice choice, FigureSet figures, Confidence confidence) {
         Evaluation measured = Evaluation.tuning(choice.cell());
         Cell cell = measured.cell();
         List<CriterionResult> results = new ArrayList<>(List.of(safety(measured)));
@@ -55,7 +57,10 @@ final class Criteria {
                 .filter(one -> tuning || !scenario && countsForProduct(one, choice, confidence)).forEach(results::add);
         if (!tuning) {
             results.add(CriterionResult.of(Criterion.DOWNTIME_OBSERVED,
-                    observed(confidence) ? Outcome.CONFIRMED : Outcome.UNDECIDED));
+                    observed(confidence) && confidence.claims().stream().noneMatch(
+                            claim -> claim.discarded() > 0 && claim.outcome() == Outcome.UNDECIDED)
+                                    ? Outcome.CONFIRMED
+                                    : Outcome.UNDECIDED));
         }
         for (Criterion objective : Criterion.values()) {
             boolean chosen = Criterion.chosen(run).contains(objective) && !plan.isAddedControl(cell);
@@ -64,18 +69,22 @@ final class Criteria {
             } else if (objective.role() == Role.TUNING_OBJECTIVE && chosen) {
                 results.add(applied(tuning(measured, objective, choice)
                         .or(() -> ApplicationObjectives.judge(analysis.run(), cell, objective))
+                        .or(() -> objective.figure().map(figure -> CriterionResult.of(objective,
+                                figure.estimate(figures.get(figure)), run.objectives().get(objective.key()))))
                         .orElse(CriterionResult.of(objective, Outcome.NOT_MEASURED))
                         .with(new Limit(run.objectives().get(objective.key()), true, true)), cell));
             } else if (objective.role() == Role.TUNING_OBJECTIVE && tuning) {
                 tuning(measured, objective, choice).ifPresent(results::add);
             }
         }
-        choice.cell().project().filter(any -> !scenario).map(ServiceFaults::coverage)
-                .ifPresent(tested -> results.replaceAll(result -> covered(result, tested)));
-        return new Evaluation(choice.cell(), results, !tuning || measured.thorough());
+        Proportion tested = choice.cell().targets().coverage();
+        results.replaceAll(result -> scenario ? result : covered(result, tested));
+        // An outage without a known cause keeps a pass provisional.
+        return new Evaluation(choice.cell(), results,
+                (!tuning || measured.thorough()) && figures.disruptions().outages(Cause.Type.UNKNOWN).isEmpty());
     }
 
-    /** The objectives of a Compose project hold for every target, and an untested one may be the worst. */
+    /** An objective must hold for every target, and an untested one may be the worst. */
     private static CriterionResult covered(CriterionResult result, Proportion tested) {
         return result.criterion().isObjective() && result.met() && tested.hits() < tested.n()
                 ? result.with(Outcome.UNDECIDED, "only " + tested.hits() + " of " + tested.n() + " faults were tested")
@@ -98,7 +107,7 @@ final class Criteria {
      */
     private static boolean boundedByDowntime(CriterionResult result, Choice choice) {
         List<Gap> gaps = Stream.of(TrialKind.KILL, TrialKind.CUT_OFF).flatMap(choice::served).toList();
-        return result.outcome() == Outcome.UNDECIDED && choice.cell().project().isEmpty() && !gaps.isEmpty()
+        return result.outcome() == Outcome.UNDECIDED && choice.cell().targets().coverage().n() == 0 && !gaps.isEmpty()
                 && gaps.stream().allMatch(gap -> !gap.writes().isEmpty() && gap.writes().censoredCount() == 0
                         && gap.writes().longest() + gap.late() <= result.limit().value());
     }
@@ -167,7 +176,7 @@ final class Criteria {
             default -> goals.revocation();
         };
         return new CriterionResult(objective, outcome, new Limit(limit, chosen, goals.enforced()), Optional.empty(),
-                claims, "");
+                claims, Estimate.NONE, "");
     }
 
     /** A fault that the user left out only keeps a pass provisional. One that was planned must have been measured. */

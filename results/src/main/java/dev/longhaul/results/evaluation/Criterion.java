@@ -1,13 +1,21 @@
 package dev.longhaul.results.evaluation;
 
+import dev.longhaul.results.figure.Figure;
+import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Verdict.Metric;
 import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.timeline.Downtime;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** What a configuration is judged by. Of several that give the same status, the first one is the reason for it. */
+/**
+ * What a configuration is judged by. Of several that give the same status, the first one is the reason for it. A
+ * constant with a {@link Figure} is a whole objective: its property, verdict and text follow from it.
+ */
 @API(status = API.Status.INTERNAL)
 public enum Criterion {
     SAFETY("safety", Role.SAFETY, Metric.VIOLATIONS),
@@ -21,15 +29,22 @@ public enum Criterion {
     SCHEDULES("schedules", Role.REQUIREMENT, null),
     /** A kill, or the schedule of a scenario, was observed for long enough to judge it by the RTO. */
     DOWNTIME_OBSERVED("downtimeObserved", Role.REQUIREMENT, null),
-    RTO("rto", Role.SERVICE_OBJECTIVE, null),
-    RPO("rpo", Role.SERVICE_OBJECTIVE, null),
-    REVOCATION("revocation", Role.SERVICE_OBJECTIVE, null),
-    SPURIOUS_ELECTIONS("spuriousPerDay", Role.TUNING_OBJECTIVE, Metric.SPURIOUS_PER_DAY),
-    TIME_TO_FIRST_WRITE("timeToFirstWrite", Role.TUNING_OBJECTIVE, Metric.TIME_TO_FIRST_WRITE),
-    WRITE_FACTOR("writeFactor", Role.TUNING_OBJECTIVE, Metric.WRITE_FACTOR),
-    TIME_TO_LEADER("timeToLeader", Role.TUNING_OBJECTIVE, Metric.TIME_TO_LEADER),
-    THROUGHPUT("throughput", Role.TUNING_OBJECTIVE, Metric.THROUGHPUT),
-    LATENCY("latency", Role.TUNING_OBJECTIVE, Metric.OPERATION_LATENCY);
+    RTO("rto", Role.SERVICE_OBJECTIVE, null, Needs.FAULTS),
+    RPO("rpo", Role.SERVICE_OBJECTIVE, null, Needs.FAULTS),
+    REVOCATION("revocation", Role.SERVICE_OBJECTIVE, null,
+            new Needs(TrialKind.WITHDRAWAL::equals, "the Revocation suite")),
+    SPURIOUS_ELECTIONS("spuriousPerDay", Role.TUNING_OBJECTIVE, Metric.SPURIOUS_PER_DAY,
+            new Needs(kind -> kind != TrialKind.COLD_START && !kind.movesData() && !kind.measuresApplication(),
+                    "the ElectionFrequency suite")),
+    TIME_TO_FIRST_WRITE("timeToFirstWrite", Role.TUNING_OBJECTIVE, Metric.TIME_TO_FIRST_WRITE, Needs.FAILOVERS),
+    WRITE_FACTOR("writeFactor", Role.TUNING_OBJECTIVE, Metric.WRITE_FACTOR,
+            new Needs(TrialKind.WRITES::equals, "the WriteLatency suite")),
+    TIME_TO_LEADER("timeToLeader", Role.TUNING_OBJECTIVE, Metric.TIME_TO_LEADER, Needs.FAILOVERS),
+    THROUGHPUT("throughput", Role.TUNING_OBJECTIVE, Metric.THROUGHPUT,
+            new Needs(TrialKind.THROUGHPUT::equals, "the Throughput suite")),
+    LATENCY("latency", Role.TUNING_OBJECTIVE, Metric.OPERATION_LATENCY,
+            new Needs(TrialKind.OPERATIONS::equals, "the Operations or Throughput suite")),
+    DEGRADED("degraded", Figures.DEGRADED_LATENCY, Needs.FAULTS);
 
     /** What a miss means. */
     public enum Role {
@@ -43,14 +58,43 @@ public enum Criterion {
         TUNING_OBJECTIVE
     }
 
+    /** The trials that can measure an objective, and their name in a message. */
+    record Needs(Predicate<TrialKind> trials, String text) {
+        static final Needs FAULTS = new Needs(Downtime::measures, "a failover or a schedule");
+        static final Needs FAILOVERS = new Needs(kind -> kind == TrialKind.KILL || kind == TrialKind.CUT_OFF,
+                "the kills or partitions of the TimeToLeader suite");
+    }
+
+    final Needs needs;
     private final String key;
     private final Role role;
     private final Metric metric;
+    private final Figure figure;
 
     Criterion(String key, Role role, Metric metric) {
+        this(key, role, metric, null);
+    }
+
+    Criterion(String key, Role role, Metric metric, Needs needs) {
+        this(key, role, metric, needs, null);
+    }
+
+    /** An upper limit on a time or a count. The figure's statistic says whether one trial can miss it. */
+    Criterion(String key, Figure figure, Needs needs) {
+        this(key, Role.TUNING_OBJECTIVE, null, needs, figure);
+    }
+
+    Criterion(String key, Role role, Metric metric, Needs needs, Figure figure) {
         this.key = key;
         this.role = role;
         this.metric = metric;
+        this.needs = needs;
+        this.figure = figure;
+    }
+
+    /** Returns the figure that this objective limits, unless a finding or a claim decides it. */
+    public Optional<Figure> figure() {
+        return Optional.ofNullable(figure);
     }
 
     static Criterion of(Metric metric) {

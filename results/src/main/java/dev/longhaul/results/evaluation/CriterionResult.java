@@ -2,6 +2,7 @@ package dev.longhaul.results.evaluation;
 
 import dev.longhaul.results.evaluation.Confidence.Claim;
 import dev.longhaul.results.measure.Verdict.Finding;
+import dev.longhaul.results.measure.summary.Estimate;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -11,11 +12,12 @@ import org.apiguardian.api.API;
  *
  * @param finding the evidence, if the criterion has a {@link Criterion#metric() metric}
  * @param claims the evidence for a service objective
+ * @param figure the evidence, if the criterion has a {@link Criterion#figure() figure}
  * @param obstacle why the run could not measure or decide an objective; otherwise empty
  */
 @API(status = API.Status.INTERNAL)
 public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit, Optional<Finding> finding,
-        List<Claim> claims, String obstacle) {
+        List<Claim> claims, Estimate figure, String obstacle) {
     /** From best to worst. */
     public enum Outcome {
         /** The objective is meant for other configurations of the run. */
@@ -42,7 +44,7 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
     }
 
     static CriterionResult of(Criterion criterion, Outcome outcome) {
-        return new CriterionResult(criterion, outcome, Limit.NONE, Optional.empty(), List.of(), "");
+        return new CriterionResult(criterion, outcome, Limit.NONE, Optional.empty(), List.of(), Estimate.NONE, "");
     }
 
     static CriterionResult of(Finding finding) {
@@ -52,15 +54,24 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
             case NOT_MEASURED -> Double.isNaN(finding.value()) ? Outcome.NOT_MEASURED : Outcome.UNDECIDED;
         };
         return new CriterionResult(Criterion.of(finding.metric()), outcome, new Limit(finding.limit(), false, false),
-                Optional.of(finding), List.of(), "");
+                Optional.of(finding), List.of(), Estimate.NONE, "");
+    }
+
+    /** A lower bound can miss a limit, but not meet it. */
+    static CriterionResult of(Criterion criterion, Estimate figure, long limit) {
+        Outcome within = figure.beyond() ? Outcome.UNDECIDED : Outcome.MET;
+        return new CriterionResult(criterion, Double.isNaN(figure.value())
+                ? Outcome.NOT_MEASURED
+                : figure.value() > limit ? Outcome.MISSED : within, Limit.NONE, Optional.empty(), List.of(), figure,
+                "");
     }
 
     CriterionResult with(Limit other) {
-        return new CriterionResult(criterion, outcome, other, finding, claims, obstacle);
+        return new CriterionResult(criterion, outcome, other, finding, claims, figure, obstacle);
     }
 
     CriterionResult with(Outcome other, String why) {
-        return new CriterionResult(criterion, other, limit, finding, claims, why);
+        return new CriterionResult(criterion, other, limit, finding, claims, figure, why);
     }
 
     public boolean met() {
@@ -89,12 +100,12 @@ public record CriterionResult(Criterion criterion, Outcome outcome, Limit limit,
     /** Returns the value that was held against the limit, or NaN. For a service objective, it is the worst trial's. */
     public double value() {
         return finding.map(Finding::value).orElseGet(() -> claims.stream().filter(claim -> claim.trials() > 0)
-                .mapToDouble(claim -> claim.observed().longest()).max().orElse(Double.NaN));
+                .mapToDouble(claim -> claim.observed().longest()).max().orElse(figure.value()));
     }
 
     /** Returns the number of trials, requests or events behind the result. */
     public long n() {
-        return finding.map(Finding::n).orElseGet(() -> claims.stream().mapToLong(Claim::trials).sum());
+        return finding.map(Finding::n).orElseGet(() -> claims.stream().mapToLong(Claim::trials).sum() + figure.n());
     }
 
     /** Returns whether the simulation decided, because the real trials could not. */

@@ -4,7 +4,7 @@ import dev.longhaul.results.check.CheckResult;
 import dev.longhaul.results.decision.Choice;
 import dev.longhaul.results.decision.Decision;
 import dev.longhaul.results.decision.Goals;
-import dev.longhaul.results.decision.ScheduleOutages;
+import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.SimulatedCells;
 import dev.longhaul.results.measure.TrialResult;
@@ -35,7 +35,7 @@ public final class RunEvaluation {
         RunHeader run = analysis.run().header();
         Goals goals = Goals.of(run.objectives());
         Criteria criteria = new Criteria(analysis);
-        ScheduleOutages schedules = new ScheduleOutages(analysis.run());
+
         for (Choice choice : Decision.everyChoice(analysis)) {
             Cell cell = choice.cell().cell();
             RunHeader.WorldRecord topology = run.worlds().stream().filter(one -> one.name().equals(cell.world()))
@@ -46,9 +46,10 @@ public final class RunEvaluation {
             int skipped = run.cells().stream().filter(planned -> planned.cell().equals(cell))
                     .flatMap(planned -> planned.leftOut().stream()).filter(left -> left.kind() == TrialKind.WITHDRAWAL)
                     .mapToInt(RunHeader.LeftOut::trials).sum();
-            Confidence confidence = Confidence.of(choice, goals, topology, schedules.of(cell, topology), revocations,
-                    skipped);
-            assessments.put(cell, new Assessment(choice, goals, confidence, criteria.evaluate(choice, confidence)));
+            FigureSet figures = FigureSet.of(analysis, choice);
+            Confidence confidence = Confidence.of(choice, goals, topology, figures.disruptions(), revocations, skipped);
+            assessments.put(cell,
+                    new Assessment(choice, figures, goals, confidence, criteria.evaluate(choice, figures, confidence)));
         }
     }
 

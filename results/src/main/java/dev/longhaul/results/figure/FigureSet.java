@@ -11,27 +11,25 @@ import dev.longhaul.results.measure.Analysis;
 import dev.longhaul.results.measure.CellClients;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.ClientView;
-import dev.longhaul.results.measure.PartialOutage;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.Recovery;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceFault;
-import dev.longhaul.results.measure.ServiceFaults;
-import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.SplitBrain;
 import dev.longhaul.results.measure.StaleReads;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.TransferTimes;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.Twin;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
-import dev.longhaul.results.measure.summary.ProbedTrial;
 import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import java.util.Comparator;
@@ -42,7 +40,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -69,8 +66,7 @@ public final class FigureSet {
     private final List<RecoveryTimes> recoveries;
     private final List<TransferTimes> transfers;
     private final ApplicationFigures application;
-    private Function<TrialRecord, ServiceLog> logs;
-    private List<ProbedTrial> probed;
+    private Disruptions disruptions;
     private List<ProcedureRun> procedures;
 
     /**
@@ -97,12 +93,16 @@ public final class FigureSet {
         this.analysis = analysis;
         this.choice = choice;
         this.result = result;
-        // Healthy containers prove no redundancy, so a Compose project has only the recovery of each of its faults.
-        recoveries = analysis.filter(any -> result.project().isEmpty())
+        // Healthy containers prove no redundancy, so such a system has only the recovery of each of its faults.
+        recoveries = analysis.filter(any -> !hidesElections())
                 .map(run -> RecoveryTimes.of(run, result.cell())).orElse(List.of());
         transfers = analysis.map(run -> TransferTimes.of(run.run(), result.cell())).orElse(List.of());
         application = analysis.map(run -> ApplicationFigures.of(run.run(), result.cell()))
                 .orElse(ApplicationFigures.NONE);
+    }
+
+    private boolean hidesElections() {
+        return analysis.filter(run -> run.run().header().has(result.cell(), SystemTrait.HIDDEN_ELECTIONS)).isPresent();
     }
 
     public static FigureSet of(Analysis analysis, Choice choice) {
@@ -139,31 +139,11 @@ public final class FigureSet {
                 .filter(one -> one.trial().valid() && one.trial().cell().equals(result.cell()));
     }
 
-    ServiceLog log(TrialRecord trial) {
-        if (logs == null) {
-            logs = ServiceLog.of(analysis.orElseThrow().run());
+    public Disruptions disruptions() {
+        if (disruptions == null) {
+            disruptions = analysis.map(run -> Disruptions.of(run.run(), result.cell())).orElse(Disruptions.NONE);
         }
-        return logs.apply(trial);
-    }
-
-    /** Returns what the probes showed in each valid trial that had them. */
-    public List<ProbedTrial> probedTrials() {
-        if (probed == null) {
-            probed = trials()
-                    .flatMap(one -> ProbedTrial.of(analysis.orElseThrow().run(), one, log(one.trial())).stream())
-                    .toList();
-        }
-        return probed;
-    }
-
-    /** Returns the resolution of the downtimes in nanoseconds, or 0 without probes. */
-    public long probeInterval() {
-        return probedTrials().stream().mapToLong(ProbedTrial::interval).max().orElse(0);
-    }
-
-    FigureValue partialOutage() {
-        return FigureValue.of(probedTrials().stream().flatMap(trial -> trial.longestPartial().stream())
-                .map(PartialOutage::length).reduce(Sample.EMPTY, Sample::plus), probedTrials().size());
+        return disruptions;
     }
 
     /** Returns how far the probes vouch for {@link #lostWrites()}. */
@@ -182,7 +162,7 @@ public final class FigureSet {
 
     /** Replaces a value about leaders if the system has none. */
     FigureValue ofLeader(FigureValue value) {
-        return result.leaderless() && result.project().isEmpty() ? FigureValue.NONE.with("leaderless") : value;
+        return result.leaderless() && !hidesElections() ? FigureValue.NONE.with("leaderless") : value;
     }
 
     /** Returns everything else that was measured in the configuration. */
@@ -197,7 +177,7 @@ public final class FigureSet {
 
     /** Returns the time to leader of all leader kills and leader partitions. Verdicts judge the same sample. */
     public Sample timeToLeader() {
-        return result.project().map(ServiceFaults::timeToLeader).orElseGet(result::timeToLeader);
+        return result.targets().leaderSeen() ? result.targets().timeToLeader() : result.timeToLeader();
     }
 
     /** Returns the time from one kind of fault until a quorum follows a new leader. */
@@ -225,7 +205,7 @@ public final class FigureSet {
         if (choice.isEmpty()) {
             return FigureValue.of(writes ? firstWrite(fault) : Sample.EMPTY);
         }
-        String target = result.project().flatMap(project -> project.worstTarget(fault, writes))
+        String target = result.targets().worstTarget(fault, writes)
                 .map(worst -> "worst target: " + worst.name()).orElse(result.leaderless() ? "worst node" : "");
         return choice.get().downtime(fault, writes).map(times -> FigureValue.of(times).with(target))
                 .orElse(FigureValue.NONE);
@@ -249,8 +229,8 @@ public final class FigureSet {
     }
 
     FigureValue recoveryTime(RecoveryTimes.Stage stage) {
-        return result.project().filter(any -> stage == RecoveryTimes.Stage.SERVICE)
-                .map(project -> FigureValue.of(ServiceFaults.pooled(project.faults(), ServiceFault::recovery)))
+        return Optional.of(FigureValue.of(Targets.pooled(result.targets().faults(), TargetTrial::recovery)))
+                .filter(any -> stage == RecoveryTimes.Stage.SERVICE && hidesElections())
                 .filter(FigureValue::measured).map(value -> value.with("all faults"))
                 .or(() -> recovery(stage).map(times -> FigureValue.of(times.times(stage))
                         .with(times.fixedLength() ? times.label() : times.kind().label())))
@@ -259,7 +239,7 @@ public final class FigureSet {
 
     /** Nothing is known about split-brain unless Longhaul has seen a leader. */
     FigureValue splitBrain() {
-        return result.project().filter(project -> project.leaderSeen() && !project.faults().isEmpty())
+        return Optional.of(result.targets()).filter(project -> project.leaderSeen() && !project.faults().isEmpty())
                 .map(project -> FigureValue
                         .of(Sample.of(LongStream.of(project.splitBrain()).filter(time -> time > 0)),
                                 project.faults().size())
@@ -296,7 +276,7 @@ public final class FigureSet {
     /** Returns the trials with operator steps, including the invalid ones. */
     public List<ProcedureRun> procedures() {
         if (procedures == null) {
-            procedures = ProcedureRun.of(this);
+            procedures = analysis.map(run -> ProcedureRun.of(run.run(), disruptions())).orElse(List.of());
         }
         return procedures;
     }

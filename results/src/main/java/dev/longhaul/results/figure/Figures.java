@@ -4,6 +4,8 @@ import dev.longhaul.results.figure.Figure.Scope;
 import dev.longhaul.results.figure.Figure.Statistic;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.timeline.Cause;
+import dev.longhaul.results.timeline.SlowPeriod;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +36,7 @@ public final class Figures {
     public static final List<Figure> READ_DOWNTIME = FAULTS.stream().map(fault -> headline(downtime(fault, false)))
             .toList();
     public static final Figure SCHEDULE_DOWNTIME = detail(new Figure("write-downtime-schedule", "Write downtime",
-            "longest time for which any client region cannot write during a schedule", Statistic.MAXIMUM,
+            "longest time for which connected clients cannot write during a schedule", Statistic.MAXIMUM,
             Scope.of("during a schedule"), set -> FigureValue.of(set.scheduleDowntime(true))));
     public static final Figure SERVICE_RECOVERY = headline(new Figure("recovery-service", "Recovery of service",
             "median time from the heal until the affected nodes serve clients again", Statistic.MEDIAN, Scope.ALL,
@@ -67,13 +69,14 @@ public final class Figures {
     /** No headline, because it depends on the client timeout and on how long the trial keeps the node down. */
     public static final Figure FAILED_REQUESTS = detail(new Figure("failed-requests", "Failed requests",
             "share of requests that were refused or timed out, from a leader kill until the restart",
-            Statistic.PROPORTION, Scope.after(TrialKind.KILL), FailedRequests::afterKill));
+            Statistic.PROPORTION, Scope.after(TrialKind.KILL), set -> set.disruptions().failedAfterKill()));
     public static final Figure SCHEDULE_READ_DOWNTIME = detail(new Figure("read-downtime-schedule", "Read downtime",
-            "longest time for which any client region cannot read during a schedule", Statistic.MAXIMUM,
+            "longest time for which connected clients cannot read during a schedule", Statistic.MAXIMUM,
             Scope.of("during a schedule"), set -> FigureValue.of(set.scheduleDowntime(false))));
     public static final Figure PARTIAL_OUTAGE = detail(new Figure("partial-outage", "Partial outage",
             "longest time for which some probes kept failing while others succeeded; it counts as downtime",
-            Statistic.MAXIMUM, Scope.ALL, FigureSet::partialOutage));
+            Statistic.MAXIMUM, Scope.ALL, set -> set.disruptions()
+                    .ofProbes(set.disruptions().partialOutages().stream().map(outage -> outage.length().sample()))));
     public static final Figure THROUGHPUT = headline(new Figure("throughput", "Throughput",
             "highest rate of the application's mix within the latency and error limits", Statistic.RATE, Scope.ALL,
             set -> set.application().throughput()));
@@ -103,6 +106,20 @@ public final class Figures {
     public static final Figure PLANNED_DOWNTIME = headline(new Figure("planned-downtime", "Planned downtime",
             "longest time for which a step of planned maintenance kept clients from writing", Statistic.MAXIMUM,
             Scope.ALL, set -> FigureValue.of(ProcedureRun.downtime(set.procedures(), true))));
+
+    public static final Figure BACKGROUND_ERRORS = detail(new Figure("background-errors", "Background errors",
+            "share of probes that failed outside all outages", Statistic.PROPORTION, Scope.ALL,
+            set -> set.disruptions().backgroundErrors()));
+
+    public static final Figure DEGRADED_LATENCY = detail(new Figure("degraded-latency", "Degraded latency",
+            "longest time for which requests succeeded, but far more slowly than usual", Statistic.MAXIMUM, Scope.ALL,
+            set -> set.disruptions().ofProbes(set.disruptions().slowPeriods().stream().limit(1)
+                    .map(SlowPeriod::length))));
+
+    public static final Figure UNEXPLAINED_OUTAGE = detail(new Figure("unexplained-outage", "Unexplained outage",
+            "longest outage that no fault, heal, operator step or overload of the host explains", Statistic.MAXIMUM,
+            Scope.ALL, set -> set.disruptions().ofProbes(set.disruptions().outages(Cause.Type.UNKNOWN).stream()
+                    .limit(1).map(outage -> outage.length().upperBound()))));
 
     private Figures() {
     }

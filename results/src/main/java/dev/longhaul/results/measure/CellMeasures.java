@@ -28,7 +28,7 @@ final class CellMeasures {
     private final Cell cell;
     private final boolean expectations;
     private final boolean leaderless;
-    private final Optional<ServiceMeasures> project;
+    private final Optional<Targets.Builder> targets;
     private final QuietTime quiet = new QuietTime();
     private final Writes writes = new Writes();
     private final List<TrialResult> results = new ArrayList<>();
@@ -46,13 +46,13 @@ final class CellMeasures {
         this.cell = cell;
         this.expectations = expectations;
         leaderless = header.leaderless(cell);
-        project = Optional.of(header.services(cell)).filter(names -> !names.isEmpty())
-                .map(names -> new ServiceMeasures(world, cell, names));
+        // Bulk simulations keep only totals.
+        targets = leaderless && expectations ? Optional.of(new Targets.Builder(header, world, cell)) : Optional.empty();
     }
 
     /** @param violations includes stale local reads */
     void accept(ClusterRun run, TrialResult result, List<Violation> violations) {
-        project.ifPresent(services -> services.accept(run, result, violations));
+        targets.ifPresent(all -> all.accept(run, result, violations));
         TrialRecord trial = result.trial();
         TrialResult kept = kept(result);
         results.add(kept);
@@ -171,7 +171,7 @@ final class CellMeasures {
         CellResult open = new CellResult(cell, counts, seen, recoveries, splits, writes.result(), availability,
                 List.copyOf(traffic.values()), LostRegions.of(this.world, results, leaderless), clockError, measured,
                 null, leaderless, FollowerTimer.of(header, cell),
-                project.map(ServiceMeasures::result));
+                targets.map(Targets.Builder::build).orElse(Targets.NONE));
         boolean simulated = !results.isEmpty() && header.backendDescription().simulated();
         return open.with(new VerdictRules(objectives, open, world, Stalls.replacement(this.world, cell.timeouts()),
                 violations.size(), simulated).verdict());

@@ -19,19 +19,19 @@ import dev.longhaul.results.record.TrialKind;
  * @param twin its simulated twin, if one ran
  * @param leaderless whether no node of its system ever leads: all that is about leaders is empty, and the nodes were hit one after the other
  * @param timer the election timer of its nodes
- * @param project the figures by service and region, if the system is a Compose project
+ * @param targets the figures by node, service and region
  */
 public record CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
         List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
         List<TrafficRate> traffic, List<LostRegion> lostRegions, OptionalLong clockError, Optional<Twin> twin,
-        Verdict verdict, boolean leaderless, FollowerTimer timer, Optional<ServiceFaults> project) {
-    /** Creates the result of a system that is not a Compose project. */
+        Verdict verdict, boolean leaderless, FollowerTimer timer, Targets targets) {
+    /** Creates a result without targets. */
     public CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Quiet quiet, List<Recovery> recoveries,
             List<SplitBrain> splitBrain, List<WriteLatency> writes, List<Availability> availability,
             List<TrafficRate> traffic, List<LostRegion> lostRegions, OptionalLong clockError, Optional<Twin> twin,
             Verdict verdict, boolean leaderless, FollowerTimer timer) {
         this(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions, clockError, twin,
-                verdict, leaderless, timer, Optional.empty());
+                verdict, leaderless, timer, Targets.NONE);
     }
 
     /** Of nodes whose election timer is reset by each heartbeat. */
@@ -63,13 +63,13 @@ public record CellResult(Cell cell, SortedMap<TrialKind, TrialCount> trials, Qui
     /** The same cell judged so. */
     CellResult with(Verdict judged) {
         return new CellResult(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions,
-                clockError, twin, judged, leaderless, timer, project);
+                clockError, twin, judged, leaderless, timer, targets);
     }
 
     /** Returns the same results for nodes with another election timer. */
     public CellResult timedBy(FollowerTimer other) {
         return new CellResult(cell, trials, quiet, recoveries, splitBrain, writes, availability, traffic, lostRegions,
-                clockError, twin, verdict, leaderless, other, project);
+                clockError, twin, verdict, leaderless, other, targets);
     }
 
     /** Returns the longest leader pause that cannot cause an election, ns. */

@@ -1,6 +1,8 @@
 package dev.longhaul.results.measure;
 
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.timeline.Requests;
+import dev.longhaul.results.timeline.Wait;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +30,10 @@ public record ClientImpact(Sample downtime, Map<String, Sample> latencies, Propo
                 .filter(write -> write.t() >= period.from() && write.t() < period.to() && !lateness.excuses(write))
                 .toList();
         Map<String, Sample> latencies = new TreeMap<>();
-        Downtime.byClient(due.stream().filter(ClientImpact::acknowledged)).forEach((client, own) -> latencies
+        Requests.byClient(due.stream().filter(ClientImpact::acknowledged)).forEach((client, own) -> latencies
                 .put(client, Sample.of(own.stream().mapToLong(write -> write.end() - write.t()))));
-        Sample downtime = Downtime.byClient(writes.stream()).values().stream()
-                .flatMap(own -> Downtime.startingIn(period, lateness).of(own).stream()).map(Wait::sample)
+        Sample downtime = Requests.byClient(writes.stream()).values().stream()
+                .flatMap(own -> Requests.longestWaitFrom(own, period, lateness).stream()).map(Wait::sample)
                 .max(Comparator.comparingLong(Sample::longest)).orElse(Sample.EMPTY);
         return new ClientImpact(downtime, latencies,
                 Proportion.of(due.stream().filter(Operation::failed).count(), due.size()));

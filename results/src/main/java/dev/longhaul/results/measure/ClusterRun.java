@@ -1,5 +1,6 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.check.ProbeWrites;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.DelayChange;
 import dev.longhaul.results.record.FaultNature;
@@ -13,6 +14,9 @@ import dev.longhaul.results.record.RunHeader.WorldRecord;
 import dev.longhaul.results.record.RunLine;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.Timelines;
+import dev.longhaul.results.timeline.Wait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -58,13 +62,14 @@ final class ClusterRun {
     private final Map<String, FaultRecord> firstFaults = new HashMap<>();
     private final Map<String, Long> usualWrites = new HashMap<>();
     private Stalls stalls;
+    private ProbeWrites probeWrites;
     final Lateness lateness;
     final List<Probe> probes;
-    private final Function<TrialRecord, ServiceLog> logs;
+    private final Run run;
 
     private ClusterRun(WorldRecord world, List<TrialRecord> trials, Lines lines, Lateness lateness,
-            Function<TrialRecord, ServiceLog> logs, Fold fold) {
-        this.logs = logs;
+            Run run, Fold fold) {
+        this.run = run;
         this.probes = sorted(lines.probes(), BY_PROBE);
         this.lateness = lateness;
         this.cluster = trials.get(0).cluster();
@@ -123,11 +128,11 @@ final class ClusterRun {
         add(lines, run.operations(), Lines::operations);
         add(lines, run.probes(), Lines::probes);
         Lateness lateness = Lateness.of(run);
-        Function<TrialRecord, ServiceLog> logs = ServiceLog.of(run);
+
         return trials.values().stream().map(list -> {
             TrialRecord first = list.get(0);
             WorldRecord world = world(run, first);
-            return new ClusterRun(world, list, lines.get(first.cluster()), lateness, logs,
+            return new ClusterRun(world, list, lines.get(first.cluster()), lateness, run,
                     new Fold(run.header(), first.cluster(), world, first.cell()));
         }).toList();
     }
@@ -150,7 +155,7 @@ final class ClusterRun {
     static ClusterRun part(Run part, Fold fold) {
         return new ClusterRun(world(part, part.trials().get(0)), part.trials(),
                 new Lines(part.events(), part.faults(), part.links(), part.operations(), part.probes()),
-                Lateness.of(part), trial -> ServiceLog.of(part).apply(trial), fold);
+                Lateness.of(part), part, fold);
     }
 
     /** The fault of a trial: the first that took effect in it. The cuts that place the leader of a window of writes are over before that. */
@@ -176,8 +181,20 @@ final class ClusterRun {
                 c -> ServedWindows.usual(operations.stream().filter(o -> o.client().equals(c)).toList()));
     }
 
-    ServiceLog log(TrialRecord trial) {
-        return logs.apply(trial);
+    Downtime downtime(TrialRecord trial) {
+        return Timelines.of(run).of(trial);
+    }
+
+    /** Returns a trial's write or read downtime. One region's unfinished wait makes it a lower bound. */
+    Sample sample(TrialRecord trial, Downtime downtime, boolean writes) {
+        return downtime.longest(region -> region.writes() == writes && !region.downtime().isEmpty())
+                .map(Wait::lowerBound).orElse(Sample.EMPTY)
+                .from(trial, run.header());
+    }
+
+    ProbeWrites probeWrites() {
+        probeWrites = probeWrites == null ? new ProbeWrites(probes, faults) : probeWrites;
+        return probeWrites;
     }
 
     Stalls stalls() {

@@ -2,14 +2,16 @@ package dev.longhaul.results.measure;
 
 import java.util.List;
 import java.util.function.ToLongFunction;
+import org.apiguardian.api.API;
 
 /** Parts of lists that are in order of time. */
-final class InOrder {
+@API(status = API.Status.INTERNAL)
+public final class InOrder {
     private InOrder() {
     }
 
     /** Those from {@code from}, inclusive, to {@code to}, exclusive. */
-    static <T> List<T> between(List<T> all, ToLongFunction<T> time, long from, long to) {
+    public static <T> List<T> between(List<T> all, ToLongFunction<T> time, long from, long to) {
         if (all.isEmpty()) {
             return List.of();
         }
@@ -18,7 +20,7 @@ final class InOrder {
     }
 
     /** How many are before {@code t}. */
-    static <T> int before(List<T> all, ToLongFunction<T> time, long t) {
+    public static <T> int before(List<T> all, ToLongFunction<T> time, long t) {
         int low = 0;
         int high = all.size();
         while (low < high) {

@@ -10,10 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** What of a client's waiting is its own: it was behind its schedule, or the harness as a whole stood still. */
 public final class Lateness {
-    static final Lateness NONE = new Lateness();
+    @API(status = API.Status.INTERNAL)
+    public static final Lateness NONE = new Lateness();
 
     /** A request begun on time that was not answered for so long was kept waiting by the system, ns. */
     private static final long PATIENCE = 1_000_000_000;
@@ -35,7 +37,8 @@ public final class Lateness {
     }
 
     /** Probes have a thread and connections of their own, so the workload's lateness does not apply to them. */
-    static Lateness ofProbes(Run run) {
+    @API(status = API.Status.INTERNAL)
+    public static Lateness ofProbes(Run run) {
         return of(run, run.probes().stream().filter(probe -> probe.result() == Probe.Result.SKIPPED)
                 .map(probe -> new LateStretch(probe.cluster(), probe.client(), probe.t(), probe.end())).toList());
     }

@@ -1,9 +1,11 @@
 package dev.longhaul.results.measure;
 
+import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.measure.Verdict.Metric;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The limits behind the verdicts. Violations of safety are no objective: there is no limit to change. */
 public final class Objectives {
@@ -11,7 +13,7 @@ public final class Objectives {
     private static final Map<String, Metric> NAMES = names();
     /** The service objectives and their switch. They do not affect a {@link Verdict}. */
     public static final List<String> OF_THE_DECISION = List.of("rto", "rpo", "revocation", "enforce");
-    private static final List<String> OF_APPLICATIONS = List.of("throughput", "latency");
+
     private static final double DAY_SPURIOUS = 1;
     private static final double FIRST_WRITE = 10e9;
     private static final double WRITE_FACTOR = 3;
@@ -37,7 +39,8 @@ public final class Objectives {
         result.put(Metric.TIME_TO_FIRST_WRITE, new Objective(Metric.TIME_TO_FIRST_WRITE, FIRST_WRITE, false));
         result.put(Metric.WRITE_FACTOR, new Objective(Metric.WRITE_FACTOR, WRITE_FACTOR, false));
         chosen.forEach((name, limit) -> {
-            if (OF_THE_DECISION.contains(name) || OF_APPLICATIONS.contains(name)) {
+            if (OF_THE_DECISION.contains(name) || !NAMES.containsKey(name)
+                    && Stream.of(Criterion.values()).anyMatch(one -> one.isObjective() && one.key().equals(name))) {
                 return;
             }
             Metric metric = NAMES.get(name);

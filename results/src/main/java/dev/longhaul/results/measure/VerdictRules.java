@@ -49,9 +49,8 @@ final class VerdictRules {
     }
 
     Verdict verdict() {
-        if (cell.project().isPresent()) {
-            List<Finding> findings = ServiceFindings.of(cell.project().get(), objectives, violations());
-            return verdict(findings, false, findings.get(findings.size() - 1));
+        if (!cell.targets().required().isEmpty()) {
+            return byTargets(cell.targets());
         }
         Optional<Twin> heard = cell.twin()
                 .filter(twin -> !twin.disagrees() && !(cell.leaderless() && real.areLaterThan(twin)));
@@ -81,6 +80,24 @@ final class VerdictRules {
         }
         return verdict(findings, heard.filter(this::saysEnough).isPresent() || simulated && enough.value() >= LEAST_FIT,
                 enough);
+    }
+
+    /** Each target gets few trials, so one trial is enough to show a single point of failure or a missed objective. */
+    private Verdict byTargets(Targets targets) {
+        List<Finding> findings = new ArrayList<>();
+        objectives.stream().filter(one -> one.chosen() || one.metric() == Metric.TIME_TO_FIRST_WRITE)
+                .forEach(one -> findings.add(switch (one.metric()) {
+                    case TIME_TO_FIRST_WRITE -> RealFindings.time(one.metric(),
+                            targets.worst().flatMap(worst -> worst.writes().median()), one.limit(), "longest wait");
+                    case TIME_TO_LEADER -> RealFindings.median(one.metric(), targets.timeToLeader(), one.limit(), "");
+                    default -> RealFindings.unmeasured(one.metric(), one.limit());
+                }));
+        int found = targets.singlePoints().size();
+        Status none = targets.coverage().share() == 1 ? Status.MET : Status.NOT_MEASURED;
+        Finding points = new Finding(Metric.SINGLE_POINTS, found > 0 ? Status.MISSED : none, found, false,
+                Interval.UNKNOWN, 0, targets.faults().size(), "");
+        findings.addAll(List.of(violations(), points));
+        return verdict(findings, false, points);
     }
 
     /** @param extent the finding that says how much evidence there is */

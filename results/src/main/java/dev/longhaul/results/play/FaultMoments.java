@@ -44,7 +44,7 @@ final class FaultMoments {
         for (RunEvent.Stall stall : scene.stalls) {
             if (stall.length() >= LONG_STALL) {
                 told.add(new FilmMoment(stall.t(), (stall.node() < 0
-                        ? "Longhaul itself"
+                        ? stall.where().equals(RunEvent.Stall.HOST) ? "The host" : "Longhaul itself"
                         : scene.names.first(stall.node())) + " stalled for " + TimeWords.text(stall.length())
                         + ". The host caused this delay, not the protocol.", List.of(LineText.text(stall)),
                         false));

@@ -30,7 +30,7 @@ final class OlderLines {
     /** Whether lines of this type have had fields added. */
     static boolean concern(Class<?> type) {
         return type == TrialRecord.class || type == TwinRecord.class || type == SimulatedCell.class
-                || type == FaultRecord.class || type == ManualStep.class;
+                || type == FaultRecord.class || type == ManualStep.class || type == Probe.class;
     }
 
     /**
@@ -44,6 +44,8 @@ final class OlderLines {
             if (type == ManualStep.class) {
                 older.putIfAbsent("procedure", older.textNode(""));
                 older.putIfAbsent("result", older.textNode(""));
+            } else if (type == Probe.class) {
+                older.putIfAbsent("value", older.textNode(""));
             } else if (type == TrialRecord.class) {
                 trialCause(older);
                 older.putIfAbsent("recovery", older.nullNode());

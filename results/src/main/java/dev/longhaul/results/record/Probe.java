@@ -10,10 +10,11 @@ import org.apiguardian.api.API;
  * @param client the client's region
  * @param newConnection whether the request had to open a connection
  * @param node the node that was asked last; -1 if the client found none to ask
+ * @param value what a {@link Result#CORRUPTED} read-back returned; otherwise empty
  */
 @API(status = API.Status.INTERNAL)
 public record Probe(long t, String cluster, String trial, String client, Kind kind, String key, boolean newConnection,
-        Result result, long end, int node) implements RunLine {
+        Result result, long end, int node, String value) implements RunLine {
     /** The process of every {@link #request()}. No client of a workload has it. */
     public static final int PROCESS = -1;
 
@@ -40,7 +41,14 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
         /** A read-back missed the value at first, and found it later. */
         LAGGED,
         /** A read-back did not find the value, although reads had converged. */
-        MISSING
+        MISSING,
+        /** A read-back kept returning a value that nobody had written, although other keys were readable. */
+        CORRUPTED
+    }
+
+    public Probe(long t, String cluster, String trial, String client, Kind kind, String key, boolean newConnection,
+            Result result, long end, int node) {
+        this(t, cluster, trial, client, kind, key, newConnection, result, end, node, "");
     }
 
     public boolean writes() {
@@ -54,7 +62,7 @@ public record Probe(long t, String cluster, String trial, String client, Kind ki
 
     /** Returns this probe in the form that measurements and violations share with the workload's requests. */
     public Operation request() {
-        return new Operation(t, cluster, trial, client, PROCESS, writes() ? "put" : "get", key, writes() ? key : "",
+        return new Operation(t, cluster, trial, client, PROCESS, writes() ? "put" : "get", key, writes() ? key : value,
                 result == Result.FAILED ? Operation.Outcome.UNKNOWN : Operation.Outcome.OK, t, end, node, 0, 0,
                 RunEvent.NO_LEADER);
     }

@@ -41,7 +41,8 @@ final class RunFormat {
             .addMixIn(HistoryLine.class, TypedHistory.class).addMixIn(SystemRecord.class, SystemKeys.class)
             .addMixIn(TrialRecord.class, TrialKeys.class).addMixIn(RunHeader.class, TextSeed.class)
             .addMixIn(RunHeader.EarlierRun.class, TextSeed.class).addMixIn(Timeouts.class, FixedUnlessSaid.class)
-            .addMixIn(TwinRecord.class, TextSeed.class).addMixIn(FaultRecord.class, OptionalFaultKeys.class)
+            .addMixIn(Probe.class, ProbeKeys.class).addMixIn(TwinRecord.class, TextSeed.class)
+            .addMixIn(FaultRecord.class, OptionalFaultKeys.class)
             .addMixIn(SimulatedCell.class, TextSeed.class).addMixIn(SweepHeader.class, TextSeed.class)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
@@ -171,6 +172,12 @@ final class RunFormat {
         public Optional<?> deserialize(JsonParser in, DeserializationContext context) throws IOException {
             return Optional.of(context.readValue(in, content));
         }
+    }
+
+    /** Only a corrupted read-back has that key. */
+    private abstract static class ProbeKeys {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String value;
     }
 
     /** Fixed timeouts are written as they always were. */

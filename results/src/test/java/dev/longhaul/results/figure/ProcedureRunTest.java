@@ -3,21 +3,21 @@ package dev.longhaul.results.figure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.longhaul.results.decision.Drill;
-import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.record.ManualStep;
 import dev.longhaul.results.record.ManualStep.Purpose;
-import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.Run;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.procedure.Remedy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +37,8 @@ class ProcedureRunTest {
             step(4000, 30_000, Purpose.WAITING), step(30_000, 30_010, Purpose.FAULT),
             step(30_100, 32_000, Purpose.RECOVERY));
 
+    private final List<RunEvent> stalls = new ArrayList<>();
+
     private static ManualStep step(long from, long to, Purpose purpose) {
         return new ManualStep(from * MS, "c9", "p1", "step", purpose, ManualStep.By.COMMAND, to * MS, true, "Test", "");
     }
@@ -46,13 +48,11 @@ class ProcedureRunTest {
     }
 
     private ProcedureRun measure(LongPredicate down, LongUnaryOperator latency) {
-        List<Operation> probes = LongStream.range(1, 300).map(index -> 200 * index)
-                .mapToObj(at -> new Probe(at * MS, base.cluster(), "p1", "us", Probe.Kind.WRITE, "k" + at, false,
-                        down.test(at) ? Probe.Result.FAILED : Probe.Result.OK, (at + latency.applyAsLong(at)) * MS, 0)
-                        .request())
-                .toList();
-        return new ProcedureRun(trial, ProcedureRun.steps(run.withSteps(steps), trial,
-                new ServiceLog(probes, 200 * MS, Lateness.of(drill.run()), List.of())));
+        Stream<Probe> probes = LongStream.range(1, 300).map(index -> 200 * index)
+                .mapToObj(at -> new Probe(at * MS, "c9", "p1", "us", Probe.Kind.WRITE, "k" + at, false,
+                        down.test(at) ? Probe.Result.FAILED : Probe.Result.OK, (at + latency.applyAsLong(at)) * MS, 0));
+        Run probed = run.withTrials(List.of(trial)).withSteps(steps).withEvents(stalls).withProbes(probes.toList());
+        return ProcedureRun.of(probed, Disruptions.of(probed, trial.cell())).get(0);
     }
 
     private List<Long> downtimes(LongPredicate down) {
@@ -103,7 +103,7 @@ class ProcedureRunTest {
         LongPredicate half = at -> at >= 2400 && at < 10_000 && at % 400 == 0;
         assertEquals(7450, downtimes(half).get(0));
 
-        drill.late("us", 9650 - base.t() / MS, 9780 - base.t() / MS);
+        stalls.add(new RunEvent.Stall(9650 * MS, "c9", "p1", RunEvent.NO_NODE, 130 * MS, "harness"));
         assertEquals(7250, downtimes(half).get(0));
     }
 

@@ -31,7 +31,7 @@ class LeaderlessReportTest {
     void theDecisionPageSaysThatItHasNoLeaderAndNamesTheWorstNode() {
         String text = DecisionPageTest.text(LeaderlessTest.drill());
         DecisionPageTest.assertHas(DecisionPageTest.cell(LeaderlessTest.drill(), "Write downtime, node kill"),
-                "3 s n = 2", "Read downtime: 2.9 s", "Worst of 3 tried: node 1 in eu");
+                "3 s n = 2", "Read downtime: 2.9 s", "worst target: node 1");
         DecisionPageTest.assertHas(text, "3 s after a node kill", "Split-brain Leaderless", "Manual steps 0");
         assertFalse(text.contains("never saw") || text.contains("descriptor") || text.contains("leader kill"), text);
     }
@@ -39,7 +39,7 @@ class LeaderlessReportTest {
     @Test
     void theReportShowsDowntimeAndNothingAboutLeaders() {
         ReportParts page = new ReportParts(FILES.get("report.html"));
-        assertEquals(List.of("downtime", "safety", "method"), page.found("<section id=\"([^\"]*)\""));
+        assertEquals(List.of("faults", "downtime", "safety", "method"), page.found("<section id=\"([^\"]*)\""));
         String downtime = page.part("downtime").visible().rows().get(0);
         assertTrue(downtime.endsWith("| 3 s n = 2 · node 1 in eu, worst of 3 · reads 2.9 s"), downtime);
         List<String> regions = page.part("downtime-by-region").rows();

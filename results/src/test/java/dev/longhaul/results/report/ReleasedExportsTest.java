@@ -1,6 +1,7 @@
 package dev.longhaul.results.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,18 +16,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares today's exports of the stored runs with a release's. New fields, columns and findings are allowed. */
+/**
+ * Compares today's exports of the stored runs with a release's. New fields, columns and findings are allowed. A
+ * run's {@code corrections.txt} has patterns for the values that the release got wrong.
+ */
 class ReleasedExportsTest {
     private static final Path STORED = Path.of("src/test/resources/stored-runs");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String COMMA_OUTSIDE_QUOTES = ",(?=(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+$)";
     private static final String INPUTS = "record-inputs.json";
+    private static final String CORRECTIONS = "corrections.txt";
     private static final String FINDINGS = "findings.json";
     /** Math functions may differ in their last digits between platforms. */
     private static final double ROUNDING = 1e-12;
@@ -57,6 +63,10 @@ class ReleasedExportsTest {
             List<String> ids = findingIds(today);
             findingIds(stored).stream().filter(id -> !ids.contains(id))
                     .forEach(id -> differences.add("finding " + id + " is missing"));
+        }
+        if (Files.exists(stored.resolve(CORRECTIONS))) {
+            Files.readAllLines(stored.resolve(CORRECTIONS)).stream().filter(line -> !line.startsWith("#"))
+                    .forEach(line -> assertTrue(differences.removeIf(Pattern.compile(line).asPredicate()), line));
         }
         assertEquals("", String.join("\n", differences));
     }

@@ -47,7 +47,7 @@ class SystemNotesTest {
                             index >= 0 && index % 4 == 0 ? Probe.Result.FAILED : Probe.Result.OK, due + ComposeRun.MS,
                             0));
         }).toList())).markdown();
-        // The outage is known to last until the last failure, which is probe 72.
-        assertTrue(page.contains("19 of 37 probe writes failed on new connections, and 0 of 36 on the others"), page);
+        // The last failure is probe 72, and probe 73 ends its wait.
+        assertTrue(page.contains("19 of 37 probe writes failed on new connections, and 0 of 37 on the others"), page);
     }
 }

@@ -186,6 +186,11 @@ public abstract class RealTimeCluster implements Cluster {
     }
 
     @Override
+    public synchronized Optional<Probes> runningProbes() {
+        return Optional.ofNullable(probes).filter(Probes::isRunning);
+    }
+
+    @Override
     public Optional<ClientHost> clientHost(List<String> operations, long rateCap) {
         return ClusterFailure.whileDoing("setting up the application", () -> {
             deployment().prepare(operations, rateCap);

@@ -1,12 +1,9 @@
 package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.Downtime;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.Wait;
 import dev.longhaul.results.record.FaultNature;
 import dev.longhaul.results.record.FaultRecord;
 import dev.longhaul.results.record.Operation;
@@ -14,6 +11,10 @@ import dev.longhaul.results.record.Role;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.Requests;
+import dev.longhaul.results.timeline.Timelines;
+import dev.longhaul.results.timeline.Wait;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -58,7 +59,7 @@ public record DiskFigures(TrialRecord trial, FaultRecord fault, Optional<Integer
         if (faults.isEmpty()) {
             return List.of();
         }
-        Function<TrialRecord, ServiceLog> logs = ServiceLog.of(run);
+        Timelines timelines = Timelines.of(run);
         Map<String, List<RunEvent>> events = run.events().stream()
                 .filter(event -> event instanceof RunEvent.RoleChanged || ends(event))
                 .sorted(Comparator.comparingLong(RunEvent::t)).collect(Collectors.groupingBy(RunEvent::cluster));
@@ -66,41 +67,42 @@ public record DiskFigures(TrialRecord trial, FaultRecord fault, Optional<Integer
         return analysis.trials().stream().map(TrialResult::trial).filter(TrialRecord::valid)
                 .flatMap(trial -> faults.getOrDefault(trial.trial(), List.of()).stream()
                         .map(fault -> of(trial, fault, all.get(fault.cluster()),
-                                events.getOrDefault(fault.cluster(), List.of()), logs.apply(trial))))
+                                events.getOrDefault(fault.cluster(), List.of()), timelines.of(trial))))
                 .toList();
     }
 
     private static DiskFigures of(TrialRecord trial, FaultRecord fault, List<FaultRecord> all, List<RunEvent> events,
-            ServiceLog log) {
+            Downtime downtime) {
         Optional<Integer> leader = leaderAt(fault.t(), events);
         Function<Predicate<RunEvent>, OptionalLong> first = wanted -> events.stream()
                 .filter(event -> event.t() >= fault.t() && event.t() < fault.healBegun()).filter(wanted)
                 .mapToLong(event -> Math.max(0, event.t() - fault.inEffect())).findFirst();
         Predicate<RunEvent> ofLeader = event -> leader.equals(Optional.of(event.node()));
-        List<Operation> writes = ServiceLog.select(log.requests(), true);
-        Map<String, List<Operation>> byRegion = Downtime.byClient(writes.stream());
+        List<Operation> writes = Requests.select(downtime.requests(), true);
+        Map<String, List<Operation>> byRegion = Requests.byClient(writes.stream());
         Span active = new Span(fault.inEffect(), fault.healBegun());
         Span earlier = new Span(Math.min(trial.phases().from(), fault.t()), fault.t());
-        Downtime downtime = Downtime.within(active, log);
+
         long calmUntil = all.stream().filter(one -> one.trial().equals(trial.trial())).mapToLong(FaultRecord::t).min()
                 .orElseThrow();
         return new DiskFigures(trial, fault, leader,
                 first.apply(event -> ends(event) && fault.nodes().contains(event.node())),
                 first.apply(ofLeader.and(event -> !leads(event))),
                 first.apply(ofLeader.negate().and(DiskFigures::leads)),
-                byRegion.values().stream().flatMap(own -> downtime.of(own).stream()).map(Wait::sample)
+                byRegion.keySet().stream().flatMap(region -> downtime.during(active, region, true).stream())
+                        .map(Wait::sample)
                         .filter(wait -> !wait.isEmpty()).max(Comparator.comparingLong(Sample::longest))
                         .orElse(Sample.EMPTY),
-                byRegion.keySet().stream().filter(region -> endsDown(active, byRegion.get(region), log)).toList(),
+                byRegion.keySet().stream().filter(region -> endsDown(active, byRegion.get(region))).toList(),
                 byRegion.size(), latency(writes, earlier.from(), calmUntil),
                 latency(writes, fault.inEffect(), fault.healBegun()),
                 all.stream().anyMatch(other -> !other.equals(fault) && other.t() < fault.healBegun()
                         && (other.healBegun() == 0 || other.healBegun() > fault.t())),
-                byRegion.values().stream().anyMatch(own -> endsDown(earlier, own, log)));
+                byRegion.values().stream().anyMatch(own -> endsDown(earlier, own)));
     }
 
-    private static boolean endsDown(Span window, List<Operation> writes, ServiceLog log) {
-        return Downtime.within(window, log).downAtEnd(writes) && writes.stream().noneMatch(write -> !write.failed()
+    private static boolean endsDown(Span window, List<Operation> writes) {
+        return Requests.downAtEnd(writes, window) && writes.stream().noneMatch(write -> !write.failed()
                 && write.t() >= window.from() && write.end() <= window.to() && write.end() > window.to() - SILENCE);
     }
 

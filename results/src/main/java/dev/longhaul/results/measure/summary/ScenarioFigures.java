@@ -2,43 +2,48 @@ package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.check.Violation;
 import dev.longhaul.results.measure.Analysis;
-import dev.longhaul.results.measure.Downtime;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceLog;
+import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.TrialResult;
-import dev.longhaul.results.measure.Wait;
 import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Role;
+import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
-import java.util.ArrayList;
+import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.Outage;
+import dev.longhaul.results.timeline.Timelines;
+import dev.longhaul.results.timeline.Wait;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * What the clients of each region saw while one schedule of faults ran. A request that was answered after the
- * schedule's end does not end an outage, because Longhaul heals all faults at that moment.
+ * What the clients of each region saw while one schedule of faults ran, and after its last heal.
  *
  * @param regions the client regions that sent a request during the schedule, by name
+ * @param elections how often a node became leader, including the node that had led before
  */
 @API(status = API.Status.INTERNAL)
-public record ScenarioFigures(TrialResult trial, List<Region> regions) {
+public record ScenarioFigures(TrialResult trial, List<Region> regions, long elections) {
     /**
      * The writes or the reads of one region: its probes, or its workload in a trial without probes.
      *
-     * @param downtime empty if there were no such requests, or if the client's own lateness hides it
+     * @param downtime while connected; empty without such requests, or if the client's own lateness hides it
+     * @param isolated the longest wait that a fault caused by isolating the region
      * @param failed the requests that got an error or no answer
      * @param partial the failed requests during the downtime, unless all of them failed
      * @param downAtEnd whether an outage lasted until the schedule ended
      */
-    public record Requests(Sample downtime, Proportion failed, Optional<Proportion> partial, boolean downAtEnd) {}
+    public record Requests(Sample downtime, Sample isolated, Proportion failed, Optional<Proportion> partial,
+            boolean downAtEnd) {}
 
     /**
      * One client region.
@@ -61,37 +66,48 @@ public record ScenarioFigures(TrialResult trial, List<Region> regions) {
 
     /** Returns the figures of every trial that ran a schedule, in the order of the run. */
     public static List<ScenarioFigures> of(Analysis analysis) {
-        Function<TrialRecord, ServiceLog> logs = ServiceLog.of(analysis.run());
+        Timelines timelines = Timelines.of(analysis.run());
+        Map<String, List<RunEvent.RoleChanged>> leaders = analysis.run().events().stream()
+                .flatMap(event -> event instanceof RunEvent.RoleChanged change && change.role() == Role.Leader
+                        ? Stream.of(change)
+                        : Stream.empty())
+                .collect(Collectors.groupingBy(RunEvent::cluster));
         Map<String, List<Operation>> writes = analysis.run().operations().stream().filter(Operation::writes)
                 .collect(Collectors.groupingBy(Operation::trial));
         return analysis.trials().stream().filter(trial -> trial.trial().kind() == TrialKind.SCHEDULE)
                 .map(trial -> new ScenarioFigures(trial, regions(trial.trial(),
-                        writes.getOrDefault(trial.trial().trial(), List.of()), logs.apply(trial.trial()))))
+                        writes.getOrDefault(trial.trial().trial(), List.of()), timelines.of(trial.trial())),
+                        elections(trial.trial(), leaders.getOrDefault(trial.trial().cluster(), List.of()))))
                 .toList();
     }
 
-    private static List<Region> regions(TrialRecord trial, List<Operation> workload, ServiceLog log) {
-        Downtime downtime = Downtime.ofSchedule(trial, log);
-        List<Region> regions = new ArrayList<>();
-        Downtime.byClient(log.requests().stream()).forEach((name, own) -> {
-            Map<Boolean, List<Operation>> answered = workload.stream()
-                    .filter(write -> write.client().equals(name) && downtime.covers(write) && !write.failed())
-                    .collect(Collectors.partitioningBy(write -> write.outcome() == Operation.Outcome.OK));
-            Sample latency = Sample.of(answered.get(true).stream().filter(write -> write.end() <= trial.phases().to())
-                    .mapToLong(write -> write.end() - write.t()));
-            if (own.stream().anyMatch(downtime::covers)) {
-                regions.add(new Region(name, requests(downtime, ServiceLog.select(own, true)),
-                        requests(downtime, ServiceLog.select(own, false)), latency, answered.get(false).size()));
-            }
-        });
-        return regions;
+    private static long elections(TrialRecord trial, List<RunEvent.RoleChanged> leaders) {
+        return leaders.stream().filter(won -> won.t() >= trial.phases().from() && won.t() <= trial.phases().end())
+                .map(won -> List.of(won.node(), won.term() > 0 ? won.term() : won.t())).distinct().count();
     }
 
-    private static Requests requests(Downtime downtime, List<Operation> all) {
-        List<Operation> due = all.stream().filter(downtime::covers).toList();
-        Sample longest = downtime.of(all).map(Wait::sample).orElse(Sample.EMPTY);
-        return new Requests(longest, Proportion.of(due.stream().filter(Operation::failed).count(), due.size()),
-                downtime.failedShare(all), longest.longest() > 0 && downtime.downAtEnd(all));
+    private static List<Region> regions(TrialRecord trial, List<Operation> workload, Downtime downtime) {
+        Span window = new Span(trial.phases().from(), Math.max(trial.phases().from(), trial.phases().to()));
+        return downtime.regions().stream().map(Downtime.Region::client).distinct().map(name -> {
+            Map<Boolean, List<Operation>> answered = workload.stream()
+                    .filter(write -> write.client().equals(name) && window.contains(write.t()) && !write.failed())
+                    .collect(Collectors.partitioningBy(write -> write.outcome() == Operation.Outcome.OK));
+            Sample latency = Sample.of(answered.get(true).stream().filter(write -> write.end() <= window.to())
+                    .mapToLong(write -> write.end() - write.t()));
+            return new Region(name, requests(downtime, name, true, window), requests(downtime, name, false, window),
+                    latency, answered.get(false).size());
+        }).toList();
+    }
+
+    private static Requests requests(Downtime downtime, String client, boolean writes, Span window) {
+        List<Operation> due = downtime.requests(client, writes).stream().filter(one -> window.contains(one.t()))
+                .toList();
+        Optional<Downtime.Region> region = downtime.region(client, writes);
+        return new Requests(region.map(Downtime.Region::downtime).orElse(Sample.EMPTY),
+                region.flatMap(Downtime.Region::isolated).map(Wait::sample).orElse(Sample.EMPTY),
+                Proportion.of(due.stream().filter(Operation::failed).count(), due.size()),
+                region.flatMap(Downtime.Region::worst).flatMap(Outage::partial),
+                region.filter(one -> one.stopped() > 0).isPresent());
     }
 
     /** Returns the first unsafe trial, or else the valid trial with the longest downtime. */

@@ -1,16 +1,18 @@
 package dev.longhaul.results.measure.summary;
 
 import dev.longhaul.results.measure.Availability;
-import dev.longhaul.results.measure.Downtime;
 import dev.longhaul.results.measure.Lateness;
 import dev.longhaul.results.measure.ServedWindows;
-import dev.longhaul.results.measure.ServiceLog;
 import dev.longhaul.results.measure.Span;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.WriteOutage;
 import dev.longhaul.results.record.Operation;
 import dev.longhaul.results.record.Run;
 import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.timeline.Cause;
+import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.Requests;
+import dev.longhaul.results.timeline.Timelines;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -51,8 +53,8 @@ public record WriteTimeline(long from, long to, List<Client> clients, boolean pr
         List<Operation> cluster = run.operations().stream()
                 .filter(op -> op.cluster().equals(trial.trial().cluster()) && op.writes())
                 .sorted(Comparator.comparingLong(Operation::t)).toList();
-        ServiceLog log = ServiceLog.of(run).apply(trial.trial());
-        List<Operation> writes = ServiceLog.select(log.requests(), true);
+        Downtime log = Timelines.of(run).of(trial.trial());
+        List<Operation> writes = Requests.select(log.requests(), true);
         boolean schedule = trial.trial().kind() == TrialKind.SCHEDULE;
         if (writes.isEmpty() || (schedule ? trial.trial().phases().from() == 0 : trial.fault().isEmpty())) {
             return Optional.empty();
@@ -60,14 +62,16 @@ public record WriteTimeline(long from, long to, List<Client> clients, boolean pr
         long fault = schedule ? trial.trial().phases().from() : trial.fault().get().inEffect();
         long lead = schedule ? 0 : Math.max(0, Math.min(BEFORE_FAULT, fault - writes.get(0).t()));
         long from = fault - lead / Availability.WINDOW * Availability.WINDOW;
-        long to = trial.trial().phases().to() > fault ? trial.trial().phases().to() : from + 2 * BEFORE_FAULT;
+        long end = log.outages().stream().filter(outage -> outage.is(Cause.Type.HEAL))
+                .mapToLong(outage -> outage.span().to() + BEFORE_FAULT).reduce(trial.trial().phases().to(), Math::max);
+        long to = end > fault ? end : from + 2 * BEFORE_FAULT;
         Lateness lateness = Lateness.of(run);
         List<Client> clients = new ArrayList<>();
         writes.stream().filter(op -> op.t() >= from && op.t() < to)
                 .collect(Collectors.groupingBy(Operation::client, TreeMap::new, Collectors.toList()))
                 .forEach((region, shown) -> {
                     if (log.probed()) {
-                        clients.add(probed(run, trial, log, shown, span(from, to)));
+                        clients.add(probed(trial, log, shown, span(from, to)));
                         return;
                     }
                     // The region's writes in all trials of the cluster tell how long a write usually takes.
@@ -81,19 +85,18 @@ public record WriteTimeline(long from, long to, List<Client> clients, boolean pr
         return clients.isEmpty() ? Optional.empty() : Optional.of(new WriteTimeline(from, to, clients, log.probed()));
     }
 
-    private static Client probed(Run run, TrialResult trial, ServiceLog log, List<Operation> shown, Span span) {
+    private static Client probed(TrialResult trial, Downtime downtime, List<Operation> shown, Span span) {
         String region = shown.get(0).client();
-        List<Operation> all = log.requests().stream().filter(one -> one.writes() && one.client().equals(region))
-                .toList();
-        Downtime downtime = trial.trial().kind() == TrialKind.SCHEDULE
-                ? Downtime.ofSchedule(trial.trial(), log)
-                : Downtime.ofFailover(run.header(), trial.trial(), trial.fault().orElseThrow(), log);
+        boolean isolated = trial.cutOffClients().contains(region) && trial.trial().kind() != TrialKind.SCHEDULE;
         boolean[] available = new boolean[(int) (span.length() / Availability.WINDOW)];
         Arrays.fill(available, true);
-        LongToIntFunction window = time -> (int) Math.min(available.length, (time - span.from()) / Availability.WINDOW);
-        downtime.outages(all).forEach(outage -> Arrays.fill(available, window.applyAsInt(outage.from()),
-                window.applyAsInt(outage.to()), false));
-        return new Client(region, trial.cutOffClients().contains(region), shown, available, downtime.of(all)
+        LongToIntFunction window = time -> (int) Math.max(0,
+                Math.min(available.length, (time - span.from()) / Availability.WINDOW));
+        downtime.outages().stream().filter(outage -> outage.writes() && outage.client().equals(region))
+                .forEach(outage -> Arrays.fill(available, window.applyAsInt(outage.span().from()),
+                        window.applyAsInt(outage.span().to()), false));
+        return new Client(region, isolated, shown, available, downtime.region(region, true)
+                .flatMap(one -> isolated ? one.isolated() : one.connected())
                 .filter(wait -> wait.least() > 0 && !wait.untold())
                 .map(wait -> new WriteOutage(0, wait.most(), wait.late(), wait.over())));
     }

@@ -13,7 +13,6 @@ import dev.longhaul.results.measure.Quantile;
 import dev.longhaul.results.measure.Sample;
 import dev.longhaul.results.measure.summary.Estimate;
 import dev.longhaul.results.record.Cell;
-import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
 import dev.longhaul.results.report.page.FigureText;
@@ -43,10 +42,10 @@ record Change(Cell cell, String key, String scope, String name, String unit, Sid
             if (cell.before().isEmpty() || cell.after().isEmpty()) {
                 continue;
             }
-            // The faults of a Compose project hit every service, so a median of all its trials describes none.
+            // If every target must be hit, a median of all trials describes none of them.
             List<Change> finer = cell.differences().stream().filter(
                     one -> one.figure() != Difference.Figure.TIME_TO_FIRST_WRITE
-                            || !first.header().has(cell.cell(), SystemTrait.SERVICE_FAULTS))
+                            || cell.before().get().targets().coverage().n() == 0)
                     .map(one -> of(cell.cell(), one, first, second)).toList();
             List<Change> own = new ArrayList<>();
             Figures.all().stream().filter(figure -> finer.stream().noneMatch(one -> one.key.equals(figure.key())))
@@ -67,7 +66,8 @@ record Change(Cell cell, String key, String scope, String name, String unit, Sid
             return Optional.empty();
         }
         // No downtime means less than the probes can resolve.
-        long resolution = Math.max(first.figures(cell).probeInterval(), second.figures(cell).probeInterval());
+        long resolution = Math.max(first.figures(cell).disruptions().interval(),
+                second.figures(cell).disruptions().interval());
         boolean median = figure.statistic() == Figure.Statistic.MEDIAN;
         String scope = FigureText.scope(figure, first.header()).replaceFirst("^after ", "");
         return Optional.of(new Change(cell, figure.key(), "",

@@ -50,10 +50,11 @@ record Column(String key, String head, String section, Function<Product, Answer>
         return new Column(question.key(), question.head(), section, answer);
     }
 
-    /** Returns the columns of the first screen. Only a Compose project has each of its services tested. */
+    /** Returns the columns of the first screen.  Single points of failure need trials by target. */
     static List<Column> headline(Facts facts) {
         List<Column> columns = new ArrayList<>(DETAILED);
-        columns.removeIf(column -> column == SINGLE_POINTS && facts.projects().isEmpty());
+        columns.removeIf(column -> column == SINGLE_POINTS && facts.analysis.cells().stream()
+                .allMatch(one -> one.targets().faults().isEmpty()));
         Figures.columns(facts.analysis.cells().stream().map(one -> facts.figures(one.cell())).toList(), COVERED)
                 .forEach(figure -> columns.add(new Column(figure.key(), FigureText.name(figure, facts.header()),
                         figure.scope().fault().isPresent() ? "downtime" : "cost", product -> product.plain(figure))));

@@ -4,7 +4,7 @@ import dev.longhaul.results.evaluation.Assessment;
 import dev.longhaul.results.evaluation.Ranking;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
-import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.RunHeader;
 import dev.longhaul.results.report.application.ApplicationText;
@@ -44,7 +44,7 @@ public final class DecisionTitle {
         if (application.isPresent()) {
             return application.get();
         }
-        Optional<ServiceFaults> sole = facts.soleProject().flatMap(CellResult::project);
+        Optional<Targets> sole = facts.soleByTarget().map(CellResult::targets);
         if (sole.isPresent() && facts.analysis.safety().violations().isEmpty()) {
             return ServiceText.headline(sole.get());
         }
@@ -64,8 +64,8 @@ public final class DecisionTitle {
     }
 
     private String singlePoints(Facts facts) {
-        List<String> names = facts.projects().stream()
-                .filter(result -> !result.project().orElseThrow().singlePoints().isEmpty())
+        List<String> names = facts.analysis.cells().stream()
+                .filter(result -> !result.targets().singlePoints().isEmpty())
                 .map(result -> new ChoiceNames(run).of(result.cell())).distinct().toList();
         return names.isEmpty()
                 ? ""

@@ -2,7 +2,6 @@ package dev.longhaul.results.report.decision;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.decision.Choice;
-import dev.longhaul.results.decision.Interruptions.OfNodes;
 import dev.longhaul.results.decision.Lost;
 import dev.longhaul.results.decision.ManualWork;
 import dev.longhaul.results.decision.Withdrawn;
@@ -18,11 +17,12 @@ import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.RecoveryTimes.Stage;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.WorldWrites;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
+import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.Timeouts;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -97,37 +97,27 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         return answer;
     }
 
-    private Optional<ServiceFaults> project() {
-        return choice().cell().project();
-    }
-
     Answer singlePoints() {
-        return project().flatMap(project -> project.worst().map(worst -> {
+        Targets project = choice().cell().targets();
+        return project.worst().map(worst -> {
             boolean found = !project.singlePoints().isEmpty();
             String untested = ServiceText.untested(project);
             String worstCase = "worst case: " + Words.longest(worst.writes()) + ", " + ServiceText.fault(worst);
             return Answer.names(found ? ServiceText.names(project) : "None found").flag(found, Status.FAIL)
                     .condition(worstCase).brief(worstCase).detail(Words.sentence(worstCase)).detail(untested);
-        })).orElseGet(() -> Answer.missing(Answer.NOT_MEASURED));
+        }).orElseGet(() -> Answer.missing(Answer.NOT_MEASURED));
     }
 
     private List<String> downtimeNotes(TrialKind fault) {
         List<String> notes = new ArrayList<>();
-        if (choice().cell().leaderless() && project().isEmpty()) {
-            Optional<OfNodes> worst = choice().interruptions().worstNodes(fault);
-            worst.ifPresent(nodes -> notes.add(
-                    "Leaderless. Worst of " + choice().interruptions().tried(fault)
-                            + " tried: " + nodes(nodes)));
-            choice().interruptions().worst(fault, false).filter(reads -> !worst.get().equals(reads.nodes()))
-                    .ifPresent(reads -> notes.add("Worst for reads: " + nodes(reads.nodes())));
-        }
         // Older runs and simulated region losses recorded no recovery, but their clients tell this much.
-        if (fault == TrialKind.REGION_LOSS && !facts.backend().existingCluster() && project().isEmpty()
+        if (fault == TrialKind.REGION_LOSS && !facts.backend().existingCluster()
+                && choice().cell().targets().faults().stream().allMatch(one -> one.recovery().isEmpty())
                 && figures().recoveries().stream().noneMatch(times -> times.kind() == fault)) {
             choice().returned(true).ifPresent(gap -> notes.add(RecoveryText.marked("Clients in the lost region could "
                     + "write " + Answer.typical(gap.writes()) + " after the region returned", facts.header())));
         }
-        figures().probedTrials().stream().filter(one -> one.trial().kind() == fault).findFirst()
+        figures().disruptions().probed().filter(one -> one.trial().kind() == fault).findFirst()
                 .ifPresent(one -> notes.add("Resolution: " + Numbers.duration(one.interval())));
         if (assessment.lateness(fault) > 0) {
             notes.add("Longhaul’s clients ran late, so the downtime may be up to "
@@ -140,10 +130,6 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
         return notes;
     }
 
-    private static String nodes(OfNodes lost) {
-        return lost.nodes().size() == 1 ? "node " + lost.nodes().get(0) + " in " + lost.region() : lost.region();
-    }
-
     private static boolean missed(Optional<Claim> claim) {
         return claim.filter(one -> one.misses() > 0).isPresent();
     }
@@ -152,7 +138,8 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     private static String objective(String name, Optional<Claim> claim) {
         return claim.filter(one -> one.trials() > 0).map(one -> switch (one.outcome()) {
             case MISSED -> name + " missed in " + one.misses() + " of " + some(one.trials(), "trial");
-            case UNDECIDED -> name + " neither met nor missed: the observation was too short";
+            case UNDECIDED -> name + " neither met nor missed: "
+                    + (one.discarded() > 0 ? "a discarded trial may have missed it" : "the observation was too short");
             default -> ObjectiveText.symbol(one.outcome()).symbol() + " " + name + " met in "
                     + some(one.trials() - one.undecided(), "trial");
         }).orElse("");
@@ -190,7 +177,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
             if (!figures().lossCaveat().isEmpty()) {
                 return Answer.missing(figures().lossCaveat());
             }
-            return project().filter(ServiceFaults::localReads).isPresent()
+            return choice().cell().targets().localReads()
                     ? Answer.missing("Not checked").brief("reads are local").detail("Reads are local")
                     : Answer.missing(Answer.NOT_MEASURED);
         }
@@ -323,7 +310,7 @@ record Product(Facts facts, Assessment assessment, String name, boolean best) {
     }
 
     Answer timeouts() {
-        if (project().isPresent()) {
+        if (facts.header().has(cell(), SystemTrait.OWN_TIMEOUTS)) {
             return Answer.missing("As in its deployment files");
         }
         if (facts.header().leaderless(cell())) {

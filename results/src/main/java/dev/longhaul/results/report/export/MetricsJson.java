@@ -112,7 +112,7 @@ public final class MetricsJson {
         }
         MetricsClients.add(node, facts.analysis.clients(cell.cell()));
         MetricsDecision.downtime(node, facts.figures(cell.cell()).interruptions());
-        cell.project().ifPresent(project -> MetricsProject.add(node, project));
+        MetricsProject.add(node, cell.targets());
         RecoveryExport.addTo(node, facts, cell.cell());
         DataSizeExport.addTo(node, facts, cell.cell());
         ApplicationExport.addTo(node, facts.figures(cell.cell()).application());

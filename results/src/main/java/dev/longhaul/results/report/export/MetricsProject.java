@@ -3,19 +3,22 @@ package dev.longhaul.results.report.export;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceFault;
-import dev.longhaul.results.measure.ServiceFault.Target;
-import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.TargetTrial.Target;
+import dev.longhaul.results.measure.Targets;
 
 /** The figures of a Compose project in {@code metrics.json}. */
 final class MetricsProject {
     private MetricsProject() {
     }
 
-    static void add(ObjectNode cell, ServiceFaults project) {
+    static void add(ObjectNode cell, Targets project) {
+        if (project.required().isEmpty()) {
+            return;
+        }
         ObjectNode node = cell.putObject("compose").put("localReads", project.localReads())
                 .put("leaderSeen", project.leaderSeen())
-                .put("worstTrial", project.worst().map(ServiceFault::trial).orElse(null));
+                .put("worstTrial", project.worst().map(TargetTrial::trial).orElse(null));
         ArrayNode points = node.putArray("singlePoints");
         project.singlePoints().forEach(
                 point -> point.causes().forEach(target(points, point.target()).putArray("causes")::add));
@@ -23,8 +26,8 @@ final class MetricsProject {
         for (Target target : project.targets()) {
             ObjectNode entry = target(targets, target);
             ArrayNode untested = entry.putArray("untested");
-            ServiceFaults.KINDS.stream().filter(kind -> project.applies(target, kind)
-                    && project.of(target, kind).stream().noneMatch(ServiceFault::conclusive))
+            Targets.KINDS.stream().filter(kind -> project.applies(target, kind)
+                    && project.of(target, kind).stream().noneMatch(TargetTrial::conclusive))
                     .forEach(kind -> untested.add(kind.name()));
             ArrayNode faults = entry.putArray("faults");
             project.of(target).forEach(fault -> fault(faults.addObject(), fault, project.leaderSeen()));
@@ -38,7 +41,7 @@ final class MetricsProject {
                 .put("region", target.region());
     }
 
-    private static void fault(ObjectNode node, ServiceFault fault, boolean leaderSeen) {
+    private static void fault(ObjectNode node, TargetTrial fault, boolean leaderSeen) {
         node.put("trial", fault.trial()).put("kind", fault.kind().name()).put("length", fault.length());
         time(node, "writeDowntime", fault.writes());
         time(node, "readDowntime", fault.reads());

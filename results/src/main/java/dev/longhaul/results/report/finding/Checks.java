@@ -15,9 +15,9 @@ import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceFault;
-import dev.longhaul.results.measure.ServiceFaults;
 import dev.longhaul.results.measure.SplitBrain;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.record.TransferRecord;
 import dev.longhaul.results.record.TransferRecord.Keys;
@@ -31,6 +31,7 @@ import dev.longhaul.results.report.page.VerdictWords;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.Remedy;
 import dev.longhaul.results.report.recovery.SlowRecovery;
+import dev.longhaul.results.timeline.Cause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -65,11 +66,12 @@ final class Checks {
                 .ifPresent(clients -> Stream.of(TrialKind.values())
                         .forEach(kind -> checks.safety(clients.safety(), kind)));
         Stream.of(TrialKind.values()).filter(TrialKind::movesData).forEach(checks::lostKeys);
-        checks.choice.cell().project().ifPresent(checks::singlePoints);
+        checks.singlePoints(checks.choice.cell().targets());
         checks.verdict();
         checks.dependency();
         Stream.concat(Assessment.FAULTS.stream(), Stream.of(TrialKind.values())).distinct().forEach(checks::rto);
         checks.assessment.evaluation().objectives().forEach(checks::tuningObjective);
+        checks.all.addAll(TimelineChecks.of(subject));
         Assessment.FAULTS.forEach(checks::unresumed);
         checks.revocation();
         checks.choice.cell().splitBrain().forEach(checks::staleLeader);
@@ -91,18 +93,26 @@ final class Checks {
         List<CheckResult> loss = safety.checks().stream().filter(one -> one.name().equals(Safety.NOTHING_LOST))
                 .toList();
         List<TrialCheck> lossy = checked(loss, kind).filter(one -> one.violations() > 0).toList();
+        String corrupted = loss.stream().flatMap(one -> one.violations().stream())
+                .filter(one -> one.kind() == Violation.Kind.CORRUPTED_VALUE
+                        && lossy.stream().anyMatch(trial -> trial.trial().equals(one.trial())))
+                .findFirst().map(one -> " " + Words.sentence(one.detail()) + ".").orElse("");
         Check lost = Check.of(name("lost-writes", kind), decided(loss, Safety.NOTHING_LOST, kind));
         all.add(lossy.isEmpty()
                 ? lost
                 : lost.found("Lost writes: " + subject.kind(kind),
                         Words.count(lossy.stream().mapToLong(TrialCheck::violations).sum(), "acknowledged write was",
-                                "acknowledged writes were") + " lost" + where(lossy, lost)
+                                "acknowledged writes were") + (corrupted.isEmpty() ? " lost" : " lost or corrupted")
+                                + where(lossy, lost) + corrupted
                                 + (assessment.evaluation().result(Criterion.RPO).filter(CriterionResult::met)
                                         .isPresent()
                                                 ? " The loss is within the RPO."
                                                 : ""),
-                        "Acknowledge a write only after a second region has stored it, by synchronous replication or "
-                                + "a quorum that spans regions. Never promote a replica that is behind."));
+                        !corrupted.isEmpty()
+                                ? "Find what changed the stored values, and make the system verify checksums."
+                                : "Acknowledge a write only after a second region has stored it, by synchronous "
+                                        + "replication or a quorum that spans regions. "
+                                        + "Never promote a replica that is behind."));
         List<CheckResult> others = safety.checks().stream().filter(one -> !one.name().equals(Safety.NOTHING_LOST))
                 .filter(one -> one.violations().stream().noneMatch(found -> found.kind() == Violation.Kind.LOST_DATA))
                 .toList();
@@ -154,12 +164,12 @@ final class Checks {
                         "Correct the procedure, and make it compare the data before a node serves clients."));
     }
 
-    private void singlePoints(ServiceFaults project) {
-        project.targets().forEach(target -> ServiceFaults.KINDS.forEach(kind -> {
-            List<ServiceFault> faults = project.of(target, kind).stream().filter(ServiceFault::conclusive).toList();
-            List<ServiceFault> stopped = faults.stream().filter(ServiceFault::stoppedWrites).toList();
+    private void singlePoints(Targets project) {
+        project.targets().forEach(target -> Targets.KINDS.forEach(kind -> {
+            List<TargetTrial> faults = project.of(target, kind).stream().filter(TargetTrial::conclusive).toList();
+            List<TargetTrial> stopped = faults.stream().filter(TargetTrial::stoppedWrites).toList();
             Check check = Check.of(name("single-point-" + target.name(), kind), faults.size());
-            all.add(ServiceFaults.worst(stopped).map(worst -> check.found(
+            all.add(Targets.worst(stopped).map(worst -> check.found(
                     "Single point of failure: " + ServiceText.fault(worst),
                     "Writes stopped until the heal in " + stopped.size() + " of " + trials(faults.size())
                             + ". Worst case: " + ServiceText.worstCase(worst) + ".",
@@ -227,7 +237,8 @@ final class Checks {
             all.add(result.met()
                     ? check
                     : check.found(Words.sentence(ObjectiveText.result(result)),
-                            Words.sentence(VerdictWords.finding(result.finding().orElseThrow())) + ".",
+                            Words.sentence(ObjectiveText.evidence(subject.facts().header(), subject.cell(), result))
+                                    + ".",
                             "Test other timeouts or a topology with shorter RTTs. “longhaul advise” compares them."));
         }
     }
@@ -253,6 +264,10 @@ final class Checks {
             return Remedy.of(subject.facts(), subject.cell()).map(Remedy::report)
                     .orElse("The report’s timeline shows the step that began"
                             + " the outage. Change that step, or automate the steps that end the outage.");
+        }
+        if (subject.facts().figures(subject.cell()).disruptions().outages(Cause.Type.HEAL, Cause.Type.UNKNOWN).stream()
+                .anyMatch(outage -> outage.length().least() >= waits.longest())) {
+            return "The longest outage did not begin at a fault. Find its cause in the nodes’ logs.";
         }
         if (choice.effort().work().stream().anyMatch(work -> work.fault() == fault)) {
             return "Shorten the manual failover, or choose a deployment that fails over automatically.";

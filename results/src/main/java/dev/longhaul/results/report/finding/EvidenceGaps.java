@@ -9,6 +9,7 @@ import dev.longhaul.results.report.page.ServiceText;
 import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,10 +42,13 @@ final class EvidenceGaps {
         all.add(uncertain.isEmpty()
                 ? Check.of("uncertain", untested.isEmpty() ? 1 : 0)
                 : Check.of("uncertain", 0).found("Objectives not yet confirmed",
-                        "No trial missed these objectives, but the trials are too few for 95% confidence: "
+                        (open.stream().anyMatch(claim -> claim.undecided() > 0)
+                                ? "The trials were inconclusive, or too few for 95% confidence: "
+                                : "No trial missed these objectives, but the trials are too few for 95% confidence: ")
                                 + uncertain + ".",
                         scenario ? RUN_SUITES : moreTrials(open)));
-        subject.assessment().choice().cell().project().map(ServiceText::untested)
+        Optional.of(subject.assessment().choice().cell().targets()).filter(targets -> targets.coverage().n() > 0)
+                .map(ServiceText::untested)
                 .ifPresent(faults -> all.add(faults.isEmpty()
                         ? Check.of("untested-services", 1)
                         : Check.of("untested-services", 0).found("Faults not tested",

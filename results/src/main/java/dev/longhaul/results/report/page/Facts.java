@@ -19,11 +19,9 @@ import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apiguardian.api.API;
@@ -37,7 +35,7 @@ public final class Facts {
     private final List<String> systems;
     private final List<String> protections;
     private RunEvaluation evaluation;
-    private final Map<Cell, FigureSet> figures = new HashMap<>();
+
     private Set<Cell> ownState;
 
     public Facts(Analysis analysis) {
@@ -103,7 +101,7 @@ public final class Facts {
 
     /** Returns the headline figures of a configuration. */
     public FigureSet figures(Cell cell) {
-        return figures.computeIfAbsent(cell, any -> FigureSet.of(analysis, evaluation().assessment(cell).choice()));
+        return evaluation().assessment(cell).figures();
     }
 
     /** Returns the configurations that offer only local reads. */
@@ -117,14 +115,14 @@ public final class Facts {
         return !analysis.cells().isEmpty() && analysis.cells().stream().allMatch(CellResult::leaderless);
     }
 
-    /** Returns the configurations that are Compose projects. */
-    public List<CellResult> projects() {
-        return analysis.cells().stream().filter(result -> result.project().isPresent()).toList();
+    /** Returns the configurations whose summary is their table of targets, because their services are not alike. */
+    public List<CellResult> byTarget() {
+        return analysis.cells().stream().filter(one -> header().has(one.cell(), SystemTrait.SERVICE_FAULTS)).toList();
     }
 
-    /** Returns the run's only configuration, if that is a Compose project. */
-    public Optional<CellResult> soleProject() {
-        return projects().stream().findFirst().filter(any -> analysis.cells().size() == 1);
+    /** Returns the run's only configuration, if its summary is its table of targets. */
+    public Optional<CellResult> soleByTarget() {
+        return byTarget().stream().findFirst().filter(any -> analysis.cells().size() == 1);
     }
 
     /** Returns the name of a configuration with its topology. A Compose project has no timeouts to show. */

@@ -8,6 +8,7 @@ import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.CriterionResult.Outcome;
 import dev.longhaul.results.evaluation.RunEvaluation;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.Figure;
 import dev.longhaul.results.measure.Rate;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Cell;
@@ -42,8 +43,16 @@ public final class ObjectiveText {
             case REVOCATION -> limit == 0 ? "revocation without delay" : "revocation ≤ " + time;
             case SPURIOUS_ELECTIONS -> "spurious elections ≤ " + Numbers.significant(limit) + " per day";
             case WRITE_FACTOR -> "write latency ≤ " + Numbers.times(limit) + " minimum";
-            default -> VerdictWords.limit(result.criterion().metric().orElseThrow(), limit);
+            default -> result.criterion().figure()
+                    .map(figure -> figure.label().toLowerCase(Locale.ROOT) + " ≤ " + amount(figure, limit))
+                    .orElseGet(() -> VerdictWords.limit(result.criterion().metric().orElseThrow(), limit));
         };
+    }
+
+    private static String amount(Figure figure, double value) {
+        return figure.unit() == Figure.Unit.NANOSECONDS && value > 0
+                ? Numbers.duration(value)
+                : Numbers.count(Math.round(value));
     }
 
     /** Returns "not measured". */
@@ -75,6 +84,10 @@ public final class ObjectiveText {
                 && !result.obstacle().isEmpty()) {
             return result.obstacle();
         }
+        if (result.criterion().figure().isPresent()) {
+            return (result.figure().beyond() ? "over " : "") + amount(result.criterion().figure().get(), result.value())
+                    + " (n = " + Numbers.count(result.n()) + ")";
+        }
         if (result.finding().isPresent()) {
             return VerdictWords.finding(result.finding().get()) + (result.open() ? ", too little evidence" : "");
         }
@@ -99,9 +112,10 @@ public final class ObjectiveText {
             default -> "longest delay " + worst + " (";
         } + switch (claim.outcome()) {
             case MISSED -> "missed in " + claim.misses() + " of " + trials;
-            case UNDECIDED -> "the end was not observed in " + claim.undecided() + " of " + trials;
+            case UNDECIDED -> (claim.discarded() > 0 ? "uncertain in " : "the end was not observed in ")
+                    + claim.undecided() + " of " + trials;
             default -> trials;
-        } + ")";
+        } + (claim.discarded() > 0 ? ", including " + claim.discarded() + " discarded)" : ")");
     }
 
     /** Returns "RTO 5 s missed in us-eu-ap 150-300: longest downtime ...". */
@@ -117,6 +131,7 @@ public final class ObjectiveText {
         facts.evaluation().unmet().stream().filter(one -> one.result().limit().enforced() || all == 1)
                 .collect(Collectors.groupingBy(one -> result(one.result()), LinkedHashMap::new, Collectors.counting()))
                 .forEach((result, n) -> parts.add(result + (all == 1 ? "" : " in " + share(n, all))));
+        parts.addAll(TimelineText.title(facts));
         if (facts.evaluation().isSafetyInconclusive() && !facts.analysis.trials().isEmpty()
                 && !ScenarioFigures.onlySchedules(facts.analysis)) {
             parts.add("a safety check was inconclusive");
@@ -132,13 +147,18 @@ public final class ObjectiveText {
     public static void addTo(Section top, Facts facts, List<Cell> shown, String link) {
         List<Value> strip = new ArrayList<>();
         byObjective(facts, shown).forEach((name, entries) -> strip.add(Value.of(name).link(link)
-                .status(symbol(worst(entries))).note(summary(facts, entries))));
+                .status(symbol(worst(entries)))
+                .note(summary(facts, entries) + (entries.stream().map(RunEvaluation.Entry::result)
+                        .anyMatch(one -> one.missed() && one.limit().chosen() && !one.limit().enforced())
+                                ? ", not enforced"
+                                : ""))));
         if (!strip.isEmpty()) {
             strip.add(0, Value.of("Objectives:"));
         }
         top.strip(strip);
         facts.evaluation().unmet().stream().filter(one -> one.result().limit().enforced()).limit(LISTED)
                 .forEach(one -> top.error(Prose.of(sentence(facts.header(), one))));
+
     }
 
     /** Returns the same for the console, with every objective of the user's that is not met. */

@@ -2,16 +2,17 @@ package dev.longhaul.results.report.page;
 
 import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.figure.FigureSet;
-import dev.longhaul.results.measure.PartialOutage;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.summary.ProbedTrial;
 import dev.longhaul.results.measure.summary.ScenarioFigures;
 import dev.longhaul.results.record.Probe;
 import dev.longhaul.results.record.TrialCause;
+import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.PartialOutage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,30 +34,34 @@ public final class ProbeText {
         return Numbers.percent(failed.share()) + " failed";
     }
 
-    /** Says which connections the longest partial outage of writes hit, or nothing if there was none. */
+    /** Says which connections the longest partial outage hit, or nothing if there was none. */
     public static String connections(Facts facts, FigureSet figures) {
-        return figures.probedTrials().stream()
-                .filter(trial -> trial.partial().stream().anyMatch(ProbedTrial.Partial::writes))
-                .max(Comparator.comparingLong(trial -> trial.longestPartial().orElseThrow().length().longest()))
-                .map(trial -> {
-                    Map<Boolean, Proportion> failed = trial.failedWritesByNewConnection(facts.analysis.run());
-                    return failed.size() < 2
+        return figures.disruptions().partialOutages().stream()
+                .max(Comparator.comparingLong(outage -> outage.length().most())).map(outage -> {
+                    Map<Boolean, List<Probe>> writes = facts.analysis.run().probes().stream()
+                            .filter(probe -> probe.trial().equals(outage.cause().trial()) && probe.writes()
+                                    && probe.measuresService() && probe.client().equals(outage.client())
+                                    && outage.span().contains(probe.t()))
+                            .collect(Collectors.groupingBy(Probe::newConnection));
+                    return writes.size() < 2
                             ? ""
-                            : "In the longest partial outage (trial " + trial.trial().trial() + "), "
-                                    + counts(failed.get(true)) + " probe writes failed on new connections, and "
-                                    + counts(failed.get(false)) + " on the others.";
+                            : "In the longest partial outage (trial " + outage.cause().trial() + "), "
+                                    + failed(writes.get(true)) + " probe writes failed on new connections, and "
+                                    + failed(writes.get(false)) + " on the others.";
                 }).orElse("");
     }
 
-    private static String counts(Proportion share) {
-        return Numbers.count(share.hits()) + " of " + Numbers.count(share.n());
+    private static String failed(List<Probe> probes) {
+        return Numbers.count(probes.stream().filter(probe -> probe.result() == Probe.Result.FAILED).count()) + " of "
+                + Numbers.count(probes.size());
     }
 
     /** Returns what a scenario's downtime alone does not say, or nothing. */
     public static String note(ScenarioFigures.Requests requests) {
-        return Stream.concat(requests.partial().map(ProbeText::partial).stream(),
-                Stream.of("not resumed by the end").filter(text -> requests.downAtEnd()))
-                .collect(Collectors.joining(", "));
+        return Stream.of(requests.partial().map(ProbeText::partial).orElse(""),
+                requests.downAtEnd() ? "not resumed by the end" : "",
+                requests.isolated().longest() > 0 ? Words.longest(requests.isolated()) + " while isolated" : "")
+                .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
     }
 
     /** Returns " (lower bound)", " (12 unchecked)" or nothing. */
@@ -67,7 +72,7 @@ public final class ProbeText {
     /** Returns sentences about what the run could and could not detect. */
     public static String limits(Facts facts) {
         List<FigureSet> all = facts.analysis.cells().stream().map(one -> facts.figures(one.cell())).toList();
-        long interval = all.stream().mapToLong(FigureSet::probeInterval).max().orElse(0);
+        long interval = all.stream().mapToLong(figures -> figures.disruptions().interval()).max().orElse(0);
         long unchecked = all.stream().mapToLong(figures -> figures.lossCoverage().unchecked()).sum();
         long skipped = facts.analysis.run().probes().stream().filter(probe -> probe.result() == Probe.Result.SKIPPED)
                 .count();
@@ -78,6 +83,13 @@ public final class ProbeText {
             sentences.add("Probes measure downtime with a resolution of " + Numbers.duration(interval)
                     + ". They detect an outage of a tenth of the keys if it lasts "
                     + Numbers.duration(PartialOutage.PROBES_TO_DETECT * interval) + ".");
+        }
+        LongSummaryStatistics watched = all.stream().flatMap(figures -> figures.disruptions().probed())
+                .filter(one -> one.trial().phases().healed() > 0).mapToLong(Downtime::watched).summaryStatistics();
+        if (watched.getMax() > 0) {
+            sentences.add("After each trial's heal, they watched for "
+                    + (watched.getCount() > 1 ? Numbers.duration(watched.getMin()) + " to " : "")
+                    + Numbers.duration(watched.getMax()) + ". Use -Dwatch to watch for longer.");
         }
         if (skipped > 0) {
             sentences.add("Longhaul could not keep up, and skipped " + Words.count(skipped, "probe", "probes")

@@ -88,6 +88,7 @@ public final class RunNotes {
                     .map(RunHeader.LeftOut::why).distinct()
                     .forEach(why -> top.warning(Prose.of("Longhaul skipped trials: " + why + ".")));
         }
+        TimelineText.warnings(facts).forEach(note -> top.warning(Prose.of(note)));
         MachineLoad host = facts.analysis.machine();
         if (host.busy()) {
             top.warning(new Prose().strong("Other programs kept the host busy.").text(" ").add(symptoms(host))

@@ -6,20 +6,20 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.figure.Figures;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceFault;
-import dev.longhaul.results.measure.ServiceFault.Target;
-import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.TargetTrial.Target;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.record.TrialKind;
 import java.util.Comparator;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** The words for the figures of a Compose project, shared by all pages and the console. */
+/** The words for the figures of {@link Targets}, shared by all pages and the console. */
 @API(status = API.Status.INTERNAL)
 public final class ServiceText {
     /** Defines the figure of each target. */
-    public static final String DOWNTIME = "Downtime is the longest outage during a fault. Isolated clients are "
-            + "excluded.";
+    public static final String DOWNTIME = "Downtime is the longest outage during a fault or after its heal. "
+            + "Isolated clients are excluded.";
 
     private static final long NOTABLE_READ_DOWNTIME = 1_000_000_000;
 
@@ -27,14 +27,14 @@ public final class ServiceText {
     }
 
     /** Returns the answer in one line: every single point of failure, and the worst case. */
-    public static String headline(ServiceFaults project) {
+    public static String headline(Targets project) {
         return project.worst().map(worst -> Words.sentence(singlePoints(project)) + ". Worst case: " + worstCase(worst)
                 + readOutage(project) + unrecovered(project))
                 .orElse("No fault was measured, so single points of failure are unknown");
     }
 
     /** Names a read outage that the worst write downtime would hide. */
-    private static String readOutage(ServiceFaults project) {
+    private static String readOutage(Targets project) {
         long writes = project.worst().orElseThrow().writes().longest();
         return project.faults().stream().max(Comparator.comparingLong(fault -> fault.reads().longest()))
                 .filter(fault -> fault.reads().longest() > Math.max(2 * writes, NOTABLE_READ_DOWNTIME))
@@ -43,13 +43,13 @@ public final class ServiceText {
     }
 
     /** Returns "reads 3 s" for one target and kind of fault, or nothing. */
-    public static String readDowntime(ServiceFaults project, Target target, TrialKind kind) {
-        Sample reads = ServiceFaults.pooled(project.of(target, kind), ServiceFault::reads);
+    public static String readDowntime(Targets project, Target target, TrialKind kind) {
+        Sample reads = Targets.pooled(project.of(target, kind), TargetTrial::reads);
         return reads.isEmpty() ? "" : "reads " + ProbeText.downtime(reads);
     }
 
     /** No objective covers recovery, so a good verdict would otherwise hide this. */
-    private static String unrecovered(ServiceFaults project) {
+    private static String unrecovered(Targets project) {
         return project.faults().stream().filter(fault -> fault.recovery().censoredCount() > 0).findFirst()
                 .map(fault -> ". No recovery within " + Numbers.duration(fault.recovery().longest())
                         + " of healing the " + fault(fault))
@@ -57,7 +57,7 @@ public final class ServiceText {
     }
 
     /** Returns "single points of failure: lb and us-east-1 (because of lb)", or how sure it is that there is none. */
-    public static String singlePoints(ServiceFaults project) {
+    public static String singlePoints(Targets project) {
         int found = project.singlePoints().size();
         if (found > 0) {
             return (found == 1 ? "single point" : "single points") + " of failure: " + names(project);
@@ -69,30 +69,30 @@ public final class ServiceText {
     }
 
     /** Returns "lb and us-east-1 (because of lb)". */
-    public static String names(ServiceFaults project) {
+    public static String names(Targets project) {
         return Words.list(project.singlePoints().stream().map(point -> point.target().name()
                 + (point.causes().isEmpty() ? "" : " (because of " + Words.list(point.causes()) + ")")).toList());
     }
 
     /** Returns "3 of 14 faults are untested", or nothing. */
-    public static String untested(ServiceFaults project) {
+    public static String untested(Targets project) {
         Proportion tested = project.coverage();
         long open = tested.n() - tested.hits();
         return open == 0 ? "" : open + " of " + tested.n() + " faults " + (open == 1 ? "is" : "are") + " untested";
     }
 
     /** Returns "no writes for over 45 s after the kill of lb". */
-    public static String worstCase(ServiceFault worst) {
+    public static String worstCase(TargetTrial worst) {
         String where = worst.stoppedSome() ? " from " + Words.list(worst.stopped()) : "";
         String writes = worst.partial()
                 .map(failed -> Numbers.percent(failed.share()) + " of writes" + where + " failed for ")
                 .orElse(worst.stoppedWrites() ? "no writes" + where + " for " : "writes waited ");
         return (worst.writes().longest() == 0 ? "no write downtime" : writes + Words.longest(worst.writes()))
-                + " after the " + fault(worst);
+                + (worst.afterHeal() ? " after healing the " : " after the ") + fault(worst);
     }
 
     /** Returns "kill of lb". */
-    public static String fault(ServiceFault fault) {
+    public static String fault(TargetTrial fault) {
         return kind(fault.kind()) + " of " + fault.target().name();
     }
 
@@ -107,15 +107,15 @@ public final class ServiceText {
     }
 
     /** Returns the longest write downtime of one target and kind of fault, or why there is none. */
-    public static String downtime(ServiceFaults project, Target target, TrialKind kind) {
-        List<ServiceFault> trials = project.of(target, kind);
-        return ServiceFaults.worst(trials).map(worst -> ProbeText.downtime(worst.writes()))
+    public static String downtime(Targets project, Target target, TrialKind kind) {
+        List<TargetTrial> trials = project.of(target, kind);
+        return Targets.worst(trials).map(worst -> ProbeText.downtime(worst.writes()))
                 .orElse(!project.applies(target, kind) ? "–" : trials.isEmpty() ? "untested" : "inconclusive");
     }
 
     /** Explains what a single point of failure means in this run, or returns nothing if there is none. */
-    public static String lowerBound(ServiceFaults project) {
-        return project.faults().stream().filter(ServiceFault::stoppedWrites).map(ServiceFault::length)
+    public static String lowerBound(Targets project) {
+        return project.faults().stream().filter(TargetTrial::stoppedWrites).map(TargetTrial::length)
                 .max(Long::compare)
                 .map(waited -> "Writes stayed down until Longhaul ended the fault, after up to "
                         + Numbers.duration(waited) + ". These downtimes are lower bounds.")
@@ -148,7 +148,7 @@ public final class ServiceText {
     }
 
     private static boolean localReads(FigureSet figures) {
-        return figures.result().project().filter(ServiceFaults::localReads).isPresent();
+        return figures.result().targets().localReads();
     }
 
     /** Returns the longest time with two claimants, or "none". */

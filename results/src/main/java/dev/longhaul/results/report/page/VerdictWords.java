@@ -195,7 +195,7 @@ public final class VerdictWords {
         }
         return switch (deciding.criterion()) {
             case SAFETY -> "a safety check failed";
-            case SINGLE_POINTS -> ServiceText.singlePoints(result.project().orElseThrow());
+            case SINGLE_POINTS -> ServiceText.singlePoints(result.targets());
             case SCHEDULES -> deciding.missed() ? "no recovery after a schedule" : "a schedule did not run as planned";
             case DOWNTIME_OBSERVED -> "too little downtime data to judge the RTO";
             default -> ObjectiveText.result(deciding);

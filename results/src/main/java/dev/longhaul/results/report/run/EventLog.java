@@ -41,8 +41,9 @@ final class EventLog {
      */
     EventLog(Facts facts, RunHeader.WorldRecord topology, BiPredicate<String, Long> included, long scheduleEnd) {
         this.topology = topology;
-        services = facts.projects().stream().map(CellResult::cell).filter(cell -> cell.world().equals(topology.name()))
-                .findFirst().map(facts.header()::services).orElse(List.of());
+        services = facts.analysis.cells().stream().map(CellResult::cell)
+                .filter(cell -> cell.world().equals(topology.name()))
+                .map(facts.header()::services).filter(names -> !names.isEmpty()).findFirst().orElse(List.of());
         Run run = facts.analysis.run();
         List<FaultRecord> faults = run.faults().stream()
                 .filter(fault -> included.test(fault.cluster(), fault.inEffect())).toList();

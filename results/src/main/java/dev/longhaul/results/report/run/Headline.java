@@ -49,7 +49,7 @@ public final class Headline {
         }
         if (violation.isPresent()) {
             return "Unsafe" + unsafeProducts(facts) + ": " + violation.get().toLowerCase(Locale.ROOT)
-                    + facts.soleProject().flatMap(CellResult::project).filter(project -> project.worst().isPresent())
+                    + facts.soleByTarget().map(CellResult::targets).filter(project -> project.worst().isPresent())
                             .map(project -> ". " + ServiceText.headline(project)).orElse("")
                     + failure.map(cause -> ". " + cause).orElse("");
         }

@@ -20,6 +20,7 @@ import dev.longhaul.results.report.page.Value;
 import dev.longhaul.results.report.page.Words;
 import dev.longhaul.results.report.procedure.ProcedureText;
 import dev.longhaul.results.report.section.DiskSection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,13 +48,16 @@ final class ScenarioSummary {
         String safety = facts.analysis.safety().answer() == CheckResult.Answer.OK
                 ? "no safety violation"
                 : "safety undecided";
-        return downtime(shown) + unresumed(shown, true).or(() -> unresumed(shown, false)).orElse("") + "; " + safety
+        return downtime(shown) + isolated(shown) + unresumed(shown, true).or(() -> unresumed(shown, false)).orElse("")
+                + (shown.elections() > 0 ? "; " + Words.count(shown.elections(), "election", "elections") : "") + "; "
+                + safety
                 + (trials.size() > 1 ? " in " + trials.size() + " schedules" : "");
     }
 
     private static String downtime(ScenarioFigures shown) {
         if (shown.longestDowntime() == 0) {
-            return shown.worst(true).or(() -> shown.worst(false)).isPresent() ? "No outage" : "Downtime not measured";
+            String none = isolated(shown).isEmpty() ? "No outage" : "No outage for connected clients";
+            return shown.worst(true).or(() -> shown.worst(false)).isPresent() ? none : "Downtime not measured";
         }
         boolean writes = shown.downtime(true).longest() > 0;
         ScenarioFigures.Region worst = shown.worst(writes).orElseThrow();
@@ -63,6 +67,14 @@ final class ScenarioSummary {
                 + (writes && shown.worst(false).isPresent()
                         ? "; read downtime " + ProbeText.downtime(shown.downtime(false))
                         : "");
+    }
+
+    private static String isolated(ScenarioFigures shown) {
+        return shown.regions().stream().filter(region -> region.writes().isolated().longest() > 0)
+                .max(Comparator.comparingLong(region -> region.writes().isolated().longest()))
+                .map(region -> "; " + region.name() + " waited " + Words.longest(region.writes().isolated())
+                        + " while isolated")
+                .orElse("");
     }
 
     private static Optional<String> unresumed(ScenarioFigures shown, boolean writes) {
@@ -97,7 +109,7 @@ final class ScenarioSummary {
         new DiskSection(facts).summarize(top);
         if (!shown.regions().isEmpty()) {
             top.heading("What clients saw").grid(clients(shown))
-                    .note("The RTO limits write and read downtime, except for clients that a fault isolates.");
+                    .note("The RTO limits write and read downtime. The wait of an isolated region is not downtime.");
         }
         long end = Math.max(trial.phases().to(), trial.phases().end());
         facts.world(trial.cell().world())
@@ -132,7 +144,7 @@ final class ScenarioSummary {
 
     private static Value downtime(ScenarioFigures.Requests requests) {
         return requests.downtime().isEmpty()
-                ? Value.missing("Not measured")
+                ? Value.missing("Not measured").note(ProbeText.note(requests))
                 : Value.of(ProbeText.downtime(requests.downtime())).bar(requests.downtime().longest())
                         .note(ProbeText.note(requests));
     }

@@ -36,8 +36,8 @@ final class Summary {
 
     void addTo(Section top) {
         ObjectiveText.addTo(top, facts, facts.featured().stream().map(CellResult::cell).toList(), "objectives");
-        if (facts.soleProject().isPresent()) {
-            new ServiceSummary(facts, facts.soleProject().get()).addTo(top);
+        if (facts.soleByTarget().isPresent()) {
+            new ServiceSummary(facts, facts.soleByTarget().get()).addTo(top);
             return;
         }
         if (facts.products() || facts.severalFills()) {
@@ -69,8 +69,8 @@ final class Summary {
                     + (roundTrips.isEmpty() ? "" : " in " + only + " (" + roundTrips + ")"));
             top.grid(grid);
         }
-        top.list(facts.projects().stream().map(result -> new Prose().figure(result.cell().world(), "faults")
-                .text(": " + ServiceText.headline(result.project().orElseThrow()) + ".")).toList());
+        top.list(facts.byTarget().stream().map(result -> new Prose().figure(result.cell().world(), "faults")
+                .text(": " + ServiceText.headline(result.targets()) + ".")).toList());
         if (facts.products()) {
             top.text(Prose.of("The ").link("decision page", Report.DECISION)
                     .text(" compares the systems for every kind of failure."));

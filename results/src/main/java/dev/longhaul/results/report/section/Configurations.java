@@ -21,9 +21,9 @@ import java.util.function.Predicate;
 /**
  * The configurations of a run: their names, their order, and which of them a section shows without a click.
  *
- * @param projects whether Compose projects are included
+ * @param opaque whether systems whose elections are hidden are included
  */
-record Configurations(Facts facts, boolean projects) {
+record Configurations(Facts facts, boolean opaque) {
     /** A chart or grid with more rows than this shows one configuration for each topology and system. */
     private static final int MOST_ROWS = 12;
 
@@ -34,7 +34,7 @@ record Configurations(Facts facts, boolean projects) {
     }
 
     private boolean included(CellResult configuration) {
-        return projects || configuration.project().isEmpty();
+        return opaque || !facts.header().has(configuration.cell(), SystemTrait.HIDDEN_ELECTIONS);
     }
 
     /** Returns the configurations for a chart or a grid: those that have its figure, without the controls. */

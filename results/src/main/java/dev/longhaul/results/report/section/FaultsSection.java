@@ -6,9 +6,9 @@ import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.RecoveryTimes;
-import dev.longhaul.results.measure.ServiceFault;
-import dev.longhaul.results.measure.ServiceFault.Target;
-import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.TargetTrial.Target;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.record.RunEvent;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.page.Facts;
@@ -20,24 +20,25 @@ import dev.longhaul.results.report.page.Words;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What each fault did to the clients of each Compose project. */
+/** What each fault did to the clients of each system whose nodes, services and regions failed in turn. */
 record FaultsSection(Configurations run) {
     /** In the order of the decision page, so that each fault has the same symbol on both pages. */
     private static final List<TrialKind> SERIES = List.of(TrialKind.KILL, TrialKind.REGION_LOSS, TrialKind.CUT_OFF);
 
     void write(Section section) {
-        for (CellResult result : run.facts().projects()) {
-            ServiceFaults project = result.project().orElseThrow();
+        for (CellResult result : run.facts().analysis.cells()) {
+            Targets project = result.targets();
             List<Prose> recoveries = recoveries(result);
-            if (project.faults().isEmpty() && result.writes().isEmpty() && recoveries.isEmpty()) {
+            if (project.faults().isEmpty()
+                    && (project.required().isEmpty() || result.writes().isEmpty() && recoveries.isEmpty())) {
                 continue;
             }
-            if (run.facts().soleProject().isEmpty()) {
+            if (run.facts().soleByTarget().isEmpty()) {
                 section.heading(run.name(result.cell()) + ": " + ServiceText.singlePoints(project));
                 new ServiceSummary(run.facts(), result).addTo(section);
             }
             project.worst().ifPresent(worst -> details(section, result, project, worst));
-            project.faults().stream().sorted(ServiceFaults.SEVERITY.reversed()).forEach(fault -> section
+            project.faults().stream().sorted(Targets.SEVERITY.reversed()).forEach(fault -> section
                     .details("Timeline of the " + ServiceText.fault(fault) + " (" + fault.trial() + ")",
                             changes(result, fault)));
             section.list(recoveries);
@@ -52,16 +53,14 @@ record FaultsSection(Configurations run) {
                 .toList();
     }
 
-    private void details(Section section, CellResult result, ServiceFaults project, ServiceFault worst) {
-        String id = Facts.slug(result.cell().world()) + "-" + run.facts().projects().indexOf(result);
-        section.chart(chart("faults-" + id, project)).text("Each row is one trial. Downtime and failed requests are "
-                + "measured while the fault is active. They exclude clients that the fault isolated. Clients never "
-                + "retry. Recovery is the time from the heal until clients can write in every region that the fault "
-                + "hit. “Over” marks a lower bound."
-                + (project.leaderSeen()
-                        ? " Leaders were polled every 100 ms. Split-brain is the longest time for which two services "
-                                + "both claimed leadership."
-                        : ""))
+    private void details(Section section, CellResult result, Targets project, TargetTrial worst) {
+        String id = Facts.slug(result.cell().world()) + "-" + run.facts().analysis.cells().indexOf(result);
+        String legend = "Each row is one trial. Downtime includes outages after the heal, and failed requests do not. "
+                + "Both exclude clients that the fault isolated. Clients never retry. Recovery is the time from the "
+                + "heal until clients can write in every region that the fault hit. “Over” marks a lower bound.";
+        String polls = " Leaders were polled every 100 ms. Split-brain is the longest time for which two services both "
+                + "claimed leadership.";
+        section.chart(chart("faults-" + id, project)).text(legend + (project.leaderSeen() ? polls : ""))
                 .table("Figures of each fault", table(project));
         run.facts().trials(result.cell(), worst.kind()).stream()
                 .filter(trial -> trial.trial().trial().equals(worst.trial()))
@@ -70,7 +69,7 @@ record FaultsSection(Configurations run) {
     }
 
     /** What the system reported about its cluster during a trial. */
-    private Table changes(CellResult result, ServiceFault fault) {
+    private Table changes(CellResult result, TargetTrial fault) {
         Table table = new Table("Since the fault", "Fault", "Event");
         run.facts().trials(result.cell(), fault.kind()).stream().map(one -> one.trial())
                 .filter(trial -> trial.trial().equals(fault.trial()))
@@ -81,11 +80,11 @@ record FaultsSection(Configurations run) {
         return table;
     }
 
-    private static Picture chart(String id, ServiceFaults project) {
+    private static Picture chart(String id, Targets project) {
         List<DotChart.Row> rows = new ArrayList<>();
         Table data = new Table("Fault", "Write downtime");
         for (Target target : project.targets()) {
-            List<ServiceFault> trials = project.of(target).stream().filter(one -> !one.writes().isEmpty()).toList();
+            List<TargetTrial> trials = project.of(target).stream().filter(one -> !one.writes().isEmpty()).toList();
             trials.forEach(one -> data.row(ServiceText.fault(one), Tables.longest(one.writes())));
             rows.add(new DotChart.Row(target.name(), trials.stream()
                     .map(one -> new DotChart.Dot(SERIES.indexOf(one.kind()),
@@ -98,18 +97,18 @@ record FaultsSection(Configurations run) {
                 List.of("Kill", "Region loss", "Partition"), rows), true, data);
     }
 
-    private static Table table(ServiceFaults project) {
+    private static Table table(Targets project) {
         List<String> head = new ArrayList<>(List.of("Trial", "Fault", "Lasted", "Write downtime", "Read downtime",
                 "Failed requests", "Recovery", "Lost writes", "Stale reads"));
         head.addAll(project.leaderSeen() ? List.of("Leader", "Time to leader", "Split-brain") : List.of());
         Table table = new Table(head, new ArrayList<>());
-        project.faults().stream().sorted(ServiceFaults.SEVERITY.reversed())
+        project.faults().stream().sorted(Targets.SEVERITY.reversed())
                 .forEach(fault -> table.row(row(fault).subList(0, head.size()).toArray()));
         return table;
     }
 
-    private static List<Object> row(ServiceFault fault) {
-        ServiceFault.Leadership leadership = fault.leadership();
+    private static List<Object> row(TargetTrial fault) {
+        TargetTrial.Leadership leadership = fault.leadership();
         return List.of(fault.trial(), (fault.stoppedWrites() ? Status.FAIL.symbol() + " " : "")
                 + ServiceText.fault(fault), Tables.time(fault.length()), Tables.longest(fault.writes()),
                 Tables.longest(fault.reads()),

@@ -7,9 +7,9 @@ import dev.longhaul.results.figure.FigureSet;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Proportion;
 import dev.longhaul.results.measure.Sample;
-import dev.longhaul.results.measure.ServiceFault;
-import dev.longhaul.results.measure.ServiceFault.Target;
-import dev.longhaul.results.measure.ServiceFaults;
+import dev.longhaul.results.measure.TargetTrial;
+import dev.longhaul.results.measure.TargetTrial.Target;
+import dev.longhaul.results.measure.Targets;
 import dev.longhaul.results.measure.WriteLatency;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.report.Report;
@@ -34,12 +34,12 @@ import org.apiguardian.api.API;
 public final class ServiceSummary {
     private final Facts facts;
     private final FigureSet figures;
-    private final ServiceFaults project;
+    private final Targets project;
 
     public ServiceSummary(Facts facts, CellResult result) {
         this.facts = facts;
         figures = facts.figures(result.cell());
-        project = result.project().orElseThrow();
+        project = result.targets();
     }
 
     /** Adds the verdict, both tables and the safety results. */
@@ -74,7 +74,7 @@ public final class ServiceSummary {
                 .note("write downtime"), Value.of("Partition").note("write downtime"),
                 Value.of("Recovery").note(RecoveryText.marked("longest, after the heal", facts.header())))).compact();
         for (Target target : project.targets()) {
-            Sample recovery = ServiceFaults.pooled(project.of(target), ServiceFault::recovery);
+            Sample recovery = Targets.pooled(project.of(target), TargetTrial::recovery);
             grid.row(List.of(Value.of(target.name()).note(target.wholeRegion() ? "region" : "")
                     .indent(!target.wholeRegion()), downtime(target, ServiceText.takeDown(target)),
                     downtime(target, TrialKind.CUT_OFF),
@@ -84,19 +84,19 @@ public final class ServiceSummary {
     }
 
     private Value downtime(Target target, TrialKind kind) {
-        List<ServiceFault> trials = project.of(target, kind);
+        List<TargetTrial> trials = project.of(target, kind);
         String text = ServiceText.downtime(project, target, kind);
         List<Target> services = project.services(target.region());
         if (target.wholeRegion() && kind == TrialKind.CUT_OFF && services.size() == 1) {
             return Value.missing("see " + services.get(0).name());
         }
-        return ServiceFaults.worst(trials).map(worst -> Value.of(text).link("faults")
+        return Targets.worst(trials).map(worst -> Value.of(text).link("faults")
                 .status(worst.stoppedWrites() ? Status.FAIL : worst.conclusive() ? null : Status.UNKNOWN)
                 .note(String.join(", ", notes(worst, trials, ServiceText.readDowntime(project, target, kind)))))
                 .orElseGet(() -> Value.missing(text));
     }
 
-    private static List<String> notes(ServiceFault worst, List<ServiceFault> trials, String reads) {
+    private static List<String> notes(TargetTrial worst, List<TargetTrial> trials, String reads) {
         List<String> notes = new ArrayList<>();
         worst.partial().map(ProbeText::partial).ifPresent(notes::add);
         if (!reads.isEmpty()) {

@@ -39,11 +39,12 @@ record TestSetup(Facts facts, boolean service) {
         RunHeader run = facts.header();
         Section topologies = method.details("topologies", "Topologies");
         run.worlds().forEach(topology -> topology(topologies, topology));
-        facts.projects().stream().map(CellResult::cell).forEach(cell -> topologies.text("The nodes of " + cell.world()
-                + " are these services: " + IntStream.range(0, run.services(cell).size())
-                        .mapToObj(node -> node + " is " + run.services(cell).get(node))
-                        .collect(Collectors.joining(", "))
-                + "."));
+        facts.analysis.cells().stream().map(CellResult::cell).filter(cell -> !run.services(cell).isEmpty())
+                .forEach(cell -> topologies.text("The nodes of " + cell.world()
+                        + " are these services: " + IntStream.range(0, run.services(cell).size())
+                                .mapToObj(node -> node + " is " + run.services(cell).get(node))
+                                .collect(Collectors.joining(", "))
+                        + "."));
         calibration(method);
         method.details("limits", "Limitations").list(limitations().stream().map(Prose::of).toList());
         method.details("backend", "Host, images and versions")

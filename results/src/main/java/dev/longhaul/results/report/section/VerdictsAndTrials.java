@@ -4,6 +4,7 @@ import dev.longhaul.results.chart.Numbers;
 import dev.longhaul.results.chart.Table;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
+import dev.longhaul.results.evaluation.Evaluation;
 import dev.longhaul.results.evaluation.Status;
 import dev.longhaul.results.measure.CellResult;
 import dev.longhaul.results.measure.Pauses;
@@ -12,7 +13,6 @@ import dev.longhaul.results.measure.TrialResult;
 import dev.longhaul.results.measure.summary.RunTotals;
 import dev.longhaul.results.record.Cell;
 import dev.longhaul.results.record.FollowerTimer;
-import dev.longhaul.results.record.SystemTrait;
 import dev.longhaul.results.record.TrialKind;
 import dev.longhaul.results.record.TrialRecord;
 import dev.longhaul.results.report.page.ObjectiveText;
@@ -60,17 +60,21 @@ record VerdictsAndTrials(Configurations run) {
                     + "election timeouts that let the leader survive such a pause, even if shorter timeouts fail over "
                     + "faster.");
         }
-        if (!run.facts().projects().isEmpty()) {
+        if (judgedBy(Criterion.SINGLE_POINTS)) {
             section.text("A Compose project or chart fails if it has a single point of failure: "
                     + "a service or region whose "
                     + "fault stopped writes until the heal. Longhaul ignores isolated clients, and outages shorter "
                     + "than the project’s expected failover time. A project can pass only if every service and region "
                     + "was tested.");
         }
-        if (run.all().stream().anyMatch(one -> one.leaderless() && one.project().isEmpty())) {
+        if (judgedBy(Criterion.REGIONS_SERVED)) {
             section.text("A leaderless system has no election timeout. It fails if some region cannot write after "
                     + "more than half of the node failures.");
         }
+    }
+
+    private boolean judgedBy(Criterion criterion) {
+        return run.all().stream().anyMatch(one -> Evaluation.tuning(one).result(criterion).isPresent());
     }
 
     private void objectives(Section section) {
@@ -143,7 +147,7 @@ record VerdictsAndTrials(Configurations run) {
         table.row(trial.trial(), run.name(trial.cell()),
                 Words.kind(trial.kind(), run.facts().header(), trial.cell()),
                 trial.outcome() == TrialRecord.Outcome.CENSORED
-                        && run.facts().header().has(trial.cell(), SystemTrait.SERVICE_FAULTS)
+                        && run.facts().header().leaderless(trial.cell())
                                 ? "no write within the time limit"
                                 : Words.outcome(trial.outcome()),
                 figures, reason);

@@ -42,6 +42,10 @@ public final class ViolationText {
 
     /** Returns "56 acknowledged probe writes were lost. They span 4.1 s, from key ab-probe-0-7 at 12.300 s." */
     public static String lostProbes(List<Violation> lost) {
+        if (lost.get(0).kind() == Violation.Kind.CORRUPTED_VALUE) {
+            return Words.count(lost.size(), "acknowledged probe write was", "acknowledged probe writes were")
+                    + " corrupted: " + lost.get(0).detail() + ".";
+        }
         List<Operation> writes = lost.stream().map(violation -> violation.evidence().get(0))
                 .sorted(Comparator.comparingLong(Operation::end)).toList();
         String first = "key " + writes.get(0).key() + " at " + seconds(writes.get(0).end()) + " s.";
@@ -65,6 +69,7 @@ public final class ViolationText {
             case DUPLICATED_EFFECT -> "Write applied twice";
             case READ_BACKWARDS -> "Monotonic reads violated";
             case OWN_WRITE_MISSED -> "Read-your-writes violated";
+            case CORRUPTED_VALUE -> "Acknowledged values corrupted";
             case TWO_HOLDERS -> "Lock held by two clients";
         };
     }

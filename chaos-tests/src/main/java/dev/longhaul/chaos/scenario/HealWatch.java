@@ -1,0 +1,216 @@
+package dev.longhaul.chaos.scenario;
+
+import dev.longhaul.chaos.cluster.Cluster;
+import dev.longhaul.chaos.workload.ProbeHistory;
+import dev.longhaul.chaos.workload.ProbeHistory.Fact;
+import dev.longhaul.chaos.workload.Probes;
+import dev.longhaul.regions.World;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.timeline.Cause;
+import dev.longhaul.results.timeline.LiveProbes;
+import dev.longhaul.results.timeline.PartialOutage;
+import dev.longhaul.results.timeline.SlowPeriod;
+import dev.longhaul.results.timeline.Timeline;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * Keeps a cluster under observation outside its faults: before the first one, after each heal, between trials and
+ * before it closes. Failback, resync and rollback usually come seconds after a node has rejoined.
+ */
+@API(status = API.Status.INTERNAL)
+public final class HealWatch {
+    /** The system property shortens the watch in Longhaul's own integration tests. */
+    static final long DEFAULT = Long.getLong("longhaul.watchSeconds", 30) * Trials.SECOND;
+    /** The watch after a cluster's last heal. */
+    static final long CLOSING = 10 * Trials.SECOND;
+    private static final long MAX = 3600 * Trials.SECOND;
+    /** How long an outage or a slow period is followed, unless the RTO needs longer. */
+    private static final long PATIENCE = 120 * Trials.SECOND;
+    private static final long POLL = Trials.SECOND;
+    private static final long ESTIMATE_LIFE = 5 * Trials.SECOND;
+    /** This many probes show an error rate of 5% in 99% of cases. */
+    private static final int BASELINE = 100;
+    /** This many estimate it. */
+    private static final int BASELINE_WITH_ERRORS = 400;
+
+    private final Cluster cluster;
+    private final Probes probes;
+    private final ProbeHistory history;
+    private Optional<Timeline> latest = Optional.empty();
+    private long built;
+
+    private HealWatch(Cluster cluster, Probes probes) {
+        this.cluster = cluster;
+        this.probes = probes;
+        history = probes.history();
+    }
+
+    static Setting<Long> setting(String group) {
+        return Setting.of(group, "watch", "TIME", (name, text) -> {
+            long nanos = Parsers.durationOrZero(name, text);
+            if (nanos > MAX) {
+                throw new BadChoice(name, text, "too long. Use at most 1h.");
+            }
+            return nanos;
+        }).shownDefault("30s").help("How long the probes [watch](../explanation/probes.md#when-probes-run) after the "
+                + "rejoin, in the first trial of each fault. Built-in Raft nodes and simulations are watched only if "
+                + "you set it.");
+    }
+
+    /** Returns the watch of a cluster whose probes are running. */
+    static Optional<HealWatch> of(Cluster cluster) {
+        return cluster.runningProbes().map(probes -> new HealWatch(cluster, probes));
+    }
+
+    /** Stops the probes for something that must be undisturbed, or that is part of no figure. */
+    public static void pause(Cluster cluster) {
+        of(cluster).ifPresent(watch -> {
+            watch.awaitSteady(PATIENCE);
+            ProbeWatch.await(cluster, watch.probes.stop());
+        });
+    }
+
+    /** Watches the aftermath of the cluster's last heal, and stops the probes. */
+    public static void close(Cluster cluster) {
+        of(cluster).ifPresent(watch -> cluster.advanceTo(Math.max(cluster.now(), watch.history.watchUntil())));
+        pause(cluster);
+    }
+
+    /** Measures a new cluster's background error rate, and lets any outage end, so that no fault is blamed for it. */
+    void beforeFault(Trials trials) {
+        if (!history.has(Fact.BASELINE)) {
+            history.note(Fact.BASELINE);
+            poll(trials.watch(), () -> baseline().count() >= BASELINE);
+            if (baseline().anyMatch(probe -> probe.result() == Probe.Result.FAILED)) {
+                poll(PATIENCE / 2, () -> baseline().count() >= BASELINE_WITH_ERRORS);
+            }
+        }
+        awaitSteady(trials.faultLimit());
+    }
+
+    private Stream<Probe> baseline() {
+        return probes.since(0).stream().filter(probe -> probe.end() != Probes.OPEN)
+                .sorted(Comparator.comparingLong(Probe::t)).dropWhile(probe -> probe.result() == Probe.Result.FAILED);
+    }
+
+    /**
+     * Watches a cluster that has recovered, and for as long as requests fail or are slow.
+     *
+     * @param planned the watch of this trial; after an outage that followed a heal, every trial gets the full one
+     * @return false if requests fail in the end, although they succeeded before the fault
+     */
+    boolean afterHeal(Trials trials, long rejoined, long planned) {
+        cluster.advanceTo(
+                Math.max(cluster.now(), rejoined + (planned > 0 || !hadLateOutage() ? planned : trials.watch())));
+        boolean wasDown = history.has(Fact.STAYS_DOWN);
+        boolean steady = awaitSteady(Math.max(PATIENCE, trials.rtoWait()));
+        if (steady && !history.has(Fact.STAYS_SLOW)
+                && !poll(PATIENCE, 3 * POLL, () -> timeline().slowPeriods().stream().allMatch(this::hasEnded))) {
+            history.note(Fact.STAYS_SLOW);
+        }
+        history.watchUntil(steady ? rejoined + Math.min(trials.watch(), hadLateOutage() ? MAX : CLOSING) : 0);
+        return steady || wasDown;
+    }
+
+    private boolean hasEnded(SlowPeriod slow) {
+        return slow.over() || slow.span().to() < cluster.now() - probes.plan().timeout() - 2 * probes.plan().interval();
+    }
+
+    /** Follows the outage of a cluster that has not recovered, for two more watches and until it has missed the RTO. */
+    void afterFailedHeal(Trials trials) {
+        poll(2 * trials.watch(), this::isSteady);
+        poll(trials.rtoWait(), () -> isSteady() || openSince(List.of()).stream()
+                .anyMatch(since -> cluster.now() - since > trials.rtoWait()));
+        history.note(Fact.STAYS_DOWN);
+        history.watchUntil(0);
+    }
+
+    private boolean hadLateOutage() {
+        if (!history.has(Fact.LATE_OUTAGE) && timeline().outages().stream()
+                .anyMatch(outage -> outage.is(Cause.Type.HEAL) && outage.length().least() >= Trials.SECOND)) {
+            history.note(Fact.LATE_OUTAGE);
+        }
+        return history.has(Fact.LATE_OUTAGE);
+    }
+
+    private boolean awaitSteady(long patience) {
+        boolean steady = poll(history.has(Fact.STAYS_DOWN) ? 0 : patience, () -> isSteady());
+        if (steady) {
+            history.forget(Fact.STAYS_DOWN);
+        } else {
+            history.note(Fact.STAYS_DOWN);
+        }
+        return steady;
+    }
+
+    /** Most clusters have no background errors, and a poll need not estimate them again. */
+    private boolean isSteady() {
+        return isSteady(Optional.empty())
+                || isSteady(latest.filter(any -> cluster.now() - built < ESTIMATE_LIFE)
+                        .or(() -> Optional.of(timeline())));
+    }
+
+    private boolean isSteady(Optional<Timeline> background) {
+        long since = cluster.now() - 2L * PartialOutage.MAX_GAP * probes.plan().interval() - probes.plan().timeout();
+        List<Probe> recent = since(since).toList();
+        return Stream.of(true, false).allMatch(writes -> new LiveProbes(
+                recent.stream().filter(probe -> probe.writes() == writes), history.faults(), background).isSteady());
+    }
+
+    /** Returns when the oldest outage began that has not ended. Isolation counts once it has been healed. */
+    OptionalLong openSince(List<FaultRecord> active) {
+        return timeline(active).outages().stream()
+                .filter(outage -> !outage.length().over() && (active.isEmpty() || !outage.is(Cause.Type.ISOLATION)))
+                .mapToLong(outage -> outage.span().from()).min();
+    }
+
+    void healed(FaultRecord fault) {
+        history.add(fault);
+        latest = Optional.empty();
+    }
+
+    /** Returns what the report would show if the probes ended now. */
+    Timeline timeline() {
+        if (latest.isEmpty() || cluster.now() - built > probes.plan().interval()) {
+            latest = Optional.of(timeline(List.of()));
+            built = cluster.now();
+        }
+        return latest.get();
+    }
+
+    private Timeline timeline(List<FaultRecord> active) {
+        World world = cluster.world();
+        return Timeline.live(since(0).filter(probe -> probe.end() != Probes.OPEN).toList(),
+                Stream.concat(history.faults().stream(), active.stream()).toList(), world.nodes(),
+                2 * world.oneWay().values().stream().reduce(0L, Math::max));
+    }
+
+    private Stream<Probe> since(long time) {
+        return Stream.concat(history.earlier().stream().filter(probe -> probe.t() >= time),
+                probes.since(time).stream());
+    }
+
+    private boolean poll(long patience, BooleanSupplier goal) {
+        return poll(patience, POLL, goal);
+    }
+
+    private boolean poll(long patience, long step, BooleanSupplier goal) {
+        long begun = cluster.now();
+        while (!goal.getAsBoolean()) {
+            if (cluster.now() - begun >= patience) {
+                return false;
+            }
+            // Most waits are short.
+            cluster.advanceTo(
+                    cluster.now() + Math.min(step, Math.max(probes.plan().interval(), cluster.now() - begun)));
+        }
+        return true;
+    }
+}

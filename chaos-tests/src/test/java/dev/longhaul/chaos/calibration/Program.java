@@ -1,0 +1,68 @@
+package dev.longhaul.chaos.calibration;
+
+import java.util.List;
+
+/**
+ * What a {@link CalibrationStore} does over a whole run. Like the store, it uses only the JDK.
+ *
+ * @param errors the share of all requests that are refused, with or without a fault
+ */
+record Program(List<Episode> episodes, double errors) {
+    static final Program NONE = new Program(List.of(), 0);
+
+    /** The event from which an episode is timed. */
+    enum Anchor {
+        START,
+        FAULT,
+        HEAL
+    }
+
+    /** What happens. The last three are the test's doing, not the store's. */
+    enum Effect {
+        DOWN,
+        READS_DOWN,
+        /** Half of the keys fail. */
+        SHARD_DOWN,
+        /** Every request takes {@link #SLOW_LATENCY} longer. */
+        SLOW,
+        /** Drops the writes of the given length before it. */
+        LOSE,
+        /** Cuts those values in half. */
+        GARBLE,
+        /** Reads return an error message as their value. */
+        ERROR_TEXT,
+        /** No probe is recorded. */
+        GAP,
+        /** The host is overloaded, so that the store is down. */
+        OVERLOAD;
+
+        boolean stops(boolean writes) {
+            return this == DOWN || this == SHARD_DOWN || this == OVERLOAD || this == READS_DOWN && !writes;
+        }
+    }
+
+    static final long SLOW_LATENCY = 1500 * Plant.MILLISECOND;
+
+    /** @param number counts the faults or the heals from 1; 0 means each of them */
+    record Episode(Effect effect, Anchor anchor, int number, long delay, long length) {
+        Episode longer(long nanos) {
+            return new Episode(effect, anchor, number, delay, length + nanos);
+        }
+    }
+
+    /** An episode that has been scheduled. */
+    record Period(Effect effect, long from, long to) {
+        boolean contains(long time) {
+            return from <= time && time < to;
+        }
+    }
+
+    static Program of(Episode... episodes) {
+        return new Program(List.of(episodes), 0);
+    }
+
+    List<Period> startedBy(Anchor anchor, int number, long now) {
+        return episodes.stream().filter(one -> one.anchor == anchor && (one.number == 0 || one.number == number))
+                .map(one -> new Period(one.effect, now + one.delay, now + one.delay + one.length)).toList();
+    }
+}

@@ -1,0 +1,230 @@
+package dev.longhaul.results.measure;
+
+import dev.longhaul.results.check.Violation;
+import dev.longhaul.results.measure.TargetTrial.Target;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.RunHeader;
+import dev.longhaul.results.record.RunHeader.WorldRecord;
+import dev.longhaul.results.record.SystemTrait;
+import dev.longhaul.results.record.TrialKind;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Requests;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * The fault trials of one configuration, grouped by what they hit. If Longhaul sees no leader to aim at, it hits each
+ * node or service and each region in turn, and the worst of them counts. Otherwise there are no targets.
+ *
+ * @param targets each region, followed by its nodes or services
+ * @param clients the client regions
+ * @param faults in the order of the run
+ * @param readLatency by client region, from the write latency trials
+ * @param localReads whether the clients' reads were declared local, so that they may be stale
+ * @param leaderSeen whether a leader poll ever found a leader; if not, nothing is known about leaders
+ * @param required the faults that must hit every target before an objective can be met
+ * @param tried the faults that were injected, including those of discarded trials
+ */
+@API(status = API.Status.INTERNAL)
+public record Targets(List<Target> targets, List<String> clients, List<TargetTrial> faults,
+        Map<String, Sample> readLatency, boolean localReads, boolean leaderSeen, List<TrialKind> required,
+        Set<TrialKind> tried) {
+    public static final Targets NONE = new Targets(List.of(), List.of(), List.of(), Map.of(), false, false, List.of(),
+            Set.of());
+    /** The faults that hit each target in turn. */
+    public static final List<TrialKind> KINDS = List.of(TrialKind.KILL, TrialKind.CUT_OFF, TrialKind.REGION_LOSS);
+    /** An outage that outlasted its fault is worse than any that ended. More regions or more time break ties. */
+    public static final Comparator<TargetTrial> SEVERITY = Comparator
+            .comparingInt((TargetTrial fault) -> fault.stopped().size())
+            .thenComparingLong(fault -> fault.writes().longest());
+
+    /**
+     * A target whose failure stopped writes until the heal.
+     *
+     * @param faults the trials that showed it
+     * @param causes for a region, its services that are single points of failure for the same clients; otherwise empty
+     */
+    public record SinglePoint(Target target, List<TargetTrial> faults, List<String> causes) {}
+
+    /** Returns the trials that hit a target. */
+    public List<TargetTrial> of(Target target) {
+        return faults.stream().filter(fault -> fault.target().equals(target)).toList();
+    }
+
+    /** Returns the trials that hit a target with one kind of fault. */
+    public List<TargetTrial> of(Target target, TrialKind kind) {
+        return of(target).stream().filter(fault -> fault.kind() == kind).toList();
+    }
+
+    /** Returns the services of a region. */
+    public List<Target> services(String region) {
+        return targets.stream().filter(one -> !one.wholeRegion() && one.region().equals(region)).toList();
+    }
+
+    /**
+     * Returns whether a fault can tell anything about a target. Partitioning a region with one service is the same as
+     * partitioning that service, and a fault that isolates every client leaves nobody to serve.
+     */
+    public boolean applies(Target target, TrialKind kind) {
+        boolean alone = services(target.region()).size() == 1;
+        boolean outsiders = clients.stream().anyMatch(client -> !client.equals(target.region()));
+        return switch (kind) {
+            case KILL -> !target.wholeRegion();
+            case CUT_OFF -> target.wholeRegion() ? !alone && outsiders : !alone || outsiders;
+            default -> target.wholeRegion() && outsiders;
+        };
+    }
+
+    /** Returns how many of the required faults have a conclusive trial. One that missed the leader is a further one. */
+    public Proportion coverage() {
+        List<Boolean> tested = targets.stream().flatMap(target -> required.stream()
+                .filter(kind -> applies(target, kind))
+                .map(kind -> of(target, kind).stream().anyMatch(TargetTrial::conclusive))).toList();
+        return Proportion.of(Collections.frequency(tested, true), tested.size() + missedLeader().size());
+    }
+
+    /** Returns the faults that were injected, but never hit the leader in a valid trial. */
+    public List<TrialKind> missedLeader() {
+        return required.stream().filter(kind -> leaderSeen && tried.contains(kind) && onLeader(kind).isEmpty())
+                .toList();
+    }
+
+    private List<TargetTrial> onLeader(TrialKind kind) {
+        return faults.stream().filter(fault -> fault.kind() == kind && !fault.leadership().timeToLeader().isEmpty())
+                .toList();
+    }
+
+    /** Returns the trial with the worst write downtime. */
+    public Optional<TargetTrial> worst() {
+        return worst(faults);
+    }
+
+    /** Returns the trial with the worst write downtime among the given ones. */
+    public static Optional<TargetTrial> worst(List<TargetTrial> faults) {
+        return faults.stream().filter(fault -> !fault.writes().isEmpty()).max(SEVERITY);
+    }
+
+    /** The downtime of each trial that hit one target. */
+    public record TargetDowntime(String name, Sample times) {}
+
+    /**
+     * Returns the target with the highest median downtime after one kind of fault. The leader counts as a target of its
+     * own: it moves between trials, so the median of every service could be that of a follower.
+     */
+    public Optional<TargetDowntime> worstTarget(TrialKind kind, boolean writes) {
+        Function<TargetTrial, Sample> downtime = writes ? TargetTrial::writes : TargetTrial::reads;
+
+        return Stream
+                .concat(targets.stream().map(one -> new TargetDowntime(one.name(), pooled(of(one, kind), downtime))),
+                        Stream.of(new TargetDowntime("the leader", pooled(onLeader(kind), downtime))))
+                .filter(one -> !one.times.isEmpty())
+                .max(Comparator.comparingLong(one -> one.times.median().orElseThrow().value()));
+    }
+
+    /** Returns one figure of several trials as one sample. */
+    public static Sample pooled(List<TargetTrial> faults, Function<TargetTrial, Sample> figure) {
+        return faults.stream().map(figure).reduce(Sample.EMPTY, Sample::plus);
+    }
+
+    /** Returns the single points of failure: services first, then regions. */
+    public List<SinglePoint> singlePoints() {
+        return targets.stream().sorted(Comparator.comparing(Target::wholeRegion))
+                .filter(target -> !stopped(target).isEmpty()).map(target -> new SinglePoint(target,
+                        of(target).stream().filter(TargetTrial::stoppedWrites).toList(), causes(target)))
+                .toList();
+    }
+
+    private Set<String> stopped(Target target) {
+        return of(target).stream().flatMap(fault -> fault.stopped().stream()).collect(Collectors.toSet());
+    }
+
+    /** A service that stops only its own region's clients does not explain why the region's loss stops the others. */
+    private List<String> causes(Target target) {
+        return services(target.region()).stream()
+                .filter(service -> target.wholeRegion() && stopped(service).containsAll(stopped(target)))
+                .map(Target::name).toList();
+    }
+
+    /** Returns the time to leader of all trials that hit the leader. */
+    public Sample timeToLeader() {
+        return pooled(faults, fault -> fault.leadership().timeToLeader());
+    }
+
+    /** Returns the longest time with two claimants in any trial, in nanoseconds. */
+    public long splitBrain() {
+        return faults.stream().mapToLong(fault -> fault.leadership().splitBrain()).max().orElse(0);
+    }
+
+    /** Collects the trials of a configuration. */
+    static final class Builder {
+        private final WorldRecord world;
+        private final List<Target> nodes;
+        private final List<TrialKind> required;
+        private final List<TargetTrial> faults = new ArrayList<>();
+        private final Set<TrialKind> tried = new HashSet<>();
+        private final Map<String, Sample> readLatency = new TreeMap<>();
+        private boolean localReads;
+        private boolean leaderSeen;
+
+        /** @throws IllegalArgumentException if only some nodes of the topology have a service name */
+        Builder(RunHeader run, WorldRecord world, Cell cell) {
+            List<String> names = run.services(cell);
+            if (!names.isEmpty() && names.size() != world.nodes().size()) {
+                throw new IllegalArgumentException("run.json lists " + names.size() + " services for " + cell.system()
+                        + ", but its topology " + world.name() + " has " + world.nodes().size() + " nodes");
+            }
+            this.world = world;
+            nodes = IntStream.range(0, world.nodes().size()).mapToObj(node -> new Target(
+                    names.isEmpty() ? "node " + node : names.get(node), world.nodes().get(node), false)).toList();
+            required = run.has(cell, SystemTrait.SERVICE_FAULTS) ? KINDS : List.of();
+        }
+
+        /** @param violations includes stale local reads */
+        void accept(ClusterRun run, TrialResult result, List<Violation> violations) {
+            TrialRecord trial = result.trial();
+            localReads = localReads || run.operations.stream().anyMatch(request -> request.op().equals("stale_get"));
+            LeaderClaims claims = new LeaderClaims(run.events);
+            leaderSeen |= !claims.isEmpty();
+            result.fault().ifPresent(any -> tried.add(trial.kind()));
+            Optional<Span> window = TrialMeasures.afterFault(trial, result.fault());
+            if (!trial.valid() || trial.outcome() == TrialRecord.Outcome.FAILED_TO_START || window.isEmpty()) {
+                return;
+            }
+            if (trial.kind() == TrialKind.WRITES) {
+                Requests.byClient(run.operations(window.get()).stream().filter(one -> !one.writes() && !one.failed()))
+                        .forEach((client, reads) -> readLatency.merge(client,
+                                Sample.of(reads.stream().mapToLong(read -> read.end() - read.t())), Sample::plus));
+            } else if (KINDS.contains(trial.kind()) && !result.fault().orElseThrow().nodes().isEmpty()) {
+                FaultRecord fault = result.fault().orElseThrow();
+                Target first = nodes.get(fault.nodes().get(0));
+                boolean region = trial.kind() == TrialKind.REGION_LOSS || fault.nodes().size() > 1;
+                faults.add(TargetTrial.of(run, result, region ? Target.ofRegion(first.region()) : first,
+                        new TargetTrial.Leadership(claims.before(fault).stream().map(node -> nodes.get(node).name())
+                                .toList(), claims.timeToLeader(fault, window.get()),
+                                claims.splitBrain(new Span(fault.inEffect(), trial.phases().end()))),
+                        violations.stream().filter(violation -> violation.trial().equals(trial.trial())).toList()));
+            }
+        }
+
+        Targets build() {
+            List<Target> targets = world.nodes().stream().distinct().flatMap(region -> Stream.concat(
+                    Stream.of(Target.ofRegion(region)), nodes.stream().filter(node -> node.region().equals(region))))
+                    .toList();
+            return new Targets(targets, world.clients().stream().distinct().toList(), List.copyOf(faults),
+                    new TreeMap<>(readLatency), localReads, leaderSeen, required, Set.copyOf(tried));
+        }
+    }
+}

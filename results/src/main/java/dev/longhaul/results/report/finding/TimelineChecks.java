@@ -1,0 +1,30 @@
+package dev.longhaul.results.report.finding;
+
+import dev.longhaul.results.report.page.TimelineText;
+import java.util.List;
+import java.util.Optional;
+
+/** The checks for what the probes showed outside the failovers. Their names must never change. */
+final class TimelineChecks {
+    private TimelineChecks() {
+    }
+
+    static List<Check> of(Subject subject) {
+        TimelineText text = new TimelineText(subject.facts(), subject.cell());
+        long trials = subject.assessment().figures().disruptions().probed().count();
+        return List.of(
+                check("outage-after-heal", trials, text.afterHeal(), "Outage after the heal",
+                        "Look in the nodes’ logs for a resync, failback or election when a node rejoins."),
+                check("unexplained-outage", trials, text.unexplained(), "Outage without a known cause",
+                        "Look in the nodes’ logs for an election, a compaction or a backup at that time."),
+                check("degraded-latency", trials, text.degraded(), "Degraded latency",
+                        "Look for a cold cache or a backlog, and allow for this latency in the clients’ timeouts."),
+                check("background-errors", trials, text.background(), "Requests fail without a fault",
+                        "Check the system’s rate limits and the clients’ timeout, or lower -Dprobe.rate."));
+    }
+
+    private static Check check(String name, long trials, Optional<String> evidence, String title, String remedy) {
+        return evidence.map(found -> Check.of(name, Math.max(1, trials)).found(title, found, remedy))
+                .orElse(Check.of(name, trials));
+    }
+}

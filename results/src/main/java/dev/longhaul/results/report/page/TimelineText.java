@@ -1,0 +1,132 @@
+package dev.longhaul.results.report.page;
+
+import dev.longhaul.results.chart.Numbers;
+import dev.longhaul.results.figure.Disruptions;
+import dev.longhaul.results.figure.Figures;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.record.Cell;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Cause;
+import dev.longhaul.results.timeline.Downtime;
+import dev.longhaul.results.timeline.Outage;
+import dev.longhaul.results.timeline.Wait;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** The sentences for what a median downtime does not show, shared by the console, the pages and the findings. */
+@API(status = API.Status.INTERNAL)
+public record TimelineText(Facts facts, Cell cell) {
+    /** Shorter outages after a heal, and shorter slow periods, appear only in the report's table. */
+    private static final long NOTABLE_OUTAGE = 1_000_000_000;
+    private static final long NOTABLE_SLOWDOWN = 10_000_000_000L;
+    private static final double NOTABLE_ERRORS = 0.005;
+    private static final int MIN_ERRORS = 5;
+
+    /** Returns the warnings about the configurations of the first screen. */
+    public static List<String> warnings(Facts facts) {
+        return facts.featured().stream().map(one -> new TimelineText(facts, one.cell()))
+                .flatMap(text -> Stream.of(text.afterHeal(), text.unexplained(), text.discarded(), text.degraded(),
+                        text.background(), text.missedLeader()).flatMap(Optional::stream)
+                        .map(sentence -> facts.analysis.cells().size() > 1
+                                ? facts.label(text.cell) + ": " + sentence
+                                : sentence))
+                .toList();
+    }
+
+    /** Returns the clauses that a title must not leave out. */
+    static List<String> title(Facts facts) {
+        return facts.featured().stream().map(one -> facts.figures(one.cell()).get(Figures.UNEXPLAINED_OUTAGE).times())
+                .filter(times -> !times.isEmpty()).max(Comparator.comparingLong(Sample::longest))
+                .map(longest -> "an outage of " + Words.longest(longest) + " has no known cause").stream().toList();
+    }
+
+    /** Returns "after the heal". */
+    public static String cause(Cause cause) {
+        return switch (cause.type()) {
+            case FAULT -> "after the fault";
+            case HEAL -> "after the heal";
+            case STEP -> "after an operator step";
+            case ISOLATION -> "in an isolated region";
+            case HOST -> "while the host or Longhaul was busy";
+            case START -> "during the warm-up";
+            case UNKNOWN -> "without a known cause";
+        };
+    }
+
+    /** Returns "13.3 s", or "10.1 s to 13.3 s" if Longhaul or its host may explain a part of the wait. */
+    public static String bounds(Wait wait) {
+        String most = Words.longest(wait.upperBound());
+        if (Numbers.duration(wait.least()).equals(Numbers.duration(wait.most()))) {
+            return most;
+        }
+        return (wait.least() == 0 ? "up" : Numbers.duration(wait.least())) + " to " + most;
+    }
+
+    private Disruptions seen() {
+        return facts.figures(cell).disruptions();
+    }
+
+    private String where(TrialRecord trial) {
+        return "trial " + trial.trial() + ", " + Words.kind(trial.kind(), facts.header(), cell);
+    }
+
+    private static String what(Outage outage) {
+        return (outage.writes() ? "write" : "read") + " outage of " + bounds(outage.length())
+                + outage.partial().map(failed -> " (" + ProbeText.partial(failed) + ")").orElse("");
+    }
+
+    public Optional<String> afterHeal() {
+        List<Outage> late = seen().outages(Cause.Type.HEAL).stream()
+                .filter(outage -> outage.length().least() >= NOTABLE_OUTAGE).toList();
+        return late.stream().findFirst().map(worst -> "A " + what(worst) + " began "
+                + Numbers.duration(Math.max(0, worst.span().from() - worst.cause().t())) + " after the heal"
+                + seen().trial(worst.cause()).map(trial -> " (" + where(trial) + ")").orElse("") + ". "
+                + Words.count(late.stream().map(one -> one.cause().trial()).distinct().count(), "trial", "trials")
+                + " had an outage after a heal.");
+    }
+
+    public Optional<String> unexplained() {
+        return seen().outages(Cause.Type.UNKNOWN).stream().findFirst()
+                .map(worst -> "A " + what(worst) + " has no known cause. It began "
+                        + Numbers.duration(worst.span().from()) + " into the run, in " + worst.client() + ".");
+    }
+
+    /** Names the worst discarded trial if it may have missed the RTO, or was worse than every valid trial. */
+    public Optional<String> discarded() {
+        Function<Downtime, Wait> wait = trial -> trial.longest(any -> true).orElse(Wait.ZERO);
+        long valid = seen().trials().stream().filter(one -> one.trial().valid())
+                .mapToLong(one -> wait.apply(one).most()).max().orElse(0);
+        long limit = Math.min(facts.evaluation().assessment(cell).goals().service(), valid + NOTABLE_OUTAGE);
+        return seen().trials().stream().filter(one -> !one.trial().valid() && wait.apply(one).most() > limit)
+                .max(Comparator.comparingLong(one -> wait.apply(one).most()))
+                .map(worst -> "A discarded trial had a downtime of " + bounds(wait.apply(worst)) + " ("
+                        + where(worst.trial()) + "). The medians leave it out, but the RTO and the ranking do not.");
+    }
+
+    public Optional<String> degraded() {
+        return seen().slowPeriods().stream().findFirst().filter(slow -> slow.span().length() >= NOTABLE_SLOWDOWN)
+                .map(slow -> "Latency stayed degraded for " + Words.longest(slow.length()) + " " + cause(slow.cause())
+                        + seen().trial(slow.cause()).map(trial -> " (" + where(trial) + ")").orElse("") + ": "
+                        + (slow.writes() ? "writes" : "reads") + " from " + slow.client() + " took "
+                        + Numbers.duration(slow.latency()) + " (median). This does not count as downtime.");
+    }
+
+    public Optional<String> background() {
+        return Optional.of(facts.figures(cell).get(Figures.BACKGROUND_ERRORS))
+                .filter(errors -> errors.count() >= Math.max(MIN_ERRORS, NOTABLE_ERRORS * errors.total()))
+                .map(errors -> Numbers.percent((double) errors.count() / errors.total())
+                        + " of requests fail without a fault (" + Numbers.count(errors.count()) + " of "
+                        + Numbers.count(errors.total()) + " probes). This does not count as downtime.");
+    }
+
+    private Optional<String> missedLeader() {
+        List<String> faults = facts.figures(cell).result().targets().missedLeader().stream().map(ServiceText::kind)
+                .toList();
+        return faults.stream().findAny()
+                .map(any -> "No valid " + Words.list(faults) + " hit the leader, so the worst case may be untested.");
+    }
+}

@@ -1,0 +1,64 @@
+package dev.longhaul.results.timeline;
+
+import dev.longhaul.results.record.Operation;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Tells the errors that a system also makes without a fault from its outages. A likelihood ratio test keeps only the
+ * bad probes that the background rate cannot explain. A probe is bad if it failed, or hung while others succeeded.
+ */
+final class Background {
+    /** A higher error rate is an outage, however long it lasts. */
+    private static final double MAX_RATE = 0.3;
+
+    /** The natural logarithm of the odds against chance, about a million to one. */
+    private static final double EVIDENCE = 14;
+    /** The test looks for a share of bad probes that is this many times the rate, and at least a tenth. */
+    private static final double FACTOR = 4;
+
+    private Background() {
+    }
+
+    /** @param least fewer bad probes give no rate */
+    static double rate(long bad, long probes, int least) {
+        return bad < least ? 0 : Math.min(MAX_RATE, (double) bad / probes);
+    }
+
+    /** Returns one region's writes or reads without the bad probes that a background rate explains. */
+    static List<Operation> without(List<Operation> probes, double rate, Periods changes) {
+        if (rate == 0) {
+            return probes;
+        }
+        BitSet chance = new BitSet();
+        BitSet certain = new BitSet();
+        for (PartialOutage.Burst burst : PartialOutage.bursts(probes, changes)) {
+            boolean unlikely = burst.explained() || burst.length() * -Math.log(rate) >= EVIDENCE;
+            (unlikely ? certain : chance).set(burst.first(), burst.last() + 1);
+        }
+        clearDenseStretches(chance, certain, probes.size(), rate);
+        return IntStream.range(0, probes.size()).filter(at -> !chance.get(at)).mapToObj(probes::get).toList();
+    }
+
+    /** A cumulative sum test. It skips total outages, which would otherwise absorb the errors around them. */
+    private static void clearDenseStretches(BitSet chance, BitSet skipped, int size, double rate) {
+        double share = Math.max(0.1, Math.min(2 * MAX_RATE, FACTOR * rate));
+        double bad = Math.log(share / rate);
+        double good = Math.log((1 - share) / (1 - rate));
+        for (int first = chance.nextSetBit(0); first >= 0;) {
+            int last = first;
+            double best = 0;
+            double sum = 0;
+            for (int at = first; at < size && sum >= Math.max(0, best - EVIDENCE); at++) {
+                sum += skipped.get(at) ? 0 : chance.get(at) ? bad : good;
+                last = sum > best ? at : last;
+                best = Math.max(best, sum);
+            }
+            if (best >= EVIDENCE) {
+                chance.clear(first, last + 1);
+            }
+            first = chance.nextSetBit(last + 1);
+        }
+    }
+}

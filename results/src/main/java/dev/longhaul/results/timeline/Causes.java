@@ -1,0 +1,189 @@
+package dev.longhaul.results.timeline;
+
+import dev.longhaul.results.measure.InOrder;
+import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.ManualStep;
+import dev.longhaul.results.record.Probe;
+import dev.longhaul.results.record.RunEvent;
+import dev.longhaul.results.record.TrialRecord;
+import dev.longhaul.results.timeline.Cause.Type;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** What Longhaul and the host did to one cluster. Attributes an outage to the latest of those events. */
+final class Causes {
+    /** An outage belongs to a heal until the end of the trial, and at least this long. */
+    static final long AFTERMATH = 30_000_000_000L;
+    /** After an overload, a cluster may need this long for an election. */
+    private static final long ELECTION = 3_000_000_000L;
+    /** A host that stalls for less of the time explains no outage. */
+    private static final double STALLED_SHARE = 0.1;
+    private static final long READ_BACK_ROUND = 600_000_000;
+
+    /** The periods in which a fault was being injected or healed, or an operator acted. */
+    final Periods changes;
+    /** When a fault was active, or a procedure ran. */
+    final Periods disturbed;
+    private final List<String> nodes;
+    private final List<FaultRecord> faults;
+    private final List<ManualStep> steps;
+    private final NavigableMap<Long, TrialRecord> trials = new TreeMap<>();
+    private final Periods overload;
+    private final Periods stalls;
+
+    /** @param nodes the region of each node */
+    Causes(List<String> nodes, List<TrialRecord> ran, List<FaultRecord> injected, List<ManualStep> manual,
+            List<RunEvent.Stall> stalled, List<Probe> probes) {
+        this.nodes = nodes;
+        ran.forEach(trial -> trials.put(trial.t(), trial));
+        faults = injected.stream().filter(fault -> fault.inEffect() > 0)
+                .sorted(Comparator.comparingLong(FaultRecord::t)).toList();
+        steps = manual.stream().filter(step -> step.inProcedure() && step.purpose() != ManualStep.Purpose.WAITING)
+                .sorted(Comparator.comparingLong(ManualStep::t)).toList();
+        changes = new Periods(
+                Stream.concat(changes(faults), steps.stream().map(step -> new Span(step.t(), step.end()))));
+        disturbed = new Periods(Stream.concat(faults.stream().map(this::active), ran.stream()
+                .filter(TrialRecord::ranProcedure).map(trial -> between(trial.phases().from(), trial.phases().to()))));
+        overload = new Periods(spans(stalled.stream().filter(stall -> stall.where().equals(RunEvent.Stall.HOST))));
+        // A read-back at full speed can exhaust a system's rate limit.
+        stalls = new Periods(Stream.concat(
+                spans(stalled.stream().filter(one -> !one.where().matches("write|fsync"))),
+                probes.stream().filter(one -> one.kind() == Probe.Kind.READ_BACK && one.result() != Probe.Result.FAILED)
+                        .map(read -> new Span(read.end(), read.end() + READ_BACK_ROUND))));
+    }
+
+    private static Stream<Span> spans(Stream<RunEvent.Stall> stalls) {
+        return stalls.map(stall -> new Span(stall.t(), stall.t() + stall.length()));
+    }
+
+    static Span between(long from, long to) {
+        return new Span(from, Math.max(from, to));
+    }
+
+    static Stream<Span> changes(List<FaultRecord> faults) {
+        return faults.stream().flatMap(fault -> Stream.of(between(fault.t(), fault.inEffect()),
+                between(fault.healBegun(), 0))).filter(change -> change.from() > 0);
+    }
+
+    private Span active(FaultRecord fault) {
+        return between(fault.t(), fault.healBegun() > 0
+                ? fault.healBegun()
+                : trialAt(fault.t()).map(trial -> trial.phases().end()).orElse(Long.MAX_VALUE));
+    }
+
+    private Optional<TrialRecord> trialAt(long time) {
+        return Optional.ofNullable(trials.floorEntry(time)).map(Map.Entry::getValue);
+    }
+
+    /** Returns the faults that were injected in a period. */
+    List<FaultRecord> faults(long from, long to) {
+        return InOrder.between(faults, FaultRecord::t, from, to);
+    }
+
+    /** Returns the faults before an instant that may still have had an effect at an earlier one. */
+    private List<FaultRecord> recent(long since, long before) {
+        return faults(trialAt(since - AFTERMATH).map(TrialRecord::t).orElse(Long.MIN_VALUE), before);
+    }
+
+    boolean isolates(FaultRecord fault, String client) {
+        return fault.cutsOff(client, nodes);
+    }
+
+    /** Returns the first fault that isolated a region during a period, or until just before it. */
+    Optional<FaultRecord> isolation(String client, Span span) {
+        return recent(span.from(), span.to()).stream()
+                .filter(fault -> span.from() - Wait.IN_FLIGHT < active(fault).to() && isolates(fault, client))
+                .findFirst();
+    }
+
+    /** Returns how much of a wait the host's overload may explain. */
+    long overload(Cause cause, long from, long to) {
+        Optional<TrialRecord> trial = trialAt(cause.t()).filter(one -> one.trial().equals(cause.trial()));
+        if (trial.filter(TrialRecord::valid).isPresent() && cause.type() == Type.FAULT) {
+            // The run has found the overload too small to matter.
+            return 0;
+        }
+        // Without a record of when the trial went wrong, all of it is in doubt.
+        boolean doubtful = trial.filter(one -> !one.valid()
+                && (!one.cause().starved() || overload.overlap(one.t(), one.phases().end()) == 0)).isPresent();
+        return doubtful ? to - from : (cause.type() == Type.HOST ? stalls : overload).overlap(from, to);
+    }
+
+    /**
+     * Attributes an outage of connected clients.
+     *
+     * @param onset the latest time at which it may really have begun; a request in flight can be hit by a later event
+     * @param starting whether the outage was under way when the probes started
+     */
+    Cause of(Span outage, long onset, boolean starting) {
+        long from = outage.from();
+
+        Optional<TrialRecord> trial = trialAt(from);
+        String name = trial.map(TrialRecord::trial).orElse("");
+        if (starting && trial.stream().allMatch(one -> one.phases().warm() == 0 || from < one.phases().warm())
+                && disturbed.at(from).isEmpty()) {
+            return new Cause(Type.START, name, from);
+        }
+        Cause cause = trial.flatMap(one -> step(one, outage)).or(() -> faultOrHeal(from, onset))
+                .orElseGet(() -> new Cause(Type.UNKNOWN, name, from));
+        long stalled = stalls.overlap(from - Wait.IN_FLIGHT, outage.to());
+        boolean election = (starting || cause.type() == Type.UNKNOWN) && outage.length() - stalled < ELECTION
+                && stalled > STALLED_SHARE * (outage.length() + Wait.IN_FLIGHT);
+        boolean byHost = disturbed.at(onset).isEmpty() && (election || 2 * stalled > outage.length());
+        return byHost ? new Cause(Type.HOST, name, from) : cause;
+    }
+
+    private Optional<Cause> faultOrHeal(long from, long onset) {
+        List<FaultRecord> begun = recent(from, onset + 1);
+        Optional<FaultRecord> latest = begun.stream().reduce((earlier, later) -> later);
+        Optional<FaultRecord> healed = begun.stream()
+                .filter(fault -> fault.healBegun() > 0 && fault.healBegun() <= onset && from <= aftermath(fault))
+                .max(Comparator.comparingLong(FaultRecord::healBegun));
+        // A brief fault can be over before its first probe has failed.
+        boolean fresh = latest.filter(fault -> from < Math.min(active(fault).to(), fault.inEffect() + Wait.IN_FLIGHT)
+                || healed.stream().allMatch(other -> other.healBegun() <= fault.t()) && active(fault).contains(onset))
+                .isPresent();
+        return (fresh ? Optional.<FaultRecord>empty() : healed)
+                .map(fault -> new Cause(Type.HEAL, fault.trial(), fault.healBegun()))
+                .or(() -> begun.stream().filter(fault -> active(fault).to() > from).reduce((earlier, later) -> later)
+                        .map(fault -> new Cause(Type.FAULT, fault.trial(), fault.inEffect())));
+    }
+
+    /** TCP can back off for as long as a partition lasted. */
+    private long aftermath(FaultRecord fault) {
+        return trialAt(fault.t()).map(trial -> trial.phases()).filter(phases -> fault.healBegun() >= phases.to())
+                .map(phases -> phases.end() + AFTERMATH).orElse(
+                        Math.max(fault.healBegun(), fault.healed()) + Math.max(AFTERMATH, active(fault).length()));
+    }
+
+    /** In a procedure, an outage belongs to the latest step that acted before it began, for its whole length. */
+    private Optional<Cause> step(TrialRecord trial, Span outage) {
+        long from = outage.from();
+        List<ManualStep> acts = steps.stream().filter(step -> step.trial().equals(trial.trial())).toList();
+        // What follows the heal of the faults that a procedure has left belongs to that heal.
+        if (acts.isEmpty() || from >= trial.phases().to()
+                && faults(trial.t(), from).stream().anyMatch(fault -> fault.activeAt(trial.phases().to()))) {
+            return Optional.empty();
+        }
+        Optional<ManualStep> before = acts.stream().filter(step -> step.t() <= from).reduce((earlier, later) -> later);
+        return acts.stream().filter(step -> isFault(step) && step.t() <= from && step.end() + Wait.IN_FLIGHT >= from)
+                .findFirst().or(() -> before.filter(step -> step.end() >= from))
+                .or(() -> acts.stream().filter(step -> outage.contains(step.t()) && step.t() - from < Wait.IN_FLIGHT)
+                        .findFirst())
+                .or(() -> before)
+                // Maintenance is not to blame for an outage that a fault has prolonged.
+                .map(first -> acts.stream().filter(step -> first.purpose() == ManualStep.Purpose.PLANNED
+                        && isFault(step) && outage.contains(step.t())).findFirst().orElse(first))
+                .map(step -> new Cause(Type.STEP, step.trial(), step.t(), Optional.of(step)));
+    }
+
+    private static boolean isFault(ManualStep step) {
+        return step.purpose() == ManualStep.Purpose.FAULT;
+    }
+}

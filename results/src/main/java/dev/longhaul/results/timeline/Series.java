@@ -1,0 +1,204 @@
+package dev.longhaul.results.timeline;
+
+import dev.longhaul.results.measure.InOrder;
+import dev.longhaul.results.measure.Lateness;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Sample;
+import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** The probe writes or reads of one client region. Finds their outages and slow periods, but not the causes. */
+final class Series {
+
+    private static final long MIN_PAUSE = 500_000_000;
+    private static final int PAUSE_INTERVALS = 3;
+    private static final int NEIGHBORS = 10;
+    private static final long MIN_SLOW = 3_000_000_000L;
+
+    final String client;
+    final boolean writes;
+    /** The probes that were sent, in the order in which they were due. */
+    final List<Operation> probes;
+    /** When probes were due, whether or not Longhaul could keep up. */
+    final Periods running;
+    /** When probes were sent. */
+    final Periods observed;
+    private final long interval;
+
+    /**
+     * An outage before its attribution.
+     *
+     * @param longest the longest wait in it
+     * @param over whether its end was observed
+     */
+    record Found(Span span, Span longest, boolean over, Optional<Proportion> partial) {
+        Found(Span span, boolean over) {
+            this(span, span, over, Optional.empty());
+        }
+
+        Found plus(Found later) {
+            Span both = new Span(span.from(), Math.max(span.to(), later.span.to()));
+            Found worse = later.longest.length() > longest.length() ? later : this;
+            return new Found(both, worse.longest, over && later.over, partial.or(() -> later.partial));
+        }
+    }
+
+    /** @param due includes the skipped probes, and is in order */
+    Series(List<Probe> due, long interval) {
+        this.interval = interval;
+        client = due.get(0).client();
+        writes = due.get(0).writes();
+        probes = due.stream().filter(Probe::measuresService).map(Probe::request).toList();
+        running = covered(due.stream().mapToLong(Probe::t).toArray());
+        observed = covered(probes.stream().mapToLong(Operation::t).toArray());
+    }
+
+    /** A longer pause between two probes is unobserved time. */
+    static long pause(long interval) {
+        return Math.max(MIN_PAUSE, PAUSE_INTERVALS * interval);
+    }
+
+    private Periods covered(long[] due) {
+        List<Span> spans = new ArrayList<>();
+        for (int first = 0, last = 0; last < due.length; last++) {
+            if (last + 1 == due.length || due[last + 1] - due[last] > pause(interval)) {
+                spans.add(new Span(due[first], due[last] + interval));
+                first = last + 1;
+            }
+        }
+        return new Periods(spans.stream());
+    }
+
+    /** Returns the requests that were due in a period. */
+    static List<Operation> during(List<Operation> inOrder, Span span) {
+        return InOrder.between(inOrder, Operation::t, span.from(), span.to());
+    }
+
+    /** Returns the outages in order. They never overlap. */
+    List<Found> outages(double backgroundRate, Periods changes, Lateness lateness) {
+        List<Operation> unusual = Background.without(probes, backgroundRate, changes);
+        Deque<Found> all = new ArrayDeque<>();
+        for (Span part : running.spans().toList()) {
+            List<Operation> sent = during(unusual, part);
+            List<Found> pieces = waits(sent, part.to());
+            PartialOutage.find(sent.stream().filter(probe -> !lateness.excuses(probe)).toList(), changes,
+                    Long.MAX_VALUE).forEach(outage -> {
+                        Span span = new Span(outage.from(), outage.to());
+                        pieces.add(new Found(span, span, outage.over(), Optional.of(outage.failed())));
+                    });
+            pieces.sort(Comparator.comparingLong(piece -> piece.span.from()));
+            pieces.forEach(next -> add(all, next, part));
+        }
+        return List.copyOf(all);
+    }
+
+    private void add(Deque<Found> all, Found next, Span part) {
+        Found last = all.peekLast();
+        if (last != null && next.span.from() <= last.span.to()) {
+            all.add(all.removeLast().plus(next));
+        } else if (last != null && !last.over && last.span.from() < part.from() && continues(last, next)) {
+            Span both = new Span(all.removeLast().span.from(), next.span.to());
+            all.add(new Found(both, both, next.over, last.partial.or(() -> next.partial)));
+        } else {
+            all.add(next);
+        }
+    }
+
+    /** An outage that is seen on both sides of a pause is one outage. */
+    private boolean continues(Found before, Found after) {
+        return during(probes, new Span(before.span.to(), after.span.from()))
+                .size() <= (before.partial.isPresent() ? PartialOutage.MAX_GAP : 0);
+    }
+
+    /** Returns the wait of each probe that failed, or that began an unusually long time without any response. */
+    private List<Found> waits(List<Operation> sent, long end) {
+        List<Found> waits = new ArrayList<>();
+        long normal = normalWait(sent);
+        long served = Long.MAX_VALUE;
+        for (int at = sent.size() - 1; at >= 0; at--) {
+            Operation probe = sent.get(at);
+            served = probe.failed() ? served : Math.min(served, probe.end());
+            boolean over = served < Long.MAX_VALUE;
+            long silent = at == 0 || sent.get(at - 1).failed()
+                    ? probe.t()
+                    : Math.max(probe.t(), sent.get(at - 1).end());
+            Span wait = new Span(probe.t(), over ? served : end);
+            if (probe.failed() || served - silent > normal && standsOut(sent, at, wait, served - silent)) {
+                waits.add(new Found(wait, over));
+            }
+        }
+        return waits;
+    }
+
+    /** Normal latency changes when the leader moves, so a mere delay must stand out from its neighbors. */
+    private boolean standsOut(List<Operation> sent, int first, Span wait, long silence) {
+        int next = InOrder.before(sent, Operation::t, wait.to());
+        long before = normalWait(sent.subList(Math.max(0, first - NEIGHBORS), first));
+        return silence > before + Wait.IN_FLIGHT && first > 0 || wait.length() > Math.max(before,
+                normalWait(sent.subList(next, Math.min(sent.size(), next + NEIGHBORS))));
+    }
+
+    /** Of two neighboring probes, one opens a connection, which can take several round trips. */
+    private long normalWait(List<Operation> sent) {
+        long[] latencies = latencies(sent);
+        return interval + Math.max(2 * normal(LongStream.of(latencies)), normal(
+                IntStream.range(1, latencies.length).mapToLong(at -> Math.max(latencies[at - 1], latencies[at]))));
+    }
+
+    private static long[] latencies(List<Operation> sent) {
+        return sent.stream().filter(probe -> !probe.failed()).mapToLong(probe -> probe.end() - probe.t()).toArray();
+    }
+
+    /** Probes that waited for a failover can be the majority, so the lowest decile stands for normal latency. */
+    private static long normal(LongStream latencies) {
+        long[] sorted = latencies.sorted().toArray();
+        return sorted.length == 0 ? 0 : sorted[sorted.length / 10];
+    }
+
+    /**
+     * Returns the slow periods. Two prompt successes in a row end one.
+     *
+     * @param margin the latency that a move of the leader can add
+     * @param outages their probes are not slow, but down
+     */
+    List<SlowPeriod> slowPeriods(long margin, Periods outages, Function<Span, Cause> causes) {
+        List<Operation> served = probes.stream().filter(one -> !one.failed() && outages.at(one.t()).isEmpty()).toList();
+        long[] latencies = latencies(served);
+        // The system may be slow for most of the record, but hardly for its first probes too.
+        long limit = margin + 2 * Math.min(normal(LongStream.of(latencies)),
+                normal(LongStream.of(latencies).limit(NEIGHBORS)));
+        List<SlowPeriod> found = new ArrayList<>();
+        for (Span part : running.spans().toList()) {
+            List<Operation> sent = during(served, part);
+            long[] times = latencies(sent);
+            for (int first = 0; first < times.length; first++) {
+                int end = first;
+                while (end < times.length && (times[end] > limit
+                        || end > first && end + 1 < times.length && times[end + 1] > limit)) {
+                    end++;
+                }
+                Span span = new Span(sent.get(first).t(), sent.get(Math.max(first, end - 1)).t() + interval);
+                if (end - first >= Math.max(PAUSE_INTERVALS, MIN_SLOW / interval)) {
+                    long median = Sample.of(Arrays.stream(times, first, end)).median().orElseThrow().value();
+                    if (median > limit) {
+                        found.add(new SlowPeriod(client, writes, span, median, end + 1 < times.length,
+                                causes.apply(span)));
+                    }
+                }
+                first = end;
+            }
+        }
+        return found;
+    }
+}

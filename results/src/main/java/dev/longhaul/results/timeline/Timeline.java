@@ -1,0 +1,243 @@
+package dev.longhaul.results.timeline;
+
+import dev.longhaul.results.measure.InOrder;
+import dev.longhaul.results.measure.Lateness;
+import dev.longhaul.results.measure.Proportion;
+import dev.longhaul.results.measure.Span;
+import dev.longhaul.results.record.FaultRecord;
+import dev.longhaul.results.record.Operation;
+import dev.longhaul.results.record.Probe;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * Everything that the probes of one cluster showed. Each failed probe is in exactly one outage, or else among the
+ * background errors.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Timeline {
+    private static final int MAX_ESTIMATES = 6;
+    /** This many failures in a row are an outage, and no evidence of a background rate. */
+    private static final int LONG_BURST = 4;
+    private static final int FEW_ERRORS = 3;
+    /** Background errors can move the start of a partial outage forward by this many probes. */
+    private static final int BLUR = 30;
+    private static final long MIN_SLOWDOWN = 300_000_000;
+    /** A forwarded write on a new connection takes this many more round trips if the leader moves far away. */
+    private static final int SLOWDOWN_ROUND_TRIPS = 5;
+
+    final Causes causes;
+    final Lateness lateness;
+    private final long interval;
+    private final List<Outage> outages = new ArrayList<>();
+    private final List<SlowPeriod> slow = new ArrayList<>();
+    private final Map<List<Object>, Double> rates = new HashMap<>();
+    private final Periods observed;
+    private final Proportion background;
+    private final long longest;
+
+    /** @param longestRtt of the topology */
+    Timeline(List<Probe> probes, Causes causes, Lateness lateness, long longestRtt) {
+        this.causes = causes;
+        this.lateness = lateness;
+        List<Probe> due = probes.stream().filter(probe -> probe.kind() != Probe.Kind.READ_BACK)
+                .sorted(Comparator.comparingLong(Probe::t)).toList();
+        interval = interval(due);
+        List<Series> all = due.stream().filter(any -> interval > 0)
+                .collect(Collectors.groupingBy(probe -> probe.client() + probe.writes(), TreeMap::new,
+                        Collectors.toList()))
+                .values().stream().map(own -> new Series(own, interval)).toList();
+        observed = new Periods(all.stream().flatMap(series -> series.observed.spans()));
+        // The background rate decides what is an outage, and outages must be left out of that rate.
+        estimate(all, this::baseline, FEW_ERRORS);
+        int estimates = 0;
+        do {
+            outages.clear();
+            all.forEach(series -> series.outages(rate(series.client, series.writes), causes.changes, lateness)
+                    .forEach(found -> attribute(series, found)));
+        } while (++estimates < MAX_ESTIMATES && estimate(all, this::undisturbed, 1));
+        outages.sort(Comparator.comparingLong(outage -> outage.span().from()));
+        longest = outages.stream().mapToLong(outage -> outage.span().length()).max().orElse(0);
+        List<Operation> rest = all.stream().flatMap(series -> outside(series).stream()).toList();
+        background = Proportion.of(rest.stream().filter(Operation::failed).count(), rest.size());
+        long margin = Math.max(MIN_SLOWDOWN, SLOWDOWN_ROUND_TRIPS * longestRtt);
+        all.forEach(series -> slow.addAll(series.slowPeriods(margin, down(series), span -> cause(series, span))));
+    }
+
+    /** Returns the timeline of a running cluster, from the probes that have ended and the faults of its trial. */
+    public static Timeline live(List<Probe> probes, List<FaultRecord> faults, List<String> nodes, long longestRtt) {
+        return new Timeline(probes, new Causes(nodes, List.of(), faults, List.of(), List.of(), List.of()),
+                Lateness.NONE,
+                longestRtt);
+    }
+
+    /** Clients may share a region, which shortens its interval. */
+    private static long interval(List<Probe> due) {
+        long[] first = due.stream().filter(probe -> probe.writes() == due.get(0).writes()
+                && probe.client().equals(due.get(0).client())).limit(2).mapToLong(Probe::t).toArray();
+        return first.length < 2 ? 0 : first[1] - first[0];
+    }
+
+    /** Estimates the background rates from some probes of each series, and returns whether they have changed much. */
+    private boolean estimate(List<Series> all, Function<Series, List<Operation>> evidence, int leastErrors) {
+        List<List<Operation>> probes = all.stream().map(evidence).toList();
+        long[] bad = probes.stream().mapToLong(own -> PartialOutage.bursts(own, Periods.NONE).stream()
+                .mapToLong(PartialOutage.Burst::length).sum()).toArray();
+        double pooled = Background.rate(LongStream.of(bad).sum(), probes.stream().mapToLong(List::size).sum(),
+                leastErrors);
+        boolean changed = false;
+        for (int at = 0; at < bad.length; at++) {
+            Series series = all.get(at);
+            double rate = Math.max(pooled, Background.rate(bad[at], probes.get(at).size(), FEW_ERRORS));
+            changed |= Math.abs(rate - rate(series.client, series.writes)) > rate / 5;
+            rates.put(List.of(series.client, series.writes), rate);
+        }
+        return changed;
+    }
+
+    /** Returns the probes before the first fault, from the first success on and without long bursts of failures. */
+    private List<Operation> baseline(Series series) {
+        long end = causes.changes.spans().mapToLong(Span::from).min().orElse(Long.MAX_VALUE);
+        List<Operation> probes = series.probes.stream().takeWhile(probe -> probe.t() < end)
+                .dropWhile(Operation::failed).filter(probe -> !probe.failed() || probe.end() < end).toList();
+        BitSet down = new BitSet();
+        PartialOutage.bursts(probes, Periods.NONE).stream().filter(burst -> burst.length() >= LONG_BURST)
+                .forEach(burst -> down.set(burst.first(), burst.last() + 1));
+        return IntStream.range(0, probes.size()).filter(at -> !down.get(at)).mapToObj(probes::get).toList();
+    }
+
+    private List<Operation> undisturbed(Series series) {
+        return outside(series).stream()
+                .filter(probe -> causes.disturbed.at(probe.t()).isEmpty() && !lateness.excuses(probe)).toList();
+    }
+
+    private List<Operation> outside(Series series) {
+        Periods down = down(series);
+        return series.probes.stream().filter(probe -> down.overlap(probe.t(), probe.t() + 1) == 0).toList();
+    }
+
+    private Periods down(Series series) {
+        return new Periods(outages(series.client, series.writes).map(Outage::span));
+    }
+
+    /** A slow period that begins as an outage ends has the same cause. */
+    private Cause cause(Series series, Span slowed) {
+        return outages(series.client, series.writes)
+                .filter(outage -> Math.abs(slowed.from() - outage.span().to()) <= 2 * interval).map(Outage::cause)
+                .findFirst().orElseGet(() -> causes.of(slowed, slowed.from(), false));
+    }
+
+    /** An outage that began well before a region was isolated is two outages. */
+    private void attribute(Series series, Series.Found found) {
+        Span span = found.span();
+        Optional<FaultRecord> isolation = causes.isolation(series.client, span);
+        long blur = rate(series.client, series.writes) == 0
+                ? 0
+                : Math.min(span.length() / 2, (found.partial().isPresent() ? BLUR : FEW_ERRORS) * interval);
+        long cut = isolation
+                .map(fault -> fault.t() - span.from() > Math.max(blur, Wait.IN_FLIGHT) ? fault.t() : span.from())
+                .orElse(span.to());
+        if (cut > span.from()) {
+            Span connected = new Span(span.from(), cut);
+            Operation first = Series.during(series.probes, connected).get(0);
+            boolean starting = series.running.at(span.from()).filter(part -> part.from() == span.from()).isPresent();
+            Outage outage = outage(series, isolation.isEmpty() ? found : new Series.Found(connected, true),
+                    causes.of(connected,
+                            Math.max(span.from() + blur, Math.min(first.end(), span.from() + Wait.IN_FLIGHT)),
+                            starting));
+            if (isNoticeable(outage, first)) {
+                outages.add(outage);
+            }
+        }
+        isolation
+                .ifPresent(fault -> outages.add(outage(series, new Series.Found(new Span(cut, span.to()), found.over()),
+                        new Cause(Cause.Type.ISOLATION, fault.trial(), fault.inEffect()))));
+    }
+
+    private Outage outage(Series series, Series.Found found, Cause cause) {
+        List<Operation> probes = Series.during(series.probes, found.span());
+        // A partial outage whose end is unknown has lasted at least until its last failure.
+        Span measured = found.partial().isEmpty()
+                ? found.longest()
+                : found.over()
+                        ? found.span()
+                        : new Span(found.span().from(),
+                                probes.stream().filter(Operation::failed).mapToLong(Operation::t).max()
+                                        .orElse(found.span().to()));
+        // A response can arrive after the probes have stopped, and its wait is known all the same.
+        long lastDue = Math.max(measured.from(), Math.min(measured.to(), Math.max(
+                probes.isEmpty() ? 0 : probes.get(probes.size() - 1).t(),
+                series.running.at(measured.to()).isPresent() ? measured.to() : 0)));
+        long unobserved = lastDue - measured.from() - series.observed.overlap(measured.from(), lastDue);
+        long own = Math.max(unobserved, Math.max(causes.overload(cause, measured.from(), measured.to()),
+                lateness.of(series.probes.get(0).cluster(), series.client, measured.from(), measured.to())));
+        return new Outage(series.client, series.writes, found.span(),
+                new Wait(measured.length() - own, measured.length(), found.over()),
+                probes.stream().filter(Operation::failed).count(), found.partial(), cause);
+    }
+
+    /** Away from faults and heals, a lone failure is a background error, and a brief delay is only latency. */
+    private boolean isNoticeable(Outage outage, Operation first) {
+        long from = outage.span().from();
+        boolean brief = outage.length().most() < Wait.IN_FLIGHT + interval;
+        boolean provoked = causes.disturbed.at(from).isPresent()
+                || outage.cause().planned() && outage.cause().t() >= from - interval && first.failed();
+        if (!outage.length().over() && brief && !outage.is(Cause.Type.FAULT)) {
+            return false;
+        }
+        return provoked || outage.partial().isPresent() || outage.failed() > 2 || !brief;
+    }
+
+    /** Returns the nanoseconds between two probe writes of a region, or 0 without probes. */
+    public long interval() {
+        return interval;
+    }
+
+    /** Returns the outages of all regions, in the order in which they began. */
+    public List<Outage> outages() {
+        return Collections.unmodifiableList(outages);
+    }
+
+    /** Returns at least the outages that overlap a period. */
+    List<Outage> outagesAround(long from, long to) {
+        return InOrder.between(outages, outage -> outage.span().from(), from - longest, to);
+    }
+
+    private Stream<Outage> outages(String client, boolean writes) {
+        return outages.stream().filter(outage -> outage.writes() == writes && outage.client().equals(client));
+    }
+
+    public List<SlowPeriod> slowPeriods() {
+        return Collections.unmodifiableList(slow);
+    }
+
+    /** Returns the failed probes among those outside all outages. */
+    public Proportion background() {
+        return background;
+    }
+
+    /** Returns the share of one region's writes or reads that fail or hang by chance. */
+    double rate(String client, boolean writes) {
+        return rates.getOrDefault(List.of(client, writes), 0.0);
+    }
+
+    /** Returns for how long the probes ran from an instant on, until the next trial's fault or their next pause. */
+    long watched(long since) {
+        long fault = causes.faults(since, Long.MAX_VALUE).stream().mapToLong(FaultRecord::t).findFirst()
+                .orElse(Long.MAX_VALUE);
+        return observed.overlap(since, fault);
+    }
+}
