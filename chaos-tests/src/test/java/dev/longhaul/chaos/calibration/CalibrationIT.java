@@ -16,10 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class CalibrationIT {
     @Test
-    void aComposeProjectsLostWritesAreCountedExactly(@TempDir Path folder) throws IOException {
+    void aComposeProjectsLostWritesAndItsOutageAfterTheHealAreMeasured(@TempDir Path folder) throws IOException {
         Containers.setup();
         Containers.requireCompose();
-        RealCase real = new RealCase(folder, Behavior.DROPS_LAST_WRITES, Plant.Symptom.ERROR);
-        real.runAndCheck(RealCase.kills(1, Map.of("systems", real.compose().toString())).run(1), TrialKind.KILL);
+        RealCase real = new RealCase(folder, Behavior.DROPS_LAST_WRITES, Plant.Symptom.ERROR).withResync();
+        real.runAndCheck(RealCase.kills(1, Map.of("systems", real.compose().toString(), "watch", "6s")).run(1),
+                TrialKind.KILL);
     }
 }

@@ -57,6 +57,8 @@ final class CalibrationStore {
         List<Program.Period> started = program.startedBy(anchor, anchors.merge(anchor, 1, Integer::sum),
                 clock.getAsLong());
         periods.addAll(started);
+        started.stream().filter(one -> one.effect() == Program.Effect.DOWN).forEach(one -> Stream.of("reads", "writes")
+                .forEach(kind -> log.accept(kind + "-down " + one.from() + " " + (one.to() - one.from()))));
         started.stream().filter(one -> one.effect() == Program.Effect.LOSE || one.effect() == Program.Effect.GARBLE)
                 .forEach(damage::add);
     }

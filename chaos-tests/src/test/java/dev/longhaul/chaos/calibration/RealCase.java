@@ -24,14 +24,19 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
 /** Writes the files that describe a cluster of {@link StoreServer}s to Longhaul, and checks a run of that cluster. */
-record RealCase(Path folder, Plant plant) {
+record RealCase(Path folder, Plant plant, boolean resyncs) {
     private static final String IMAGES = "[\"eclipse-temurin:17-jre-noble\", \"longhaul/jre:17\"]";
     /** The allowance for one request on a busy host, and for the store to notice the kill. */
     private static final long LATENCY = 500 * Plant.MILLISECOND;
 
     /** Outages last 3 s, and a rollback drops 20 writes. */
     RealCase(Path folder, Behavior behavior, Plant.Symptom symptom) {
-        this(folder, new Plant(behavior, symptom, 3 * Plant.SECOND, Plant.SECOND, 20));
+        this(folder, new Plant(behavior, symptom, 3 * Plant.SECOND, Plant.SECOND, 20), false);
+    }
+
+    /** Returns this case with an outage of 4 s that begins 3 s after the heal. */
+    RealCase withResync() {
+        return new RealCase(folder, plant, true);
     }
 
     Path descriptor() throws IOException {
@@ -89,7 +94,7 @@ record RealCase(Path folder, Plant plant) {
 
     /** Returns the arguments of {@code java} for a server, without the class path. */
     String arguments(String place) {
-        return "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx64m %s %s %s %s %s %s %s".formatted(
+        return "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx64m -Dresync=%s %s %s %s %s %s %s %s".formatted(resyncs,
                 StoreServer.class.getName(),
                 place, plant.behavior(), plant.symptom(), plant.length(), plant.pause(), plant.writes());
     }

@@ -50,6 +50,11 @@ final class StoreServer {
         StoreServer server = new StoreServer(new Plant(Behavior.valueOf(args[3]), Plant.Symptom.valueOf(args[4]),
                 Long.parseLong(args[5]), Long.parseLong(args[6]), Integer.parseInt(args[7])));
         server.store.limits.plant(Long.getLong("capacity", 0), Long.getLong("ttl", 3600));
+        if (Boolean.getBoolean("resync")) {
+            // The first heal is node 0's first connection.
+            server.store.run(Program.of(new Program.Episode(Program.Effect.DOWN, Program.Anchor.HEAL, 2,
+                    3 * Plant.SECOND, 4 * Plant.SECOND)));
+        }
         String holder = args[2].split(",")[1];
         if (args[0].equals("0")) {
             Socket lifeline = lifeline(holder);

@@ -21,6 +21,8 @@ import org.apiguardian.api.API;
 /** The words for downtime, its resolution and the limits of the lost-write count, for pages and the console. */
 @API(status = API.Status.INTERNAL)
 public final class ProbeText {
+    private static final double NEARLY_ALL = 0.9;
+
     private ProbeText() {
     }
 
@@ -37,6 +39,7 @@ public final class ProbeText {
     /** Says which connections the longest partial outage hit, or nothing if there was none. */
     public static String connections(Facts facts, FigureSet figures) {
         return figures.disruptions().partialOutages().stream()
+                .filter(outage -> outage.partial().orElseThrow().share() < NEARLY_ALL)
                 .max(Comparator.comparingLong(outage -> outage.length().most())).map(outage -> {
                     Map<Boolean, List<Probe>> writes = facts.analysis.run().probes().stream()
                             .filter(probe -> probe.trial().equals(outage.cause().trial()) && probe.writes()
