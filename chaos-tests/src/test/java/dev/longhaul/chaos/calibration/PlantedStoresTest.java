@@ -216,6 +216,14 @@ class PlantedStoresTest {
         assertThat(analysis.exitCode()).isEqualTo(exitCode);
     }
 
+        @Test
+    void aLongerOutageWithAnotherCauseDoesNotChangeTheRemedyForASlowFailover() throws IOException {
+        report(kills(Program.of(down(Anchor.FAULT, 0, 0, 12), down(Anchor.START, 1, 3, 20)), 1, 10));
+
+        assertThat(folder.resolve("findings.json")).content().contains("Shorten the failure detection timeout")
+                .containsOnlyOnce("The longest outage did not begin at a fault");
+    }
+
     @Test
     void anOutageOfTheHostIsNoFinding() throws IOException {
         report(kills(Program.of(FAILOVER, episode(Effect.OVERLOAD, Anchor.HEAL, 1, 10, 5)), 1, 10));

@@ -12,6 +12,7 @@ import dev.longhaul.results.evaluation.Confidence;
 import dev.longhaul.results.evaluation.Criterion;
 import dev.longhaul.results.evaluation.CriterionResult;
 import dev.longhaul.results.evaluation.Status;
+import dev.longhaul.results.figure.Disruptions;
 import dev.longhaul.results.measure.ClientView;
 import dev.longhaul.results.measure.RecoveryTimes;
 import dev.longhaul.results.measure.Sample;
@@ -265,7 +266,9 @@ final class Checks {
                     .orElse("The report’s timeline shows the step that began"
                             + " the outage. Change that step, or automate the steps that end the outage.");
         }
-        if (subject.facts().figures(subject.cell()).disruptions().outages(Cause.Type.HEAL, Cause.Type.UNKNOWN).stream()
+        Disruptions seen = subject.facts().figures(subject.cell()).disruptions();
+        if (fault == TrialKind.QUIET || seen.outages(Cause.Type.HEAL).stream()
+                .filter(outage -> seen.trial(outage.cause()).filter(trial -> trial.kind() == fault).isPresent())
                 .anyMatch(outage -> outage.length().least() >= waits.longest())) {
             return "The longest outage did not begin at a fault. Find its cause in the nodes’ logs.";
         }
