@@ -25,13 +25,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ProbeWatch {
     private static final long POLL = 20_000_000;
-
     /** The writes per second of all regions together while they confirm a recovery, unless requests are costly. */
     private static final double CONFIRMING_RATE = 30;
     private static final double MIN_ACCELERATED_RATE = 5;
     private static final double MAX_ACCELERATION = 3;
     private static final long MAX_ACCELERATED_TIME = 4 * Trials.SECOND;
-
     /** A read-back gives up after this long without progress. */
     private static final long READ_BACK_PATIENCE = 30 * Trials.SECOND;
     /** Enough to show a loss, where reads are unlikely to work. */

@@ -26,7 +26,6 @@ final class RecoveryWatch {
     private static final long POLL = 5_000_000;
     /** A wait this short only confirms a state. */
     private static final long PROMPT = Trials.SECOND;
-
     private static final long JUST_AFTER = 5 * Trials.SECOND;
 
     private final Cluster cluster;

@@ -37,9 +37,7 @@ final class TrialSteps implements SchedulePlayer.Hands {
     private long servedFrom;
     private List<PairProbe> before = List.of();
     private List<PairProbe> after = List.of();
-
     private int leader = RunEvent.NO_LEADER;
-
     private Effect injected;
     private List<Traffic> trafficAtFrom = List.of();
     private List<Traffic> traffic = List.of();
@@ -440,7 +438,6 @@ final class TrialSteps implements SchedulePlayer.Hands {
             healed = cluster.now();
             return true;
         }
-
         boolean node = left.stream().anyMatch(effect -> !effect.fault().kind().nature().onLinks());
         if (up) {
             outcome.fail(Outcome.NOT_HEALED, node ? "a node did not recover in time" : "a link was not restored");

@@ -123,7 +123,6 @@ final class Causes {
      */
     Cause of(Span outage, long onset, boolean starting) {
         long from = outage.from();
-
         Optional<TrialRecord> trial = trialAt(from);
         String name = trial.map(TrialRecord::trial).orElse("");
         if (starting && trial.stream().allMatch(one -> one.phases().warm() == 0 || from < one.phases().warm())
