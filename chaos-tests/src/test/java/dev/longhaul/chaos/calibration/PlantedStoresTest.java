@@ -216,7 +216,7 @@ class PlantedStoresTest {
         assertThat(analysis.exitCode()).isEqualTo(exitCode);
     }
 
-        @Test
+    @Test
     void aLongerOutageWithAnotherCauseDoesNotChangeTheRemedyForASlowFailover() throws IOException {
         report(kills(Program.of(down(Anchor.FAULT, 0, 0, 12), down(Anchor.START, 1, 3, 20)), 1, 10));
 
