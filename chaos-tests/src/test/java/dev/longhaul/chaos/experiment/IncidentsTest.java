@@ -62,6 +62,13 @@ class IncidentsTest {
     }
 
     @Test
+    void theOutageOfARestartBelongsToTheFaultAndNotToItsHeal() throws IOException {
+        String told = played("far-leader", Map.of()).told();
+
+        assertTrue(told.contains("Longest write downtime 1.") && !told.contains("outage after a heal"), told);
+    }
+
+    @Test
     void aPreferredLeaderTakesItsPlaceBackFromTheFarSite() throws IOException {
         PlayedScenario played = withALeaderFarAway(Map.of("node.preferred-leaders", "0,1,2"));
 

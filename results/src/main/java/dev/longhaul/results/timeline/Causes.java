@@ -120,8 +120,9 @@ final class Causes {
      *
      * @param onset the latest time at which it may really have begun; a request in flight can be hit by a later event
      * @param starting whether the outage was under way when the probes started
+     * @param interval between two probes
      */
-    Cause of(Span outage, long onset, boolean starting) {
+    Cause of(Span outage, long onset, boolean starting, long interval) {
         long from = outage.from();
         Optional<TrialRecord> trial = trialAt(from);
         String name = trial.map(TrialRecord::trial).orElse("");
@@ -129,7 +130,7 @@ final class Causes {
                 && disturbed.at(from).isEmpty()) {
             return new Cause(Type.START, name, from);
         }
-        Cause cause = trial.flatMap(one -> step(one, outage)).or(() -> faultOrHeal(from, onset))
+        Cause cause = trial.flatMap(one -> step(one, outage)).or(() -> faultOrHeal(from, onset, interval))
                 .orElseGet(() -> new Cause(Type.UNKNOWN, name, from));
         long stalled = stalls.overlap(from - Wait.IN_FLIGHT, outage.to());
         boolean election = (starting || cause.type() == Type.UNKNOWN) && outage.length() - stalled < ELECTION
@@ -138,19 +139,22 @@ final class Causes {
         return byHost ? new Cause(Type.HOST, name, from) : cause;
     }
 
-    private Optional<Cause> faultOrHeal(long from, long onset) {
+    private Optional<Cause> faultOrHeal(long from, long onset, long interval) {
         List<FaultRecord> begun = recent(from, onset + 1);
         Optional<FaultRecord> latest = begun.stream().reduce((earlier, later) -> later);
         Optional<FaultRecord> healed = begun.stream()
                 .filter(fault -> fault.healBegun() > 0 && fault.healBegun() <= onset && from <= aftermath(fault))
                 .max(Comparator.comparingLong(FaultRecord::healBegun));
-        // A brief fault can be over before its first probe has failed.
-        boolean fresh = latest.filter(fault -> from < Math.min(active(fault).to(), fault.inEffect() + Wait.IN_FLIGHT)
-                || healed.stream().allMatch(other -> other.healBegun() <= fault.t()) && active(fault).contains(onset))
-                .isPresent();
-        return (fresh ? Optional.<FaultRecord>empty() : healed)
+        // A brief fault can be over before its first probe has failed, and a restart before that probe is due.
+        Optional<FaultRecord> fresh = latest.filter(fault -> from < (active(fault).length() < interval
+                ? fault.inEffect() + interval + Wait.IN_FLIGHT
+                : Math.min(active(fault).to(), fault.inEffect() + Wait.IN_FLIGHT))
+                || healed.stream().allMatch(other -> other.healBegun() <= fault.t()) && active(fault).contains(onset));
+        return healed.filter(any -> fresh.isEmpty())
                 .map(fault -> new Cause(Type.HEAL, fault.trial(), fault.healBegun()))
-                .or(() -> begun.stream().filter(fault -> active(fault).to() > from).reduce((earlier, later) -> later)
+                .or(() -> fresh
+                        .or(() -> begun.stream().filter(fault -> active(fault).to() > from)
+                                .reduce((earlier, later) -> later))
                         .map(fault -> new Cause(Type.FAULT, fault.trial(), fault.inEffect())));
     }
 

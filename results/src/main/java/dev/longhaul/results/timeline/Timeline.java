@@ -137,7 +137,7 @@ public final class Timeline {
     private Cause cause(Series series, Span slowed) {
         return outages(series.client, series.writes)
                 .filter(outage -> Math.abs(slowed.from() - outage.span().to()) <= 2 * interval).map(Outage::cause)
-                .findFirst().orElseGet(() -> causes.of(slowed, slowed.from(), false));
+                .findFirst().orElseGet(() -> causes.of(slowed, slowed.from(), false, interval));
     }
 
     /** An outage that began well before a region was isolated is two outages. */
@@ -157,7 +157,7 @@ public final class Timeline {
             Outage outage = outage(series, isolation.isEmpty() ? found : new Series.Found(connected, true),
                     causes.of(connected,
                             Math.max(span.from() + blur, Math.min(first.end(), span.from() + Wait.IN_FLIGHT)),
-                            starting));
+                            starting, interval));
             if (isNoticeable(outage, first)) {
                 outages.add(outage);
             }
