@@ -104,7 +104,8 @@ class ValkeyCalibrationAcceptance {
         Files.writeString(folder.resolve("compose.yaml"),
                 "name: known\nservices:\n" + services.formatted(image).indent(2));
         Path file = Files.writeString(folder.resolve("longhaul.yaml"), "compose: compose.yaml\n" + description);
-        RunConfig config = RealCase.kills(trials, Map.of("systems", file.toString())).run(1);
+        // A fault that writes do not survive lasts as long as the RTO.
+        RunConfig config = RealCase.kills(trials, Map.of("systems", file.toString(), "objective.rto", "10s")).run(1);
         Path run = new Experiment(config, System.out).run(folder.resolve("runs")).directory();
         return RealCase.reported(RunReader.read(run), TrialKind.KILL);
     }
