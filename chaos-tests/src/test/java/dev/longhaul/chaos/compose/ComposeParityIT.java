@@ -102,7 +102,8 @@ class ComposeParityIT {
                 """);
         Process run = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
                 System.getProperty("java.class.path"), "dev.longhaul.chaos.cli.Main", "run", file.toString(),
-                "-Dfaults=kill", "-Dtrials=4", "-Dconcurrency=3", "--runs", folder.resolve("runs").toString())
+                "-Dfaults=kill", "-Dtrials=4", "-Dconcurrency=3", "-Dobjective.rto=5s", "--runs",
+                folder.resolve("runs").toString())
                 .redirectErrorStream(true).redirectOutput(folder.resolve("console").toFile()).start();
         try {
             run.waitFor();
