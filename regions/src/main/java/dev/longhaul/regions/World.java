@@ -29,11 +29,12 @@ import org.apiguardian.api.API;
  * @param loss share of the packets, 0 to below 1, that are lost from one region to another; other pairs lose none
  * @param packets what the links from one region to another do to single packets; other pairs do nothing
  * @param outages the outages in the measurements; only the timeout advice simulates them
+ * @param exposure how often the sites are disturbed, and how often the leader fails
  */
 public record World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
         double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
         Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets,
-        List<Outages> outages) implements Serializable {
+        List<Outages> outages, Exposure exposure) implements Serializable {
 
     static final int MOST_SITES = 101;
     /** The key in {@link #sources} of the warnings about doubtful measurements. */
@@ -69,6 +70,14 @@ public record World(String name, String title, List<String> nodes, List<String> 
                         "no delay is defined from " + pair.from() + " to " + pair.to());
             }
         }
+    }
+
+    /** A topology without exposure. */
+    public World(String name, String title, List<String> nodes, List<String> clients, Map<RegionPair, Long> oneWay,
+            double jitterShare, Drift drift, Episodes episodes, Map<String, String> sources, List<NodeRole> roles,
+            Map<RegionPair, Double> loss, Map<RegionPair, PacketEffects> packets, List<Outages> outages) {
+        this(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss, packets, outages,
+                Exposure.NONE);
     }
 
     /** A topology without outages. */
@@ -139,7 +148,7 @@ public record World(String name, String title, List<String> nodes, List<String> 
         List<NodeRole> allRoles = new ArrayList<>(roles);
         allRoles.addAll(Collections.nCopies(regions.size(), NodeRole.VOTER));
         return new World(name, title, all, clients, delays, jitterShare, drift, episodes, sources, allRoles, loss,
-                packets, outages);
+                packets, outages, exposure);
     }
 
     /**
@@ -154,19 +163,19 @@ public record World(String name, String title, List<String> nodes, List<String> 
         Map<RegionPair, Long> delays = new LinkedHashMap<>(oneWay);
         sites.forEach(region -> delays.putIfAbsent(new RegionPair(region, region), 0L));
         return new World(name + "/" + as, title, sites, clients, delays, jitterShare, drift, episodes, sources,
-                Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets, outages);
+                Collections.nCopies(sites.size(), NodeRole.VOTER), loss, packets, outages, exposure);
     }
 
     /** This topology with other roles, one for each node. */
     public World withRoles(List<NodeRole> newRoles) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, newRoles, loss,
-                packets, outages);
+                packets, outages, exposure);
     }
 
     /** This topology with other packet loss between its regions. */
     public World withLoss(Map<RegionPair, Double> newLoss) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, newLoss,
-                packets, outages);
+                packets, outages, exposure);
     }
 
     /** This topology without its packet loss, if all of that comes from tables or logs; otherwise empty. */
@@ -178,13 +187,20 @@ public record World(String name, String title, List<String> nodes, List<String> 
         Map<String, String> origins = new LinkedHashMap<>(sources);
         origins.put(LossReader.KEY, "off: ignored, because " + reason + "; " + sources.get(LossReader.KEY));
         return Optional.of(new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, origins, roles,
-                Map.of(), packets, outages));
+                Map.of(), packets, outages, exposure));
     }
 
     /** This topology with other effects on single packets. */
     public World withPackets(Map<RegionPair, PacketEffects> newPackets) {
         return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
-                newPackets, outages);
+                newPackets, outages, exposure);
+    }
+
+    /** This topology with another exposure. */
+    @API(status = API.Status.INTERNAL)
+    public World withExposure(Exposure newExposure) {
+        return new World(name, title, nodes, clients, oneWay, jitterShare, drift, episodes, sources, roles, loss,
+                packets, outages, newExposure);
     }
 
     /** The ids of the nodes that count toward a quorum: voters and witnesses. */

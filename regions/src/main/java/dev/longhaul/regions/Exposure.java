@@ -1,0 +1,72 @@
+package dev.longhaul.regions;
+
+import java.io.Serializable;
+import java.util.List;
+import org.apiguardian.api.API;
+
+/**
+ * How often a topology's sites are disturbed, and how often the leader really fails. With a product's tolerance, this
+ * gives the expected elections and downtime. All times are in nanoseconds.
+ *
+ * @param disturbances independent series, whose rates add up
+ * @param failures at most one rate of each kind
+ */
+@API(status = API.Status.INTERNAL)
+public record Exposure(List<Series> disturbances, List<FailureRate> failures) implements Serializable {
+    public static final Exposure NONE = new Exposure(List.of(), List.of());
+
+    public Exposure {
+        disturbances = List.copyOf(disturbances);
+        failures = List.copyOf(failures);
+    }
+
+    /** What a disturbance does. */
+    public enum Kind {
+        /** No packet reaches or leaves the sites. */
+        SILENCE,
+        /** No packet passes between two sites, while their other links work. */
+        LINK_SILENCE,
+        /** The hosts of the sites stand still. */
+        PAUSE,
+        /** Every fsync at the sites blocks. */
+        DISK_STALL
+    }
+
+    /** A failure that requires a failover. */
+    public enum Failure {
+        LEADER_KILL,
+        LEADER_PARTITION,
+        REGION_LOSS
+    }
+
+    /**
+     * The disturbances of one kind at one place.
+     *
+     * @param sites the sites that each disturbance hits at once; for a link, its two ends
+     * @param bins empty if none occurred, which still bounds the rate
+     * @param period the time in which the counts of the bins occurred
+     * @param measured whether the counts were observed, and so have a sampling error; otherwise they are assumed
+     * @param source where the counts come from
+     */
+    public record Series(Kind kind, List<String> sites, List<Bin> bins, long period, boolean measured,
+            String source) implements Serializable {
+        public Series {
+            sites = List.copyOf(sites);
+            bins = List.copyOf(bins);
+        }
+    }
+
+    /**
+     * Disturbances whose lengths lie in a range. A measurement's resolution widens the range.
+     *
+     * @param longest {@link Long#MAX_VALUE} if only a lower bound is known
+     */
+    public record Bin(long shortest, long longest, double count) implements Serializable {}
+
+    /** How often a failure hits whichever node is the leader. */
+    public record FailureRate(Failure kind, double perYear, boolean measured, String source) implements Serializable {}
+
+    public boolean isEmpty() {
+        return disturbances.isEmpty() && failures.isEmpty();
+    }
+}
