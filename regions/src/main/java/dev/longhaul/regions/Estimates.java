@@ -151,6 +151,12 @@ final class Estimates {
         return found.groups();
     }
 
+    /** The silences that the logs show. */
+    Exposure exposure() {
+        Map<RegionPair, Losses> split = shortOutages ? losses : Map.of();
+        return new Exposure(PingExposure.of(new OutageGroups(split), split, nodes), List.of());
+    }
+
     /** The loss of each direction. A ping is lost if either direction loses it, so both get an equal part. */
     Map<RegionPair, Double> loss() {
         Map<RegionPair, Losses> counts = new LinkedHashMap<>(losses);

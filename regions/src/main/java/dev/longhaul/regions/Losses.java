@@ -23,6 +23,8 @@ final class Losses {
     private final List<Gap> gaps = new ArrayList<>();
     private final DoubleSummaryStatistics dated = new DoubleSummaryStatistics();
     private final double interval;
+    private final double observed;
+    private double longestLoss;
     private double sent;
     private double lost;
 
@@ -40,6 +42,10 @@ final class Losses {
         long[] runs = new long[LONG_RUN + 1];
         scan(samples, gap -> runs[(int) Math.min(LONG_RUN, gap.pings)]++);
         int shortest = shortOutages ? shortestOutage(runs) : LONG_RUN;
+        // Rows without times could be any time apart, so they give no rate.
+        observed = isTimed() || samples.all().stream().allMatch(sample -> sample.single() && sample.sent() > 0)
+                ? samples.all().stream().mapToDouble(this::seconds).sum()
+                : 0;
 
         scan(samples, gap -> {
             if (!gap.counted || gap.pings >= LONG_RUN || gap.pings >= shortest && gap.seconds >= BRIEF) {
@@ -47,6 +53,7 @@ final class Losses {
             } else {
                 sent += gap.pings;
                 lost += gap.pings;
+                longestLoss = Math.max(longestLoss, gap.pings);
             }
         });
     }
@@ -69,7 +76,7 @@ final class Losses {
     private void scan(Samples samples, Consumer<Gap> onGap) {
         sent = 0;
         lost = 0;
-        double step = isTimed() ? interval : 1;
+        double step = step();
         Gap open = new Gap(Double.NaN, 0, 0, true);
         for (Sample sample : samples.all()) {
             if (sample.answered()) {
@@ -80,7 +87,7 @@ final class Losses {
                 open = new Gap(sample.seconds() + step, 0, 0, true);
             } else {
                 double pings = Math.max(1, sample.sent());
-                open = new Gap(open.start, open.seconds + step * (sample.single() || !isTimed() ? pings : 1),
+                open = new Gap(open.start, open.seconds + seconds(sample),
                         open.pings + pings, open.counted && sample.sent() > 0);
             }
         }
@@ -118,6 +125,30 @@ final class Losses {
 
     List<Gap> outages() {
         return gaps;
+    }
+
+    /** The seconds between two samples. */
+    double step() {
+        return isTimed() ? interval : 1;
+    }
+
+    private double seconds(Sample sample) {
+        return step() * (sample.single() || !isTimed() ? Math.max(1, sample.sent()) : 1);
+    }
+
+    /** The seconds that the samples cover, without the pauses between runs of ping; 0 if unknown. */
+    double observed() {
+        return observed;
+    }
+
+    /** A shorter silence, in seconds, may pass for packet loss. */
+    double resolution() {
+        return Math.max(hasRuns() ? BRIEF : 0, step() * Math.max(2, longestLoss + 1));
+    }
+
+    /** Whether two consecutive pings ever failed. */
+    boolean hasRuns() {
+        return longestLoss > 1 || !gaps.isEmpty();
     }
 
     /** Whether the time between pings is known. If not, lengths assume one ping a second. */

@@ -15,6 +15,7 @@ final class OutageGroups {
 
     private final List<Log> logs = new ArrayList<>();
     private final List<Outages> groups;
+    private final Map<List<RegionPair>, Losses> counted = new LinkedHashMap<>();
     private boolean assumed;
 
     /** @param ends the end of each outage, by its start */
@@ -33,7 +34,12 @@ final class OutageGroups {
                         .add(Math.round(gap.seconds() * 1e9 / RESOLUTION_NANOS) * RESOLUTION_NANOS);
             }
             // Several logs show the same outages. The one with the most downtime counts.
-            own.forEach((links, lengths) -> all.merge(links, lengths, (a, b) -> sum(a) >= sum(b) ? a : b));
+            own.forEach((links, lengths) -> {
+                if (!all.containsKey(links) || sum(lengths) > sum(all.get(links))) {
+                    all.put(links, lengths);
+                    counted.put(links, log.losses);
+                }
+            });
         }
         groups = all.entrySet().stream().map(group -> new Outages(group.getKey(), group.getValue())).toList();
     }
@@ -67,6 +73,16 @@ final class OutageGroups {
 
     List<Outages> groups() {
         return groups;
+    }
+
+    /** The log whose outages a group has. */
+    Losses log(Outages group) {
+        return counted.get(group.links());
+    }
+
+    /** Whether some outages were joined although their logs share no dated period. */
+    boolean assumesCoincidence() {
+        return assumed;
     }
 
     /** The outages and the assumptions behind them, for the topology's sources. */

@@ -10,7 +10,8 @@ final class ProfileReader {
 
     private static final List<String> KEYS = List.of("title", "nodes", NodeRoles.NON_VOTERS, NodeRoles.WITNESSES,
             "clients", "matrix", "roundTrips", "oneWay",
-            "local", "jitter", "drift", "episodes", LossReader.KEY, PacketsReader.KEY, "source");
+            "local", "jitter", "drift", "episodes", LossReader.KEY, PacketsReader.KEY, ExposureReader.DISTURBANCES,
+            ExposureReader.FAILURES, "source");
     private static final long SECOND = 1_000_000_000L;
     private static final long HOUR = 3600 * SECOND;
     private static final String OFF = "off: not in the profile";
@@ -26,7 +27,8 @@ final class ProfileReader {
 
     static World read(ProfileFiles.Found profile, ReaderVersion version) {
         ProfileReader reader = new ProfileReader(profile);
-        return PacketsReader.apply(reader.fields, LossReader.apply(reader.fields, reader.world(version)));
+        World world = PacketsReader.apply(reader.fields, LossReader.apply(reader.fields, reader.world(version)));
+        return ExposureReader.apply(profile, reader.fields, world);
     }
 
     private World world(ReaderVersion version) {
@@ -46,7 +48,7 @@ final class ProfileReader {
         List<Outages> outages = measured.outages();
         roundTrips.reportWarnings();
         return new World(profile.name(), title, nodes, clients, oneWay, jitter, drift, episodes, sources, roles, loss,
-                Map.of(), outages);
+                Map.of(), outages, measured.exposure());
     }
 
     private double jitter() {

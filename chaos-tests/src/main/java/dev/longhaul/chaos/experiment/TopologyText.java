@@ -30,6 +30,7 @@ public final class TopologyText {
     /** The short form shows this many sites, and this many characters of a source. */
     private static final int SHORT_SITES = 8;
     private static final int SHORT_SOURCE = 450;
+    private static final int SHORT_INPUTS = 16;
     /** Longer names wrap, so that they leave room for the RTTs. */
     private static final int MOST_LEFT = 76;
     private static final Map<String, String> LABELS = Map.of("matrix", "RTT table", "profile", "topology file",
@@ -72,6 +73,7 @@ public final class TopologyText {
         }
         PacketText.of(WorldRecords.of(world)).forEach(text -> paragraph(shortened(text, mostSource)));
         sources(mostSource);
+        exposure(mostSites == SHORT_SITES ? SHORT_INPUTS : Integer.MAX_VALUE, mostSource);
         return List.copyOf(lines);
     }
 
@@ -176,6 +178,19 @@ public final class TopologyText {
         labels.forEach((source, label) -> rows.add(List.of(label, shortened(readable(source), mostSource))));
         lines.add("");
         table(rows);
+    }
+
+    private void exposure(int mostInputs, int mostSource) {
+        List<String> inputs = ExposureText.of(world.exposure());
+        if (!inputs.isEmpty()) {
+            lines.add("");
+            paragraph("Exposure");
+            inputs.stream().limit(mostInputs).forEach(input -> paragraph(INDENT + shortened(input, mostSource)));
+        }
+        if (inputs.size() > mostInputs) {
+            paragraph("Not shown: " + TrialWords.count(inputs.size() - mostInputs, "more input")
+                    + ". 'longhaul topologies' with the same file shows all.");
+        }
     }
 
     /** The stored texts cannot change, because sweep directories are named after them. */

@@ -95,7 +95,7 @@ final class WorldReader {
         String name = placement.has("name") ? placement.text("name") : base.name() + "[" + counted(nodes, roles) + "]";
         try {
             return new World(name, base.title(), nodes, clients, base.oneWay(), base.jitterShare(), base.drift(),
-                    base.episodes(), base.sources(), roles, base.loss());
+                    base.episodes(), base.sources(), roles, base.loss()).withExposure(base.exposure());
         } catch (IllegalArgumentException lacking) {
             throw placement.error("nodes", lacking.getMessage() + " in the topology " + base.name()
                     + ". Add 'local:' to the topology file to set the RTT within a region.");

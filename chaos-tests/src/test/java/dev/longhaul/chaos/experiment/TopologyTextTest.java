@@ -51,6 +51,28 @@ class TopologyTextTest {
     }
 
     @Test
+    void labelsEachInputOfTheExposure() throws IOException {
+        World world = file("exposed", """
+                title: Exposed
+                nodes: [a, b]
+                source: assumed
+                roundTrips: {a: {b: 20}}
+                local: {roundTrip: 0.3, source: assumed}
+                disturbances:
+                  - {kind: silence, together: true, length: 300ms-1.5s, perDay: 2}
+                  - {kind: silence, between: [a, b], length: 5s, perMonth: 0.5, source: a guess}
+                  - {kind: pause, length: 2s, count: 14, in: 30d, source: our monitoring}
+                failures: {leaderKill: 4, source: assumed}
+                """);
+
+        assertThat(TopologyText.lines(world)).map(String::strip).endsWith("Exposure",
+                "Silences at a, b at once: 2 per day, of 300 ms to 1.5 s (assumed)",
+                "Silences between a and b: 0.5 per month, of 5 s (assumed: a guess)",
+                "Pauses at each of a, b: 14 in 30 d, of 2 s (measured: our monitoring)",
+                "Leader kills: 4 per year (assumed)");
+    }
+
+    @Test
     void manySitesStayShortUnlessAllAreRequested() {
         List<String> sites = CloudSites.byCloud().get("azure");
         World world = World.load(String.join(",", sites));
