@@ -127,6 +127,18 @@ public enum FaultKind {
         return this == DISK_ERROR || needsPods();
     }
 
+    /**
+     * Whether a product's imitated election timers predict its outcome. They do not where that depends on the product's
+     * storage, its use of clocks, the size of its messages or the way it reconnects.
+     */
+    @API(status = API.Status.INTERNAL)
+    public boolean isModeledByTimers() {
+        return switch (nature().hits()) {
+            case DISK, MACHINE, CLOCK -> false;
+            default -> this != BANDWIDTH && this != RESET && !needsProduct();
+        };
+    }
+
     /** How many nodes a cluster must have for it. */
     public int leastNodes() {
         return switch (this) {

@@ -71,12 +71,12 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
                 throw new BadChoice(PROPERTY, word, "this file describes an application, which -Dfaults would ignore."
                         + " Use 'longhaul run " + word + "'.");
             }
-            return Stream.of(new ScheduleChoice.Given(file.schedule()));
+            return modeled(word, new ScheduleChoice.Given(file.schedule()));
         }
         String right = Choices.oneOf(PROPERTY, word, words);
         if (right.equals(ScheduleChoice.RANDOM)) {
             // A random schedule draws its own workload only if the user chose none.
-            return Stream.of(new ScheduleChoice.Drawn(!values.has(Settings.WORKLOAD)));
+            return modeled(word, new ScheduleChoice.Drawn(!values.has(Settings.WORKLOAD)));
         }
         if (right.equals(EACH)) {
             Set<FaultKind> each = ProxyChoice.eachFault(values, backend, systems);
@@ -89,7 +89,15 @@ record FaultChoices(SettingValues values, List<World> worlds, List<SystemChoice>
         named.refusal(worlds, backend).ifPresent(why -> {
             throw new BadChoice(PROPERTY, word, why);
         });
-        return Stream.of(named);
+        return modeled(word, named);
+    }
+
+    /** If a requested fault were only skipped, the other faults could meet the objectives in its place. */
+    private Stream<ScheduleChoice> modeled(String word, ScheduleChoice choice) {
+        systems.forEach(system -> system.unmodeled(choice).ifPresent(why -> {
+            throw new BadChoice(PROPERTY, word, why + ".");
+        }));
+        return Stream.of(choice);
     }
 
     /** A product may never sync, and an engine may forbid tracing, so {@code each} spares the disks of products. */

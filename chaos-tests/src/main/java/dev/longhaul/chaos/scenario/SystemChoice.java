@@ -238,6 +238,10 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
      * @param schedule the first of them
      */
     Optional<String> refusal(ScheduleChoice choice, Schedule schedule) {
+        Optional<String> unmodeled = unmodeled(choice);
+        if (unmodeled.isPresent()) {
+            return unmodeled;
+        }
         if (running().isEmpty()) {
             return schedule.steps().stream().map(step -> step.fault().kind()).filter(FaultKind::needsProduct)
                     .findFirst().map(kind -> "the built-in node does not support " + kind.text());
@@ -251,5 +255,23 @@ public record SystemChoice(Optional<DescribedSystem> described, List<Timeouts> t
                         + ", which needs " + (kind.needsPods() ? "Kubernetes" : "the built-in Raft node")
                         + (kind.nature().hits() == FaultNature.Hits.DISK ? " or a product outside Kubernetes" : "")))
                 .or(() -> schedule.workload().flatMap(workload -> lacks(workload.mix())));
+    }
+
+    /** Why imitated timers say nothing about the schedules of a choice; empty if they do, or if the system runs. */
+    Optional<String> unmodeled(ScheduleChoice choice) {
+        if (choice instanceof ScheduleChoice.Drawn && timersOnly) {
+            return Optional.of(onlyTimers() + "the disk and clock faults of random schedules. Use -Dfaults=each");
+        }
+        Stream<FaultKind> kinds = choice instanceof ScheduleChoice.Given given
+                ? given.schedule().steps().stream().map(step -> step.fault().kind())
+                : choice instanceof ScheduleChoice.Named named ? Stream.of(named.kind()) : Stream.empty();
+        return kinds.filter(kind -> timersOnly && !kind.isModeledByTimers()).findFirst()
+                .map(kind -> onlyTimers() + kind.text() + (described.orElseThrow().supports().contains(kind)
+                        ? ". Use -Dcluster=containers"
+                        : ". Only the built-in node supports that fault"));
+    }
+
+    private String onlyTimers() {
+        return "the simulation imitates only the election timers of " + timersOf() + ", which do not model ";
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.longhaul.chaos.experiment.Experiment.Finished;
+import dev.longhaul.chaos.fault.FaultKind;
 import dev.longhaul.chaos.scenario.BadChoice;
 import dev.longhaul.chaos.scenario.Plan;
 import dev.longhaul.chaos.scenario.RunConfig;
@@ -24,10 +25,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A simulated run of a product runs the built-in node with the product's timers, and says so. */
@@ -139,6 +142,35 @@ class ProductTimersTest {
 
         assertTrue(message.contains(product + " cannot be simulated") && message.contains("-Dcluster=containers"),
                 message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"disk_stall, for: 30s|-Dcluster=containers",
+            "disk_full, for: 30s|-Dcluster=containers", "disk_slow, delay: 1s, for: 30s|-Dcluster=containers",
+            "reset, every: 1s, for: 30s|-Dcluster=containers", "power_cut, for: 30s|Only the built-in node",
+            "clock_rate, factor: 2, for: 30s|Only the built-in node"})
+    void aFaultThatTheTimersDoNotModelCannotPass(String fault, String cure) {
+        String message = assertThrows(BadChoice.class, () -> LeaderPartitions.run(folder, """
+                system: openbao
+                topology: us-eu-ap
+                schedule:
+                  - {at: 2s, target: leader, fault: %s}
+                """.formatted(fault), Map.of("cluster", "simulated", "objective.rto", "20s"))).getMessage();
+
+        assertTrue(message.contains("do not model " + fault.split(",")[0]) && message.contains(cure), message);
+    }
+
+    @Test
+    void anUnmodeledFaultIsRefusedIfNamedAndOtherwiseSkipped() {
+        Function<String, RunConfig> faults = words -> new RunProperties(Map.of("cluster", "simulated", "systems",
+                "etcd", "regions", "three-az", "faults", words)).run(1);
+
+        for (String words : List.of("kill,disk_stall", "random")) {
+            assertTrue(assertThrows(BadChoice.class, () -> faults.apply(words)).getMessage().contains("do not model"));
+        }
+        List<FaultKind> each = Plan.of(faults.apply("each")).cells().get(0).rounds().round(0).stream()
+                .flatMap(schedule -> schedule.steps().stream()).map(step -> step.fault().kind()).toList();
+        assertTrue(each.contains(FaultKind.PAUSE) && each.stream().allMatch(FaultKind::isModeledByTimers));
     }
 
     @Test
